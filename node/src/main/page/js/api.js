@@ -1,9 +1,18 @@
-// Calls of the JSON face of the node that served this page.
+// @ts-check
+// The one fetch wrapper for the JSON API. URLs are relative, so the web UI also works under a reverse proxy's path prefix.
+import { signal, useEffect, useState } from "./ui.js";
 
-export const API = "/api/v1/";
+export const API = "api/v1/";
 
-/** What went wrong, in words, and what to do: both are the node's own. */
-class Refused extends Error {
+/** Headers added to every request. @type {Record<string, string>} */
+export const headers = {};
+
+/** Becomes true when the node answers 401. The login form resets it. */
+export const unauthorized = signal(false);
+
+/** A failed request, with the node's own message and hint. */
+export class Refused extends Error {
+  /** @param {string} message @param {string} hint @param {number} status HTTP status, or 0 without a response */
   constructor(message, hint, status) {
     super(message);
     this.hint = hint;
@@ -11,17 +20,20 @@ class Refused extends Error {
   }
 }
 
-async function call(path, options, seconds) {
+/** @param {string} address @param {RequestInit} options @param {number} seconds @returns {Promise<any>} */
+async function call(address, options, seconds) {
   const stop = new AbortController();
   const timer = setTimeout(() => stop.abort(), seconds * 1000);
   try {
-    const reply = await fetch(API + path, { ...options, signal: stop.signal, cache: "no-store" });
+    const reply = await fetch(address, { ...options, headers: { ...headers, ...options.headers }, signal: stop.signal, cache: "no-store" });
+    if (reply.status === 401) unauthorized.value = true;
+    if (reply.status === 204) return {};
     const text = await reply.text();
     let json;
     try {
       json = JSON.parse(text);
     } catch {
-      throw new Refused("the answer is not JSON (HTTP " + reply.status + ")", "", reply.status);
+      throw new Refused("the response is not JSON (HTTP " + reply.status + ")", "", reply.status);
     }
     if (!reply.ok) {
       throw new Refused(json.error || "HTTP " + reply.status, json.hint || "", reply.status);
@@ -29,24 +41,64 @@ async function call(path, options, seconds) {
     return json;
   } catch (failure) {
     if (failure instanceof Refused) throw failure;
-    const late = failure.name === "AbortError";
-    throw new Refused(late ? `no answer within ${seconds} s` : "this node does not answer", "", 0);
+    throw new Refused(stop.signal.aborted ? `no response within ${seconds} s` : "this node is not responding", "", 0);
   } finally {
     clearTimeout(timer);
   }
 }
 
-/** Parameters that are undefined, null or "" are left out. */
-export function get(path, parameters = {}, seconds = 5) {
+/**
+ * The relative URL of an API route. Empty parameters are left out and an array repeats its parameter.
+ * @param {string} path @param {Record<string, unknown>} [parameters]
+ */
+export function url(path, parameters = {}) {
   const query = new URLSearchParams();
-  for (const [name, value] of Object.entries(parameters)) {
-    if (value !== undefined && value !== null && value !== "") query.set(name, value);
+  for (const [name, values] of Object.entries(parameters)) {
+    for (const value of [values].flat()) {
+      if (value !== undefined && value !== null && value !== "") query.append(name, String(value));
+    }
   }
   const text = query.toString();
-  return call(path + (text ? "?" + text : ""), {}, seconds);
+  return API + path + (text ? "?" + text : "");
 }
 
+/** @param {string} path @param {Record<string, unknown>} [parameters] */
+export function get(path, parameters = {}, seconds = 5) {
+  return call(url(path, parameters), {}, seconds);
+}
+
+/** @param {string} path @param {unknown} body */
 export function post(path, body, seconds = 10) {
-  const options = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
-  return call(path, options, seconds);
+  return call(url(path), { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }, seconds);
+}
+
+/**
+ * Reads a route for a component, and again when the parameters change. A failed refresh keeps the last data.
+ * @param {string | null} path null sends no request
+ * @param {Record<string, unknown>} [parameters]
+ * @param {{refreshSeconds?: number, timeoutSeconds?: number}} [options]
+ * @returns {{data: any, failure: Refused | null, loading: boolean, reload: () => void}}
+ */
+export function useGet(path, parameters = {}, { refreshSeconds = 0, timeoutSeconds = 30 } = {}) {
+  const address = path && url(path, parameters);
+  const [state, setState] = useState({});
+  const [round, setRound] = useState(0);
+  const reload = () => setRound((/** @type {number} */ n) => n + 1);
+  useEffect(() => {
+    if (!address) return undefined;
+    let current = true;
+    let timer = 0;
+    const finish = (/** @type {object} */ result) => {
+      if (!current) return;
+      setState((/** @type {any} */ old) => ({ address, round, data: old.address === address ? old.data : null, ...result }));
+      if (refreshSeconds) timer = window.setInterval(() => document.hidden || reload(), refreshSeconds * 1000);
+    };
+    call(address, {}, timeoutSeconds).then((data) => finish({ data }), (failure) => finish({ failure }));
+    return () => {
+      current = false;
+      clearInterval(timer);
+    };
+  }, [address, round]);
+  const known = state.address === address ? state : {};
+  return { data: known.data ?? null, failure: known.failure ?? null, loading: Boolean(address) && known.round !== round, reload };
 }

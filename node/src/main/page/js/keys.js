@@ -1,6 +1,7 @@
 // The keyboard: keys of the whole page, keys of the view that is shown, and the dialog that explains them.
 import { html, useEffect, useRef, useState } from "./ui.js";
 import { go } from "./route.js";
+import { VIEWS } from "./views.js";
 
 const ofView = new Set();
 
@@ -15,7 +16,8 @@ export function onKeys(keys) {
   }, []);
 }
 
-const GO = { m: "mesh", g: "graph", l: "alerts", n: "nodes", e: "events" };
+const SHORTCUTS = VIEWS.filter((view) => view.key);
+const GO = Object.fromEntries(SHORTCUTS.map((view) => [view.key, view.name]));
 
 export function listen() {
   addEventListener("keydown", (event) => {
@@ -34,7 +36,7 @@ export function listen() {
 }
 
 const KEYS = [
-  ["m g l n e", "matrix, graph, alerts, nodes, events"],
+  [SHORTCUTS.map((view) => view.key).join(" "), SHORTCUTS.map((view) => view.label.toLowerCase()).join(", ")],
   ["/", "filter what is shown"],
   ["j k", "next and previous alert or node"],
   ["a", "acknowledge the chosen alert"],

@@ -12,8 +12,10 @@ import { NodeView, NodesView } from "./node.js";
 import { TravelBar, useTime } from "./travel.js";
 import { Keys, listen } from "./keys.js";
 import { clock, span } from "./words.js";
+import { Lazy, Panels } from "./lazy.js";
+import { VIEWS, viewNamed } from "./views.js";
 
-const VIEWS = [["mesh", "Matrix"], ["graph", "Graph"], ["alerts", "Alerts"], ["nodes", "Nodes"], ["events", "Events"]];
+const NAVIGATION = VIEWS.filter((view) => view.label);
 
 function Page() {
   useSignals(route, live.status, live.members, live.matrix, live.alerts, live.silences, live.events, live.failure, live.staleSince, live.streaming);
@@ -24,26 +26,39 @@ function Page() {
     document.title = (sign ? sign + " · " : "") + "Gossamer";
   });
   return html`<div>
-    <a class="skip" href="#main" onClick=${(event) => (event.preventDefault(), document.getElementById("main").focus())}>To the content</a>
+    <a class="skip" href="#main" onClick=${(event) => (event.preventDefault(), document.getElementById("main").focus())}>Skip to content</a>
     <${Top} status=${status} />
     <${Stale} />
     <main id="main" tabindex="-1">
-      ${!status ? html`<${Waiting} />` : html`<${Verdict} verdict=${verdict} beside=${route.value.view !== "mesh"} /><${View} />`}
+      <${Content} verdict=${verdict} />
     </main>
     <${Keys} />
+    <${Panels} slot="overlay" />
   </div>`;
 }
 
+function Content({ verdict }) {
+  const { view, args, query } = route.value;
+  const entry = viewNamed(view);
+  if (!verdict && !entry?.standalone) return html`<${Waiting} />`;
+  return html`
+    ${!entry?.standalone && html`<${Verdict} verdict=${verdict} beside=${view !== "mesh"} />`}
+    ${entry?.load ? html`<${Lazy} key=${href(view, args)} part=${entry} props=${{ args, query }} />` : html`<${View} />`}
+    <${Panels} slot=${view} props=${{ args, query }} />`;
+}
+
 function Top({ status }) {
-  const view = { link: "mesh", node: "nodes" }[route.value.view] || route.value.view;
+  const view = viewNamed(route.value.view)?.under || route.value.view;
   const firing = firingOf(live.alerts.value).length;
   return html`<header class="top">
     <a class="brand" href="#/">Gossamer</a>
-    <nav aria-label="views">${VIEWS.map(([name, label]) => html`<a key=${name} href=${href(name)} aria-current=${view === name ? "page" : undefined}>
+    <nav aria-label="views">${NAVIGATION.map(({ name, label, group }, index) => html`<a key=${name} href=${href(name)}
+      class=${index > 0 && NAVIGATION[index - 1].group !== group ? "group-start" : undefined} aria-current=${view === name ? "page" : undefined}>
       ${label}${name === "alerts" && firing > 0 ? html` <b class="bad">▲ ${firing}</b>` : ""}</a>`)}</nav>
     <div class="live">
-      ${status && html`<span>${status.cluster} as <b>${status.node.name}</b> knows it</span>`}
+      ${status && html`<span>${status.cluster} via <b>${status.node.name}</b></span>`}
       <${Age} />
+      <${Panels} slot="header" />
       <button class="help" aria-label="keyboard" title="keyboard ( ? )" onClick=${() => dispatchEvent(new CustomEvent("show-keys"))}>?</button>
     </div>
   </header>`;
@@ -52,7 +67,7 @@ function Top({ status }) {
 function Age() {
   useSignals(live.now, live.answeredAt, live.streaming);
   if (!live.answeredAt.value || live.staleSince.value) return null;
-  return html`<span title=${live.streaming.value ? "events arrive as they happen" : "asked every 5 s; the event stream is not there"}>
+  return html`<span title=${live.streaming.value ? "events arrive as they happen" : "the event stream is unavailable; polling every 5 s"}>
     ${live.streaming.value ? "● live" : "◐ polling"}, ${span((live.now.value - live.answeredAt.value) / 1000)} ago</span>`;
 }
 
@@ -61,12 +76,12 @@ function Stale() {
   const since = live.staleSince.value;
   if (!since) return null;
   return html`<div class="stale" role="status" id="stale">◌ <b>Stale since ${clock(since)}</b> (${span((live.now.value - since) / 1000)}):
-    ${live.failure.value ? live.failure.value.message : "this node does not answer"}. Below is what it said last; it is asked again every few seconds.</div>`;
+    ${live.failure.value ? live.failure.value.message : "this node is not responding"}. Showing the last data received and retrying every few seconds.</div>`;
 }
 
 function Waiting() {
   useSignals(live.failure);
-  return live.failure.value ? html`<p class="warn">◐ ${live.failure.value.message}; asked again every few seconds.</p>` : html`<p class="soft">Asking this node…</p>`;
+  return live.failure.value ? html`<p class="warn">◐ ${live.failure.value.message}; retrying every few seconds.</p>` : html`<p class="soft">Loading…</p>`;
 }
 
 function View() {
@@ -89,7 +104,7 @@ function View() {
     case "mesh":
       return html`<${Mesh} matrix=${matrix} query=${query} />`;
     default:
-      return html`<p>There is no view “${view}”. <a href="#/">To the matrix</a></p>`;
+      return html`<p>There is no view “${view}”. <a href="#/">Go to the matrix</a></p>`;
   }
 }
 

@@ -12,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -103,10 +105,31 @@ final class PageTest {
     @Test
     void theDocumentNamesEveryModuleOfTheFirstView() throws Exception {
         String document = Files.readString(SOURCES.resolve("index.html"));
-        for (Path file : files(".js")) {
-            String name = file.getFileName().toString();
-            boolean first = file.startsWith(SOURCES.resolve("js")) && !name.equals("graph.js");
-            assertThat(document.contains("/js/" + name + "\"")).as(name).isEqualTo(first);
+        Set<Path> eager = new HashSet<>();
+        collectStaticImports(SOURCES.resolve("js/main.js"), eager);
+        for (Path file : files(".js", ".mjs")) {
+            String name = SOURCES.relativize(file).toString();
+            assertThat(document.contains("/" + name + "\"")).as(name).isEqualTo(eager.contains(file));
+        }
+    }
+
+    private static void collectStaticImports(Path module, Set<Path> found) throws IOException {
+        if (found.add(module)) {
+            Matcher imports = IMPORT.matcher(Files.readString(module));
+            while (imports.find()) {
+                if (imports.group(1) != null) {
+                    collectStaticImports(module.resolveSibling(imports.group(1)).normalize(), found);
+                }
+            }
+        }
+    }
+
+    @Test
+    void urlsAreRelativeSoThatAProxyCanAddAPathPrefix() throws Exception {
+        for (Path file : files(".js", ".html")) {
+            assertThat(Files.readString(file))
+                    .as(file.toString())
+                    .doesNotContainPattern("(href|src|action)=\"/|[\"`]/api/");
         }
     }
 

@@ -1,0 +1,40 @@
+// @ts-check
+// The registry of views and panels. A feature adds one line here; its script and style sheet load on first use.
+
+/**
+ * @typedef {object} Part A lazily loaded component.
+ * @property {() => Promise<any>} [load] imports the module; absent for the views that main.js draws itself
+ * @property {string} [component] name of the export to draw; the default export if absent
+ * @property {string} [css] style sheet, relative to index.html
+ *
+ * @typedef {object} Route
+ * @property {string} name first segment of the URL's hash; the component receives the rest as `{args, query}`
+ * @property {string} [label] text in the navigation bar; a view without one is reached by links only
+ * @property {string} [group] adjacent entries of one group are shown together
+ * @property {string} [under] the navigation entry to highlight for a view without a label
+ * @property {string} [key] keyboard shortcut
+ * @property {boolean} [standalone] drawn without the mesh summary, even if the node's status cannot be read
+ */
+
+/** @type {(Route & Part)[]} */
+export const VIEWS = [
+  { name: "mesh", label: "Matrix", group: "Network", key: "m" },
+  { name: "link", under: "mesh" },
+  { name: "graph", label: "Graph", group: "Network", key: "g" },
+  { name: "nodes", label: "Nodes", group: "Network", key: "n" },
+  { name: "node", under: "nodes" },
+
+  { name: "alerts", label: "Alerts", group: "Operations", key: "l" },
+  { name: "events", label: "Events", group: "Operations", key: "e" },
+];
+
+/**
+ * Panels add to a place that another feature owns. `header` is the right end of the top bar and `overlay` is always mounted.
+ * Any other slot names a view: the panel is drawn below it and receives the same `{args, query}`.
+ * @type {({slot: string} & Part)[]}
+ */
+export const PANELS = [
+];
+
+/** @param {string} name */
+export const viewNamed = (name) => VIEWS.find((view) => view.name === name);
