@@ -23,7 +23,7 @@ public final class DaemonProcess implements AutoCloseable {
     /** A host that is very busy takes its time to stop a JVM. */
     private static final int END_SECONDS_MAX = 60;
 
-    private final Path launcher;
+    private Path launcher;
     private final Path directory;
     private final String name;
     private final String host;
@@ -77,6 +77,12 @@ public final class DaemonProcess implements AutoCloseable {
     /** Its own address where others reach it by another one. */
     public DaemonProcess boundTo(String address) {
         bind = address;
+        return this;
+    }
+
+    /** Uses another distribution from the next start on, as an upgrade or a rollback does. */
+    public DaemonProcess useLauncher(Path other) {
+        launcher = other;
         return this;
     }
 

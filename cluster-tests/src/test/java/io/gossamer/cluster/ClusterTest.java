@@ -25,11 +25,15 @@ public abstract class ClusterTest {
         mesh.close();
     }
 
+    /** The top directory of the checkout. */
+    public static Path checkout() {
+        Path module = Path.of("").toAbsolutePath();
+        return module.endsWith("cluster-tests") ? module.getParent() : module;
+    }
+
     /** The distribution that `mvn verify` packaged just before. */
     public static Path launcher() {
-        Path module = Path.of("").toAbsolutePath();
-        Path root = module.endsWith("cluster-tests") ? module.getParent() : module;
-        Path launcher = root.resolve("node/target/gossamer/bin/gossamer");
+        Path launcher = checkout().resolve("node/target/gossamer/bin/gossamer");
         if (!Files.isExecutable(launcher)) {
             throw new IllegalStateException("no distribution at " + launcher + ": these tests run in `mvn verify`");
         }
