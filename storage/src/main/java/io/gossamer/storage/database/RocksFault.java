@@ -1,5 +1,6 @@
 package io.gossamer.storage.database;
 
+import java.util.List;
 import java.util.Locale;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -9,7 +10,16 @@ enum RocksFault {
     DAMAGE,
     NO_SPACE,
     HELD,
+    /** Intact, but in a format or with options that this build cannot use. */
+    INCOMPATIBLE,
     OTHER;
+
+    private static final List<String> ENVIRONMENT_ERRORS = List.of(
+            "permission denied",
+            "operation not permitted",
+            "too many open files",
+            "cannot allocate memory",
+            "read-only file system");
 
     static RocksFault of(RocksDBException wrong) {
         Status status = wrong.getStatus();
@@ -20,12 +30,17 @@ enum RocksFault {
         if (text.contains("while lock file") || text.contains("lock hold by")) {
             return HELD;
         }
-        if (status == null) {
+        // RocksDB reports the next two kinds as Corruption although the data is intact.
+        if (text.contains("unsupported") || text.contains("not supported")) {
+            return INCOMPATIBLE;
+        }
+        if (status == null || ENVIRONMENT_ERRORS.stream().anyMatch(text::contains)) {
             return OTHER;
         }
         return switch (status.getCode()) {
-            // A missing file is an IO error to RocksDB; unreadable options or formats are arguments and support.
-            case Corruption, NotFound, InvalidArgument, NotSupported -> DAMAGE;
+            // A missing file is an IO error to RocksDB.
+            case Corruption, NotFound -> DAMAGE;
+            case InvalidArgument, NotSupported -> INCOMPATIBLE;
             case IOError -> text.contains("no such file") ? DAMAGE : OTHER;
             default -> OTHER;
         };
@@ -33,7 +48,9 @@ enum RocksFault {
 
     /** The disk gave back other bytes than it took: at run time, the only damage that is certain. */
     static boolean isCorruption(RocksDBException wrong) {
-        return wrong.getStatus() != null && wrong.getStatus().getCode() == Status.Code.Corruption;
+        return wrong.getStatus() != null
+                && wrong.getStatus().getCode() == Status.Code.Corruption
+                && of(wrong) == DAMAGE;
     }
 
     StorageException exception(String what, RocksDBException wrong) {
@@ -42,6 +59,9 @@ enum RocksFault {
                     case DAMAGE -> "history is damaged (" + wrong.getMessage() + ")";
                     case NO_SPACE -> "the disk is full: free some space";
                     case HELD -> "another process holds the history: stop it (" + wrong.getMessage() + ")";
+                    case INCOMPATIBLE ->
+                        "it was written by another version and has been left unchanged: run that version, or move the directory away ("
+                                + wrong.getMessage() + ")";
                     case OTHER -> String.valueOf(wrong.getMessage());
                 };
         return new StorageException(what + ": " + why, wrong);

@@ -1,8 +1,10 @@
 package io.gossamer.storage.database;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
@@ -16,6 +18,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -81,6 +84,13 @@ public final class RocksHandle implements AutoCloseable {
         writeOptions = own(new WriteOptions().setSync(false));
         readOptions = own(new ReadOptions());
         try {
+            for (byte[] name : storedFamilies(directory)) {
+                // RocksDB opens all families or none. Those of a newer version are opened and otherwise left alone.
+                if (descriptors.stream().noneMatch(known -> Arrays.equals(known.getName(), name))) {
+                    descriptors.add(new ColumnFamilyDescriptor(
+                            name, own(familyOptions(Family.DEFAULT, cache).setDisableAutoCompactions(true))));
+                }
+            }
             db = RocksDB.open(options, directory.toString(), descriptors, families);
         } catch (RocksDBException wrong) {
             closeOwned();
@@ -89,6 +99,15 @@ public final class RocksHandle implements AutoCloseable {
         Iterator<ColumnFamilyHandle> opened = families.iterator();
         for (Family family : Family.values()) {
             byFamily.put(family, opened.next());
+        }
+    }
+
+    private static List<byte[]> storedFamilies(Path directory) throws RocksDBException {
+        if (!Files.exists(directory.resolve("CURRENT"))) {
+            return List.of();
+        }
+        try (Options options = new Options()) {
+            return RocksDB.listColumnFamilies(options, directory.toString());
         }
     }
 

@@ -283,7 +283,11 @@ public final class RocksStore implements AutoCloseable {
             Files.createDirectories(directory);
             quarantined.incrementAndGet();
             tally.count("quarantined");
-            LOG.error("history in {} was damaged ({}) and is now {}; it begins anew", directory, reason, aside);
+            LOG.error(
+                    "history in {} was damaged ({}) and was moved to {}; starting with an empty database",
+                    directory,
+                    reason,
+                    aside);
         } catch (IOException wrong) {
             throw new StorageException("damaged history in " + directory + " cannot be moved aside: " + wrong, wrong);
         }
