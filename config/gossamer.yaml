@@ -23,6 +23,8 @@ network:
   # cluster: gossamer                   # a name of 1 to 64 letters, digits, '.', '_' or '-'
   # The same on every node: datagrams are sealed with it. Best given as GOSSAMER_NETWORK__SECRET.
   # secret: ""                          # nothing, or 16 to 256 characters
+  # Read network.secret from this file instead.
+  # secret_file:                        # a path
   # Listen on this address only; "" is all of them.
   # bind: ""                            # an IP address or a host name, without a port
   # What others are told; set it behind NAT or with several addresses.
@@ -83,6 +85,8 @@ probe:
     # stage: off                        # one of off, accept, prefer, require
     # Shared with routers that probe too; "": made from network.secret. Best given as GOSSAMER_PROBE__AUTHENTICATION__KEY.
     # key: ""                           # nothing, or 16 to 128 characters
+    # Read probe.authentication.key from this file instead.
+    # key_file:                         # a path
 
 bandwidth:
   # Every 10 s, what the kernel knows of TCP connections to members' hosts: sends nothing, opens none.
@@ -139,3 +143,11 @@ log:
 debug:
   # Memory for membership's latest inputs, for `gossamer debug dump`: minutes of them. 400 B a member at least, or it stops. 0B: off.
   # flight_recorder: 1MiB               # a size from 0B to 64MiB
+
+config:
+  # Replace ${NAME} and ${NAME:-default} in this file's values with environment variables. $${ is a literal ${.
+  # expand_env: false                   # true or false
+
+plugins:
+  # Directory of plug-in JARs, loaded at startup. Unset: no plug-ins.
+  # directory:                          # a path

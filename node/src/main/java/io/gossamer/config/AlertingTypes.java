@@ -3,7 +3,6 @@ package io.gossamer.config;
 import io.gossamer.config.GossamerConfig.Rule;
 import io.gossamer.config.GossamerConfig.Webhook;
 import io.gossamer.config.value.HttpHeaders;
-import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.RawValue;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The two kinds of values that have an inside of their own: rule overrides and webhooks. */
 final class AlertingTypes {
@@ -39,7 +37,7 @@ final class AlertingTypes {
             @Override
             public Map<String, Rule> read(RawValue raw) throws WrongValueException {
                 Map<String, RawValue> fields = Plurals.fields(raw);
-                known(fields, names.names());
+                Plurals.requireKnown(fields, names.names());
                 Map<String, Rule> rules = new TreeMap<>();
                 for (Map.Entry<String, RawValue> field : fields.entrySet()) {
                     try {
@@ -67,7 +65,7 @@ final class AlertingTypes {
 
     private static Rule rule(RuleNames names, String rule, RawValue raw) throws WrongValueException {
         Map<String, RawValue> fields = Plurals.fields(raw);
-        known(fields, Set.of("enabled", "hold_for", "keep_firing_for", "severity", "parameters"));
+        Plurals.requireKnown(fields, Set.of("enabled", "hold_for", "keep_firing_for", "severity", "parameters"));
         Map<String, Double> parameters = new TreeMap<>();
         RawValue given = fields.get("parameters");
         if (given != null && !(given instanceof RawValue.Nothing)) {
@@ -87,7 +85,7 @@ final class AlertingTypes {
 
     private static Map<String, Double> parameters(RuleNames names, String rule, Map<String, RawValue> given)
             throws WrongValueException {
-        known(given, names.parameterNames(rule));
+        Plurals.requireKnown(given, names.parameterNames(rule));
         Map<String, Double> values = new TreeMap<>();
         for (Map.Entry<String, RawValue> field : given.entrySet()) {
             RuleNames.Parameter range = names.parameters(rule).get(field.getKey());
@@ -123,7 +121,7 @@ final class AlertingTypes {
                     return new Webhook(url.getHost(), url.toString(), Map.of(), WEBHOOK_TIMEOUT, true);
                 }
                 Map<String, RawValue> fields = Plurals.fields(raw);
-                known(fields, Set.of("name", "url", "headers", "timeout", "send_resolved"));
+                Plurals.requireKnown(fields, Set.of("name", "url", "headers", "timeout", "send_resolved"));
                 if (!(fields.get("url") instanceof Scalar given)) {
                     throw new WrongValueException(raw, "has no url");
                 }
@@ -173,20 +171,6 @@ final class AlertingTypes {
         return raw == null || raw instanceof RawValue.Nothing
                 ? Optional.empty()
                 : Optional.of(Plurals.readPart(type, name, raw));
-    }
-
-    private static void known(Map<String, RawValue> fields, java.util.Collection<String> valid)
-            throws WrongValueException {
-        for (Map.Entry<String, RawValue> field : fields.entrySet()) {
-            if (!valid.contains(field.getKey())) {
-                TreeSet<String> ordered = new TreeSet<>(valid);
-                String what = "unknown key" + Nearest.hint(field.getKey(), ordered);
-                throw new WrongValueException(
-                        field.getValue().place(),
-                        field.getKey(),
-                        what.endsWith(")") ? what : what + "; known: " + String.join(", ", ordered));
-            }
-        }
     }
 
     /** A type that only lacks reading and showing. */

@@ -8,100 +8,50 @@ import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Reads every key's value by its type, fills in defaults, checks what hangs together, and builds the record tree. */
 final class ConfigBinding {
-    private final Map<String, RawValue> raw;
-    private final HostDefaults host;
+    private final ConfigRegistry registry;
     private final Problems problems;
-    private final List<String> warnings = new ArrayList<>();
-    private final Map<String, Object> values = new HashMap<>();
+    private final List<String> warnings;
+    private final ConfigValues values;
 
-    ConfigBinding(Map<String, RawValue> raw, HostDefaults host, Problems problems) {
-        this.raw = raw;
-        this.host = host;
+    ConfigBinding(ConfigRegistry registry, Map<String, RawValue> raw, Problems problems, List<String> warnings) {
+        this.registry = registry;
         this.problems = problems;
+        this.warnings = warnings;
+        this.values = new ConfigValues(registry.declared(), raw, Place.DEFAULT, problems::add);
     }
 
-    LoadedConfig bind() throws ConfigException {
-        for (ConfigKey<?> key : keys()) {
-            read(key);
-        }
-        values.putIfAbsent(NODE_NAME.path(), host.nodeName());
-        if (!values.containsKey(NODE_DATA_DIR.path())) {
-            values.put(NODE_DATA_DIR.path(), host.dataDir(get(NODE_NAME), warnings));
-        }
-        problems.throwIfAny();
-        GossamerConfig config = tree();
-        new ConfigCoherence(config, key -> place(key), problems, warnings).check();
-        problems.throwIfAny();
-        return new LoadedConfig(config, warnings, settings());
-    }
-
-    private <T> void read(ConfigKey<T> key) {
-        RawValue given = given(key);
-        try {
-            if (given != null) {
-                values.put(key.path(), key.type().read(given));
+    LoadedConfig bind(HostDefaults host) throws ConfigException {
+        values.setIfAbsent(NODE_NAME, host::nodeName);
+        values.setIfAbsent(NODE_DATA_DIR, () -> host.dataDir(get(NODE_NAME), warnings));
+        problems.throwIfAny(warnings);
+        GossamerConfig core = tree(FeatureSettings.DEFAULTS);
+        new ConfigCoherence(core, values::place, problems, warnings).check();
+        Map<ConfigSection<?>, Object> sections = new LinkedHashMap<>();
+        for (ConfigSection<?> section : registry.sections()) {
+            try {
+                sections.put(section, section.bind(values, new FeatureSettings.Binding(core, warnings)));
+            } catch (WrongValueException wrong) {
+                problems.add(wrong);
             }
-        } catch (WrongValueException wrong) {
-            String part = wrong.part().isEmpty() ? "" : "." + wrong.part();
-            String what = key.secret() ? "wants " + key.type().describe() : wrong.getMessage();
-            problems.add(wrong.place(), key.path() + part, what);
         }
+        problems.throwIfAny(warnings);
+        List<Setting> settings = registry.writable().stream()
+                .map(key -> new Setting(key.path(), values.show(key, true), LoadedConfig.originText(values.place(key))))
+                .toList();
+        return new LoadedConfig(tree(new FeatureSettings(sections, values, warnings)), warnings, settings);
     }
 
-    /** What was given, else the default; null where that is found out at start. An empty name or directory is none. */
-    private RawValue given(ConfigKey<?> key) {
-        RawValue given = raw.get(key.path());
-        boolean foundOut = key.defaultText().isEmpty();
-        boolean blank = given instanceof RawValue.Scalar scalar && scalar.text().isBlank();
-        if (given == null || given instanceof RawValue.Nothing || foundOut && blank) {
-            return foundOut ? null : defaultOf(key);
-        }
-        return given;
-    }
-
-    static RawValue defaultOf(ConfigKey<?> key) {
-        return switch (key.defaultText()) {
-            case "[]" -> new RawValue.Sequence(List.of(), Place.DEFAULT);
-            case "{}" -> new RawValue.Mapping(Map.of(), Place.DEFAULT);
-            case "\"\"" -> new RawValue.Scalar("", Place.DEFAULT);
-            default -> new RawValue.Scalar(key.defaultText(), Place.DEFAULT);
-        };
-    }
-
-    /** Values are put by key, read by the key's own type. */
-    @SuppressWarnings("unchecked")
     private <T> T get(ConfigKey<T> key) {
-        return (T) values.get(key.path());
+        return values.find(key).orElseThrow();
     }
 
-    private Place place(ConfigKey<?> key) {
-        RawValue given = given(key);
-        return given == null ? Place.DEFAULT : given.place();
-    }
-
-    private List<Setting> settings() {
-        List<Setting> settings = new ArrayList<>();
-        for (ConfigKey<?> key : keys()) {
-            settings.add(setting(key));
-        }
-        return settings;
-    }
-
-    private <T> Setting setting(ConfigKey<T> key) {
-        T value = get(key);
-        String shown =
-                key.secret() && !"".equals(value) ? "\"********\"" : key.type().showMasked(value);
-        return new Setting(key.path(), shown, LoadedConfig.originText(place(key)));
-    }
-
-    private GossamerConfig tree() {
+    private GossamerConfig tree(FeatureSettings features) {
         return new GossamerConfig(
                 node(),
                 network(),
@@ -125,7 +75,8 @@ final class ConfigBinding {
                 new GossamerConfig.Alerting(get(ALERT_RULES), get(ALERT_WEBHOOKS), get(ALERT_REPEAT)),
                 new GossamerConfig.Api(get(API_REMOTE), get(API_FANOUT), get(API_ORIGINS), get(API_LINK_METRICS)),
                 new GossamerConfig.Logging(get(LOG_LEVEL), get(LOG_LEVELS)),
-                new GossamerConfig.Debug(get(DEBUG_FLIGHT_RECORDER)));
+                new GossamerConfig.Debug(get(DEBUG_FLIGHT_RECORDER)),
+                features);
     }
 
     private GossamerConfig.Node node() {

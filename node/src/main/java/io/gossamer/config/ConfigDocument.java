@@ -20,10 +20,10 @@ public final class ConfigDocument {
     public static String render() {
         StringBuilder out = new StringBuilder(HEADING);
         String open = "";
-        for (ConfigKey<?> key : ConfigSchema.keys()) {
+        for (ConfigKey<?> key : ConfigRegistry.INSTALLED.writable()) {
             String section = key.section();
             if (!section.equals(open)) {
-                out.append(section.contains(".") ? "" : "\n");
+                out.append(section.split("\\.", 2)[0].equals(open.split("\\.", 2)[0]) ? "" : "\n");
                 LoadedConfig.Sections.open(out, open, section);
                 open = section;
             }

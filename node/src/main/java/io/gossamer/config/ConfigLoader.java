@@ -8,6 +8,7 @@ import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.config.value.RawValue.Scalar;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +41,11 @@ public final class ConfigLoader {
             "GOSSAMER_DEBUG",
             "GOSSAMER_REQUIRE_ALL");
 
-    private ConfigLoader() {}
+    private final ConfigRegistry registry;
+
+    ConfigLoader(ConfigRegistry registry) {
+        this.registry = registry;
+    }
 
     /** @param flags dotted keys, for example {@code network.join} → {@code a,b:7401} */
     public static GossamerConfig load(Optional<Path> file, Map<String, String> environment, Map<String, String> flags)
@@ -57,13 +62,25 @@ public final class ConfigLoader {
     static LoadedConfig loadAll(
             Optional<Path> file, Map<String, String> environment, Map<String, String> flags, HostDefaults host)
             throws ConfigException {
+        return new ConfigLoader(ConfigRegistry.INSTALLED).read(file, environment, flags, host);
+    }
+
+    LoadedConfig read(
+            Optional<Path> file, Map<String, String> environment, Map<String, String> flags, HostDefaults host)
+            throws ConfigException {
         Problems problems = new Problems();
         Map<String, RawValue> raw = new TreeMap<>();
-        file.flatMap(path -> new YamlSource(path, problems).read()).ifPresent(root -> flatten("", root, raw, problems));
+        file.flatMap(path -> YamlSource.read(path, problems)).ifPresent(root -> flatten("", root, raw, problems));
         new TreeMap<>(environment).forEach((name, value) -> fromEnvironment(name, value, raw, problems));
         new TreeMap<>(flags)
                 .forEach((key, value) -> put(key, new Scalar(value, new Place(Origin.FLAG, "flag")), raw, problems));
-        return new ConfigBinding(raw, host, problems).bind();
+        List<String> warnings = new ArrayList<>();
+        // An invalid value of this key is reported by the binding, along with all others.
+        boolean expand = new ConfigValues(List.of(Placeholders.EXPAND), raw, Place.DEFAULT, wrong -> {})
+                .find(Placeholders.EXPAND)
+                .orElse(false);
+        raw.replaceAll(new Placeholders(environment, expand, "set config.expand_env: true", problems, warnings)::apply);
+        return new ConfigBinding(registry, raw, problems, warnings).bind(host);
     }
 
     /** Where a configuration is looked for when none is named: GOSSAMER_CONFIG, the user's, the host's. */
@@ -79,14 +96,14 @@ public final class ConfigLoader {
         return places.stream().filter(Files::isRegularFile).findFirst();
     }
 
-    private static void flatten(String path, Mapping mapping, Map<String, RawValue> raw, Problems problems) {
+    private void flatten(String path, Mapping mapping, Map<String, RawValue> raw, Problems problems) {
         mapping.fields().forEach((name, value) -> {
             String key = path.isEmpty() ? name : path + "." + name;
             if (isKey(key)) {
                 raw.merge(key, value, RawValue::overlay);
             } else if (!isSection(key)) {
                 Set<String> valid = names();
-                ConfigSchema.keys().forEach(known -> valid.add(known.section()));
+                registry.writable().forEach(known -> valid.add(known.section()));
                 problems.unknown(value.place(), key, valid);
             } else if (value instanceof Mapping section) {
                 flatten(key, section, raw, problems);
@@ -96,7 +113,7 @@ public final class ConfigLoader {
         });
     }
 
-    private static void fromEnvironment(String name, String value, Map<String, RawValue> raw, Problems problems) {
+    private void fromEnvironment(String name, String value, Map<String, RawValue> raw, Problems problems) {
         if (!name.startsWith(PREFIX) || isForeign(name)) {
             return;
         }
@@ -105,7 +122,7 @@ public final class ConfigLoader {
         Optional<String> owner = owner(key);
         if (owner.isPresent()) {
             put(key, scalar, raw, problems);
-        } else {
+        } else if (raw.values().stream().noneMatch(given -> Placeholders.mentions(given, name))) {
             Set<String> variables = new TreeSet<>();
             names().forEach(word -> variables.add(variable(word)));
             problems.unknownVariable(scalar.place(), name, variables);
@@ -113,8 +130,9 @@ public final class ConfigLoader {
     }
 
     /** Kubernetes gives every container of a namespace such variables for a service called "gossamer". */
-    private static boolean isForeign(String name) {
+    private boolean isForeign(String name) {
         return OTHER_VARIABLES.contains(name)
+                || registry.isOtherVariable(name)
                 || name.startsWith("GOSSAMER_TEST_")
                 || name.matches("GOSSAMER_SERVICE_(HOST|PORT)(_.*)?|GOSSAMER_PORT(_\\d+_(TCP|UDP|SCTP)(_.*)?)?");
     }
@@ -123,7 +141,7 @@ public final class ConfigLoader {
         return PREFIX + key.replace(".", "__").toUpperCase(Locale.ROOT);
     }
 
-    private static void put(String key, Scalar value, Map<String, RawValue> raw, Problems problems) {
+    private void put(String key, Scalar value, Map<String, RawValue> raw, Problems problems) {
         Optional<String> owner = owner(key);
         if (owner.isEmpty()) {
             problems.unknown(value.place(), key, names());
@@ -149,8 +167,8 @@ public final class ConfigLoader {
     }
 
     /** The key itself, or the one whose value has the part that is named. */
-    private static Optional<String> owner(String key) {
-        for (ConfigKey<?> known : ConfigSchema.keys()) {
+    private Optional<String> owner(String key) {
+        for (ConfigKey<?> known : registry.writable()) {
             boolean part = known.type().hasParts() && key.startsWith(known.path() + ".");
             if (known.path().equals(key) || part) {
                 return Optional.of(known.path());
@@ -159,17 +177,17 @@ public final class ConfigLoader {
         return Optional.empty();
     }
 
-    private static boolean isKey(String key) {
+    private boolean isKey(String key) {
         return names().contains(key);
     }
 
-    private static boolean isSection(String key) {
+    private boolean isSection(String key) {
         return names().stream().anyMatch(name -> name.startsWith(key + "."));
     }
 
-    private static Set<String> names() {
+    private Set<String> names() {
         Set<String> names = new TreeSet<>();
-        ConfigSchema.keys().forEach(key -> names.add(key.path()));
+        registry.writable().forEach(key -> names.add(key.path()));
         return names;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Every key that exists: the one list from which files are read, {@code config dump} is printed and config/gossamer.yaml is
+ * The core keys. From these and the registered {@link ConfigSection}s, files are read, {@code config dump} is printed and config/gossamer.yaml is
  * written. Order here is order there.
  */
 final class ConfigSchema {
@@ -61,12 +61,12 @@ final class ConfigSchema {
             NAME,
             "gossamer",
             "Meshes of another name are refused; name staging and production apart.");
-    static final ConfigKey<String> NETWORK_SECRET = add(new ConfigKey<>(
-            "network.secret",
-            Scalars.text("nothing, or 16 to 256 characters", "|\\P{Cntrl}{16,256}"),
-            "\"\"",
-            "The same on every node: datagrams are sealed with it. Best given as GOSSAMER_NETWORK__SECRET.",
-            true));
+    static final ConfigKey<String> NETWORK_SECRET = add(ConfigKey.of(
+                    "network.secret",
+                    Scalars.text("nothing, or 16 to 256 characters", "|\\P{Cntrl}{16,256}"),
+                    "\"\"",
+                    "The same on every node: datagrams are sealed with it. Best given as GOSSAMER_NETWORK__SECRET.")
+            .asSecret());
     static final ConfigKey<Optional<String>> NETWORK_BIND =
             key("network.bind", Scalars.host(), "\"\"", "Listen on this address only; \"\" is all of them.");
     static final ConfigKey<Optional<String>> NETWORK_ADVERTISE = key(
@@ -179,12 +179,12 @@ final class ConfigSchema {
             Scalars.word(List.of("off", "accept", "prefer", "require")),
             "off",
             "Goes through the mesh word by word, each on all nodes before the next; see docs/security.md.");
-    static final ConfigKey<String> PROBE_KEY = add(new ConfigKey<>(
-            "probe.authentication.key",
-            Scalars.text("nothing, or 16 to 128 characters", "|\\P{Cntrl}{16,128}"),
-            "\"\"",
-            "Shared with routers that probe too; \"\": made from network.secret. Best given as GOSSAMER_PROBE__AUTHENTICATION__KEY.",
-            true));
+    static final ConfigKey<String> PROBE_KEY = add(ConfigKey.of(
+                    "probe.authentication.key",
+                    Scalars.text("nothing, or 16 to 128 characters", "|\\P{Cntrl}{16,128}"),
+                    "\"\"",
+                    "Shared with routers that probe too; \"\": made from network.secret. Best given as GOSSAMER_PROBE__AUTHENTICATION__KEY.")
+            .asSecret());
 
     static final ConfigKey<Boolean> BANDWIDTH_PASSIVE = key(
             "bandwidth.passive",
@@ -299,7 +299,7 @@ final class ConfigSchema {
     private ConfigSchema() {}
 
     private static <T> ConfigKey<T> key(String path, ValueType<T> type, String defaultText, String advice) {
-        return add(new ConfigKey<>(path, type, defaultText, advice, false));
+        return add(ConfigKey.of(path, type, defaultText, advice));
     }
 
     private static <T> ConfigKey<T> add(ConfigKey<T> key) {

@@ -24,7 +24,46 @@ public record GossamerConfig(
         Alerting alerting,
         Api api,
         Logging log,
-        Debug debug) {
+        Debug debug,
+        FeatureSettings features) {
+    /** A configuration with every feature section at its defaults. */
+    public GossamerConfig(
+            Node node,
+            Network network,
+            Membership membership,
+            Probe probe,
+            Bandwidth bandwidth,
+            History history,
+            Raft raft,
+            Alerting alerting,
+            Api api,
+            Logging log,
+            Debug debug) {
+        this(
+                node,
+                network,
+                membership,
+                probe,
+                bandwidth,
+                history,
+                raft,
+                alerting,
+                api,
+                log,
+                debug,
+                FeatureSettings.DEFAULTS);
+    }
+
+    /** Returns a feature's typed configuration. */
+    public <T> T section(ConfigSection<T> section) {
+        return features.get(section, this);
+    }
+
+    /** The warnings raised when this configuration was loaded. */
+    public List<String> warnings() {
+        return features.warnings();
+    }
+
     /** {@code node}: who this is. Empty name: the host's name. */
     public record Node(String name, Zone zone, Map<String, String> tags, Path dataDir) {}
 

@@ -4,7 +4,6 @@ import io.gossamer.config.value.RawValue.Origin;
 import io.gossamer.config.value.RawValue.Place;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * A checked configuration with where each value comes from.
@@ -23,7 +22,7 @@ public record LoadedConfig(GossamerConfig config, List<String> warnings, List<Se
     public record Setting(String key, String shown, String origin) {
         /** As a tree: Boolean, Number, String, or List and Map of these. */
         public Object value() {
-            return new Load(LoadSettings.builder().build()).loadFromString(shown);
+            return new Load(YamlSource.settings(shown)).loadFromString(shown);
         }
     }
 

@@ -2,6 +2,7 @@ package io.gossamer.config;
 
 import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.RawValue.Place;
+import io.gossamer.config.value.ValueType.WrongValueException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +17,10 @@ final class Problems {
 
     void add(Place place, String key, String what) {
         add(place.where() + ": " + (key.isEmpty() ? "" : key + ": ") + what);
+    }
+
+    void add(WrongValueException wrong) {
+        add(wrong.place(), wrong.part(), wrong.getMessage());
     }
 
     void unknownVariable(Place place, String name, Collection<String> variables) {
@@ -50,11 +55,18 @@ final class Problems {
         return lines.isEmpty();
     }
 
-    void throwIfAny() throws ConfigException {
+    /** Includes each warning about a line that also has an error, since it often names the cause. */
+    void throwIfAny(List<String> warnings) throws ConfigException {
         if (lines.isEmpty()) {
             return;
         }
         List<String> all = new ArrayList<>(lines);
+        for (String warning : warnings) {
+            String place = warning.split(": ", 2)[0] + ": ";
+            if (lines.stream().anyMatch(line -> line.startsWith(place))) {
+                all.add(warning);
+            }
+        }
         if (dropped > 0) {
             all.add("and " + dropped + " more");
         }

@@ -29,6 +29,7 @@ public final class Restart {
         add(keys, "api.allowed_origins", api.allowedOrigins(), before.api().allowedOrigins());
         add(keys, "api.link_metrics", api.linkMetrics(), before.api().linkMetrics());
         add(keys, "debug", wanted.debug(), before.debug());
+        keys.addAll(wanted.features().needingRestart(before.features()));
         return keys;
     }
 

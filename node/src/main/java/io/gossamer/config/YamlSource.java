@@ -1,6 +1,5 @@
 package io.gossamer.config;
 
-import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.RawValue.Mapping;
 import io.gossamer.config.value.RawValue.Nothing;
@@ -8,16 +7,16 @@ import io.gossamer.config.value.RawValue.Origin;
 import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.RawValue.Sequence;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.TextFiles;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -37,33 +36,58 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Reads a YAML file into {@link RawValue}s with their lines. Anything that is no plain tree is an error with its line. */
 final class YamlSource {
-    static final int FILE_BYTES_MAX = 1 << 20;
-    static final int DEPTH_MAX = 12;
+    static final int FILE_BYTES_MAX = TextFiles.BYTES_MAX;
+    static final int DEPTH_MAX = 32;
 
-    private static final LoadSettings SETTINGS =
-            LoadSettings.builder().setCodePointLimit(FILE_BYTES_MAX).build();
+    /** In brackets or braces, but not IPv6 addresses such as {@code [::1]:7401,[::2]}. */
+    private static final Pattern INLINE = Pattern.compile("(?s)\\{.*}|\\[(?![0-9A-Fa-f]*:[0-9A-Fa-f]*:).*]");
 
-    private final Path file;
+    private final Place source;
     private final Problems problems;
 
-    YamlSource(Path file, Problems problems) {
-        this.file = file;
+    private YamlSource(Place source, Problems problems) {
+        this.source = source;
         this.problems = problems;
     }
 
-    /** Empty when the file says nothing, or when it could not be read: then the problem is noted. */
-    Optional<Mapping> read() {
-        Optional<String> text = text();
-        if (text.isEmpty()) {
+    /** Empty if the file has no content or cannot be read; the latter is added to {@code problems}. */
+    static Optional<Mapping> read(Path file, Problems problems) {
+        YamlSource yaml = new YamlSource(new Place(Origin.FILE, file.toString()), problems);
+        try {
+            return yaml.parse(TextFiles.read(file)).flatMap(yaml::rootMapping);
+        } catch (IOException unreadable) {
+            problems.add(yaml.source, "", unreadable.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** Parses a list or mapping that a flag, variable or default gives as one line of YAML. Other values pass through. */
+    static RawValue inline(RawValue raw) throws WrongValueException {
+        if (raw.place().origin() == Origin.FILE
+                || !(raw instanceof Scalar scalar)
+                || !INLINE.matcher(scalar.text().strip()).matches()) {
+            return raw;
+        }
+        Problems problems = new Problems();
+        return new YamlSource(raw.place(), problems)
+                .parse(scalar.text())
+                .filter(parsed -> problems.isEmpty())
+                .orElseThrow(() -> new WrongValueException(raw, "is not a valid YAML list or mapping"));
+    }
+
+    /** One buffer holds the whole text: the parser fails on a surrogate pair that straddles two buffers. */
+    static LoadSettings settings(String text) {
+        return LoadSettings.builder().setBufferSize(text.length() + 1).build();
+    }
+
+    private Optional<RawValue> parse(String text) {
         try {
-            return isPlainTree(text.get())
-                    ? new Compose(SETTINGS).composeString(text.get()).flatMap(this::rootMapping)
+            return isPlainTree(text)
+                    ? new Compose(settings(text)).composeString(text).map(this::convert)
                     : Optional.empty();
         } catch (MarkedYamlEngineException wrong) {
             int line = wrong.getProblemMark().map(Mark::getLine).orElse(0);
-            problems.add(place(line), "", "not YAML: " + plain(wrong.getProblem(), text.get(), line));
+            problems.add(place(line), "", "not YAML: " + plain(wrong.getProblem(), text, line));
         } catch (YamlEngineException wrong) {
             problems.add(
                     place(0),
@@ -76,7 +100,7 @@ final class YamlSource {
     /** Looked at as a stream of events first: composing is recursive and would follow any depth and any alias. */
     private boolean isPlainTree(String text) {
         int depth = 0;
-        for (Event event : new Parse(SETTINGS).parseString(text)) {
+        for (Event event : new Parse(settings(text)).parseString(text)) {
             int line = event.getStartMark().map(Mark::getLine).orElse(0);
             if (event instanceof AliasEvent) {
                 problems.add(place(line), "", "anchors and aliases are not taken here");
@@ -91,33 +115,13 @@ final class YamlSource {
         return true;
     }
 
-    private Optional<String> text() {
-        try {
-            if (Files.isDirectory(file)) {
-                problems.add(whole(), "", "is a directory, not a file");
-            } else if (Files.size(file) > FILE_BYTES_MAX) {
-                problems.add(whole(), "", "larger than " + Quantity.show((long) FILE_BYTES_MAX));
-            } else {
-                return Optional.of(Files.readString(file));
-            }
-        } catch (NoSuchFileException missing) {
-            problems.add(whole(), "", "no such file");
-        } catch (CharacterCodingException notText) {
-            problems.add(whole(), "", "not UTF-8 text");
-        } catch (IOException unreadable) {
-            problems.add(whole(), "", "cannot be read: " + unreadable.getMessage());
-        }
-        return Optional.empty();
-    }
-
     private static String plain(String problem, String text, int line) {
         List<String> lines = text.lines().toList();
         boolean tab = line < lines.size() && lines.get(line).matches("\\s*\\t.*");
         return tab ? "a tab indents this line: use spaces" : problem;
     }
 
-    private Optional<Mapping> rootMapping(Node root) {
-        RawValue raw = convert(root);
+    private Optional<Mapping> rootMapping(RawValue raw) {
         if (raw instanceof Mapping mapping) {
             return Optional.of(mapping);
         }
@@ -172,10 +176,6 @@ final class YamlSource {
     }
 
     private Place place(int line) {
-        return new Place(Origin.FILE, file + ":" + (line + 1));
-    }
-
-    private Place whole() {
-        return new Place(Origin.FILE, file.toString());
+        return source.origin() == Origin.FILE ? new Place(Origin.FILE, source.where() + ":" + (line + 1)) : source;
     }
 }

@@ -39,12 +39,11 @@ class ConfigDocumentTest {
 
     @Test
     void everyLineUncommentedChangesNothing() throws Exception {
-        String text = Files.readString(FILE).replaceAll("(?m)^( +)# (?=[a-z_]+:.* # )", "$1");
+        String text = Files.readString(FILE).replaceAll("(?m)^( +)# (?=[a-z0-9_]+:.* # )", "$1");
         Path open = Files.writeString(dir.resolve("open.yaml"), text);
 
-        assertThat(text.lines().filter(line -> line.matches(" +[a-z_]+:.*")).count())
-                .as("each key and the sections network.ports and probe.authentication")
-                .isEqualTo(ConfigSchema.keys().size() + 2);
+        assertThat(text.lines().filter(line -> line.matches(" +[a-z0-9_]+:.* # .*")))
+                .hasSameSizeAs(ConfigRegistry.INSTALLED.writable());
         assertThat(load(open)).isEqualTo(defaults());
     }
 
@@ -66,9 +65,11 @@ class ConfigDocumentTest {
         }
         LoadedConfig loaded = ConfigLoader.loadAll(Optional.empty(), Map.of(), flags);
 
-        for (LoadedConfig.Setting setting : loaded.settings()) {
-            assertThat(setting.origin()).as(setting.key()).isEqualTo("flag");
-        }
+        assertThat(loaded.settings().stream()
+                        .filter(setting -> setting.origin().equals("flag"))
+                        .map(LoadedConfig.Setting::key))
+                .containsExactlyElementsOf(
+                        ConfigSchema.keys().stream().map(ConfigKey::path).toList());
         List<Object> changed = new ArrayList<>();
         List<Object> plain = new ArrayList<>();
         values(loaded.config(), changed);
@@ -97,7 +98,7 @@ class ConfigDocumentTest {
             String key = prefix + name.replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT);
             if (isSection(component.getType())) {
                 leaves(key + ".", component.getType(), out);
-            } else {
+            } else if (component.getType() != FeatureSettings.class) {
                 out.add(key);
             }
         }
@@ -108,7 +109,7 @@ class ConfigDocumentTest {
             Object value = component.getAccessor().invoke(section);
             if (isSection(component.getType())) {
                 values(value, out);
-            } else {
+            } else if (component.getType() != FeatureSettings.class) {
                 out.add(value);
             }
         }

@@ -5,10 +5,12 @@ import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.RawValue.Sequence;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Lists and maps of single values. On one line, as in a variable or a flag: {@code a,b} and {@code k=v,k=v}. */
 public final class Plurals {
@@ -50,6 +52,11 @@ public final class Plurals {
             @Override
             public String describe() {
                 return "a list, each " + item.describe();
+            }
+
+            @Override
+            public boolean isCollection() {
+                return true;
             }
         };
     }
@@ -151,6 +158,20 @@ public final class Plurals {
             return type.read(raw);
         } catch (WrongValueException wrong) {
             throw wrong.within(name);
+        }
+    }
+
+    /** Rejects the first field whose name is not valid, suggesting the nearest one. */
+    public static void requireKnown(Map<String, RawValue> fields, Collection<String> valid) throws WrongValueException {
+        for (Map.Entry<String, RawValue> field : fields.entrySet()) {
+            if (!valid.contains(field.getKey())) {
+                TreeSet<String> ordered = new TreeSet<>(valid);
+                String what = "unknown key" + Nearest.hint(field.getKey(), ordered);
+                throw new WrongValueException(
+                        field.getValue().place(),
+                        field.getKey(),
+                        what.endsWith(")") ? what : what + "; known: " + String.join(", ", ordered));
+            }
         }
     }
 }

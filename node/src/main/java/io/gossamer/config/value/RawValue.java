@@ -1,8 +1,10 @@
 package io.gossamer.config.value;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A value as it was written, with the place where it stands; not yet checked. */
 public sealed interface RawValue {
@@ -19,6 +21,11 @@ public sealed interface RawValue {
     /** {@code where} is {@code file:line}, or the name of the environment variable or flag. */
     record Place(Origin origin, String where) {
         public static final Place DEFAULT = new Place(Origin.DEFAULT, "default");
+
+        /** The file that this place is in, if any. */
+        public Optional<Path> file() {
+            return origin == Origin.FILE ? Optional.of(Path.of(where.replaceFirst(":\\d+$", ""))) : Optional.empty();
+        }
     }
 
     record Scalar(String text, Place place) implements RawValue {}

@@ -26,6 +26,10 @@ public final class Scalars {
         return new ValueType<>() {
             @Override
             public T read(RawValue raw) throws WrongValueException {
+                if (raw instanceof RawValue.Nothing) {
+                    throw new WrongValueException(
+                            raw, "has no value; expected " + description + " (empty text is written \"\")");
+                }
                 if (!(raw instanceof RawValue.Scalar scalar)) {
                     throw new WrongValueException(raw, "wants " + description + ", not a list or a mapping");
                 }
@@ -151,6 +155,60 @@ public final class Scalars {
                 path -> quote(path.toString()));
     }
 
+    /** An absolute path. A relative path in a file is resolved against that file's directory. */
+    public static ValueType<Path> path() {
+        ValueType<Path> written = of("a path", Path::of, path -> quote(path.toString()));
+        return new ValueType<>() {
+            @Override
+            public Path read(RawValue raw) throws WrongValueException {
+                Path path = written.read(raw);
+                return raw.place()
+                        .file()
+                        .map(file -> file.resolveSibling(path))
+                        .orElse(path)
+                        .toAbsolutePath();
+            }
+
+            @Override
+            public String show(Path path) {
+                return written.show(path);
+            }
+
+            @Override
+            public String describe() {
+                return written.describe();
+            }
+        };
+    }
+
+    /** Any text on one line, trimmed. */
+    public static ValueType<String> line() {
+        return text("text on one line", "\\P{Cntrl}*");
+    }
+
+    /** Any text, with line breaks and surrounding white space preserved. */
+    public static ValueType<String> verbatim(int lengthMax) {
+        return new ValueType<>() {
+            @Override
+            public String read(RawValue raw) throws WrongValueException {
+                if (raw instanceof RawValue.Scalar scalar && scalar.text().length() <= lengthMax) {
+                    return scalar.text();
+                }
+                throw new WrongValueException(raw, "expected " + describe());
+            }
+
+            @Override
+            public String show(String text) {
+                return quote(text);
+            }
+
+            @Override
+            public String describe() {
+                return "text of at most " + lengthMax + " characters";
+            }
+        };
+    }
+
     /** Plain where YAML and {@link RawValue} leave it alone, else in double quotes. */
     public static String quote(String text) {
         if (PLAIN.matcher(text).matches() && !LOOKS_TYPED.matcher(text).matches() && !text.endsWith(":")) {
@@ -160,7 +218,7 @@ public final class Scalars {
         for (char c : text.toCharArray()) {
             if (c == '"' || c == '\\') {
                 quoted.append('\\').append(c);
-            } else if (c < 0x20 || c == 0x7f) {
+            } else if (Character.isISOControl(c)) {
                 quoted.append(String.format("\\x%02x", (int) c));
             } else {
                 quoted.append(c);

@@ -21,6 +21,11 @@ public interface ValueType<T> {
         return false;
     }
 
+    /** Whether a flag or variable may give the value as one line of YAML in brackets or braces. */
+    default boolean isCollection() {
+        return hasParts();
+    }
+
     /** A value that cannot be; the place is that of the offending part. */
     final class WrongValueException extends Exception {
         private static final long serialVersionUID = 1L;

@@ -1,0 +1,73 @@
+package io.gossamer.text;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Reads user-supplied text the same way whichever editor saved it: UTF-8 or UTF-16, with any byte order mark and line ends. */
+public final class TextFiles {
+    /** Applies to pipes and devices as well as to regular files. */
+    public static final int BYTES_MAX = 1 << 20;
+
+    private TextFiles() {}
+
+    /**
+     * Returns the text with LF line ends and no byte order mark.
+     *
+     * @throws IOException with a message for the user that does not repeat the path
+     */
+    public static String read(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException("is a directory, not a file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new IOException("larger than 1MiB");
+            }
+            return decode(bytes);
+        } catch (NoSuchFileException missing) {
+            throw new IOException("no such file", missing);
+        } catch (AccessDeniedException denied) {
+            throw new IOException("permission denied", denied);
+        }
+    }
+
+    /** Like {@link #read}, for bytes already in memory. */
+    public static String decode(byte[] bytes) throws IOException {
+        CharBuffer decoded = CharBuffer.allocate(bytes.length);
+        boolean malformed = charset(bytes)
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), decoded, true)
+                .isError();
+        String text = decoded.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
+        if (malformed) {
+            long line = 1 + text.chars().filter(c -> c == '\n').count();
+            throw new IOException("line " + line + " is not UTF-8 or UTF-16 text; save the file as UTF-8");
+        }
+        int start = text.startsWith("\uFEFF") ? 1 : 0;
+        int end = text.length() - (text.endsWith("\032") ? 1 : 0); // the end-of-file mark of DOS tools
+        return text.substring(start, end);
+    }
+
+    private static Charset charset(byte[] bytes) {
+        if (bytes.length >= 2) {
+            int first = bytes[0] & 0xff;
+            int second = bytes[1] & 0xff;
+            if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
+                return StandardCharsets.UTF_16LE;
+            }
+            if ((first == 0xfe && second == 0xff) || (first == 0 && second != 0)) {
+                return StandardCharsets.UTF_16BE;
+            }
+        }
+        return StandardCharsets.UTF_8;
+    }
+}
