@@ -3,6 +3,7 @@ package io.gossamer.config.value;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.Zone;
+import io.gossamer.text.Url;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -179,6 +180,11 @@ public final class Scalars {
                 return written.describe();
             }
         };
+    }
+
+    /** An HTTP or HTTPS URL, masked in dumps. */
+    public static ValueType<Url> url() {
+        return new HttpUrl();
     }
 
     /** Any text on one line, trimmed. */
