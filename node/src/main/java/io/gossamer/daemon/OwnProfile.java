@@ -1,6 +1,7 @@
 package io.gossamer.daemon;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.model.Capability;
 import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
 import java.util.Optional;
@@ -16,7 +17,15 @@ final class OwnProfile {
     static OwnProfile of(
             GossamerConfig.Node node, String host, NodePorts ports, String version, long startedUnixMillis) {
         return new OwnProfile(new NodeProfile(
-                node.name(), node.zone(), host, ports, node.tags(), version, startedUnixMillis, Optional.empty()));
+                node.name(),
+                node.zone(),
+                host,
+                ports,
+                node.tags(),
+                version,
+                startedUnixMillis,
+                Optional.empty(),
+                Capability.all()));
     }
 
     NodeProfile get() {
@@ -41,7 +50,8 @@ final class OwnProfile {
                 node.tags(),
                 current.version(),
                 current.startedUnixMillis(),
-                current.raftSeat());
+                current.raftSeat(),
+                current.capabilities());
         return current;
     }
 
@@ -54,7 +64,8 @@ final class OwnProfile {
                 before.tags(),
                 before.version(),
                 before.startedUnixMillis(),
-                seat);
+                seat,
+                before.capabilities());
         return current;
     }
 }

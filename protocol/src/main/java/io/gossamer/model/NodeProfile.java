@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param host the advertised IP literal; each service is at this host and its port
  * @param raftSeat present while it runs a Raft server of the mesh's group
  * @param tags at most 16, each key and value at most 64 characters, ordered
+ * @param capabilities bits of {@link Capability}, including those that this build does not know
  */
 public record NodeProfile(
         String name,
@@ -21,7 +22,8 @@ public record NodeProfile(
         Map<String, String> tags,
         String version,
         long startedUnixMillis,
-        Optional<RaftSeat> raftSeat) {
+        Optional<RaftSeat> raftSeat,
+        long capabilities) {
     public static final int TAGS_MAX = 16;
     public static final int TEXT_MAX = 64;
 
@@ -44,6 +46,23 @@ public record NodeProfile(
             throw new IllegalArgumentException("at most " + TAGS_MAX + " tags");
         }
         tags = java.util.Collections.unmodifiableMap(new TreeMap<>(tags));
+    }
+
+    /** A profile that advertises no capabilities. */
+    public NodeProfile(
+            String name,
+            Zone zone,
+            String host,
+            NodePorts ports,
+            Map<String, String> tags,
+            String version,
+            long startedUnixMillis,
+            Optional<RaftSeat> raftSeat) {
+        this(name, zone, host, ports, tags, version, startedUnixMillis, raftSeat, 0);
+    }
+
+    public boolean supports(Capability capability) {
+        return (capabilities & capability.mask()) != 0;
     }
 
     /** Of name, zone and tags, as they are sent. */

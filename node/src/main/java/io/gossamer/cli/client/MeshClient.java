@@ -7,23 +7,31 @@ import io.gossamer.proto.InstrumentsGrpc;
 import io.gossamer.proto.InstrumentsGrpc.InstrumentsBlockingStub;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.MeshGrpc.MeshBlockingStub;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import io.netty.handler.codec.http2.Http2Exception;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** One daemon as a command sees it: calls with a deadline, failures as messages with a next step. Any thread may call. */
 public final class MeshClient implements AutoCloseable {
     private final Endpoint endpoint;
     private final Duration timeout;
     private final MeshBlockingStub stub;
-    private final LeanChannel channel;
+    private final DaemonChannel channel;
 
     private MeshClient(Endpoint endpoint, Duration timeout) {
         this.endpoint = endpoint;
         this.timeout = timeout;
-        this.channel = new LeanChannel(endpoint);
+        this.channel = new DaemonChannel(endpoint);
         this.stub = MeshGrpc.newBlockingStub(channel);
     }
 
@@ -33,6 +41,53 @@ public final class MeshClient implements AutoCloseable {
 
     public Endpoint endpoint() {
         return endpoint;
+    }
+
+    /** Calls a unary method of any service within the command's timeout. */
+    public <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+        return call(method, request, timeout);
+    }
+
+    public <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration within) {
+        try {
+            return ClientCalls.blockingUnaryCall(channel, method, deadline(within), request);
+        } catch (StatusRuntimeException failed) {
+            throw explained(failed, within);
+        }
+    }
+
+    /** Reads a server stream, without a deadline, until it ends or {@code reader} returns false. */
+    public <Q, R> void stream(MethodDescriptor<Q, R> method, Q request, Predicate<R> reader) {
+        read(method, request, CallOptions.DEFAULT, timeout, reader);
+    }
+
+    /** Reads a server stream that must end within the given time. */
+    public <Q, R> void stream(MethodDescriptor<Q, R> method, Q request, Duration within, Predicate<R> reader) {
+        read(method, request, deadline(within), within, reader);
+    }
+
+    private <Q, R> void read(
+            MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration within, Predicate<R> reader) {
+        try (Context.CancellableContext scope = Context.current().withCancellation()) {
+            scope.run(() -> {
+                Iterator<R> replies = ClientCalls.blockingServerStreamingCall(channel, method, options, request);
+                boolean wanted = true;
+                while (wanted && replies.hasNext()) {
+                    wanted = reader.test(replies.next());
+                }
+            });
+        } catch (StatusRuntimeException failed) {
+            throw explained(failed, within);
+        }
+    }
+
+    /** For generated stubs, such as those of client streams. Pass their failures to {@link #explained}. */
+    public Channel channel() {
+        return channel;
+    }
+
+    private static CallOptions deadline(Duration within) {
+        return CallOptions.DEFAULT.withDeadlineAfter(Math.max(1, within.toMillis()), TimeUnit.MILLISECONDS);
     }
 
     /** One call, and its whole answer. */
@@ -75,12 +130,23 @@ public final class MeshClient implements AutoCloseable {
     private CommandException explained(StatusRuntimeException failed, Duration within) {
         Status status = failed.getStatus();
         String text = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
+        if (status.getCause() instanceof Http2Exception stranger) {
+            // Netty quotes the first bytes in hex; these are "HTTP/".
+            String protocol = String.valueOf(stranger.getMessage()).contains("485454502f")
+                    ? "that port speaks HTTP/1.1, not gRPC"
+                    : "the reply is not HTTP/2";
+            return new CommandException(
+                    ExitCode.NO_DAEMON,
+                    "no daemon answers at " + endpoint + ": " + protocol
+                            + "; --at needs a daemon's gRPC port (default 7404)",
+                    failed);
+        }
         return switch (status.getCode()) {
             case UNAVAILABLE -> new CommandException(ExitCode.NO_DAEMON, unavailable(status, text), failed);
             case DEADLINE_EXCEEDED ->
                 new CommandException(
                         ExitCode.TIMED_OUT,
-                        text.equals(LeanCall.LATE)
+                        isOwnDeadline(text)
                                 ? "no answer from " + endpoint + " within " + within.toMillis() / 1e3
                                         + " s: ask again with a longer --timeout, or another node with --at"
                                 : text, // it did answer: another node, which it asked for us, did not
@@ -95,22 +161,21 @@ public final class MeshClient implements AutoCloseable {
                         "the daemon at " + endpoint + " does not know this call: it may be older than this command, "
                                 + "or another service (" + text + ")",
                         failed);
-            case INTERNAL ->
-                status.getCause() instanceof MalformedReplyException stranger
-                        ? new CommandException(
-                                ExitCode.NO_DAEMON,
-                                "no daemon answers at " + endpoint + ": " + stranger.getMessage()
-                                        + "; --at wants a daemon's gRPC port, 7404 unless configured",
-                                failed)
-                        : new CommandException(ExitCode.FAILED, "asking " + endpoint + " failed: " + text, failed);
+            case CANCELLED ->
+                new CommandException(ExitCode.NO_DAEMON, "the daemon at " + endpoint + " cancelled the call", failed);
             default -> new CommandException(ExitCode.FAILED, "asking " + endpoint + " failed: " + text, failed);
         };
+    }
+
+    /** Distinguishes gRPC's own deadline from a daemon's report that another node timed out. */
+    private static boolean isOwnDeadline(String description) {
+        return description.contains("CallOptions deadline") || description.startsWith("ClientCall ");
     }
 
     /** Nobody there is the common case and gets the plainest words; a daemon's own "unavailable" speaks for itself. */
     private String unavailable(Status status, String text) {
         Throwable cause = status.getCause();
-        if (cause == null) {
+        if (cause == null && !text.startsWith("Network closed") && !text.contains("GOAWAY")) {
             return text;
         }
         if (cause instanceof java.net.UnknownHostException) {
@@ -124,6 +189,6 @@ public final class MeshClient implements AutoCloseable {
 
     @Override
     public void close() {
-        // every call closes its own connection
+        channel.close();
     }
 }

@@ -20,6 +20,7 @@ final class DemoNode {
     private final String name;
     private final String host;
     private final int portBase;
+    private MeshClient client;
     private final Path directory;
     private final List<String> arguments = new ArrayList<>();
     private volatile Process process;
@@ -128,8 +129,11 @@ final class DemoNode {
         }
     }
 
-    MeshClient client() {
-        return MeshClient.to(new Endpoint(host, portBase + 3), ASK_MAX);
+    synchronized MeshClient client() {
+        if (client == null) {
+            client = MeshClient.to(new Endpoint(host, portBase + 3), ASK_MAX);
+        }
+        return client;
     }
 
     Path log() {

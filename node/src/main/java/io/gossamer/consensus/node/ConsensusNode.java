@@ -1,6 +1,7 @@
 package io.gossamer.consensus.node;
 
 import io.gossamer.consensus.AppliedState;
+import io.gossamer.consensus.CapabilityGuard;
 import io.gossamer.consensus.CommandLog;
 import io.gossamer.consensus.ConsensusSetup;
 import io.gossamer.consensus.GroupKey;
@@ -359,6 +360,12 @@ public final class ConsensusNode implements CommandLog {
 
     @Override
     public CompletableFuture<Long> propose(byte[] command) {
+        Optional<String> refusal =
+                CapabilityGuard.refusal(command, view(), setup.membership().get());
+        if (refusal.isPresent()) {
+            tally.count("proposals_refused", "capability");
+            return CompletableFuture.failedFuture(new NotAppliedException(refusal.get(), Optional.empty()));
+        }
         return proposals.propose(command);
     }
 

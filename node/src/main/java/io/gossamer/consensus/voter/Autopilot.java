@@ -1,5 +1,6 @@
 package io.gossamer.consensus.voter;
 
+import io.gossamer.consensus.CapabilityGuard;
 import io.gossamer.consensus.ConsensusSetup;
 import io.gossamer.consensus.GroupKey;
 import io.gossamer.consensus.PeerCalls;
@@ -7,6 +8,7 @@ import io.gossamer.consensus.ratis.RatisDivision;
 import io.gossamer.consensus.ratis.RatisDivision.Peer;
 import io.gossamer.consensus.voter.VoterPlan.Change;
 import io.gossamer.consensus.voter.VoterPlan.Voter;
+import io.gossamer.model.Capability;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
@@ -112,6 +114,12 @@ public final class Autopilot {
     }
 
     private CompletableFuture<Peer> prepare(NodeId node, GroupKey key) {
+        if (wouldLoseState(node)) {
+            exclude(node);
+            return CompletableFuture.failedFuture(
+                    new IOException(VoterNames.of(setup.membership().get(), node)
+                            + " cannot vote until it is upgraded: the mesh uses features that it lacks"));
+        }
         return peers.prepare(node, key)
                 .thenCompose(reply -> {
                     boolean own = RaftHome.nodeOf(reply.getPeerId()).equals(Optional.of(node));
@@ -124,6 +132,18 @@ public final class Autopilot {
                         exclude(node);
                     }
                 });
+    }
+
+    private boolean wouldLoseState(NodeId candidate) {
+        long lacking = Capability.all()
+                & ~setup.membership()
+                        .get()
+                        .member(candidate)
+                        .map(member -> member.profile().capabilities())
+                        .orElse(0L);
+        return lacking != 0
+                && CapabilityGuard.requiredBy(setup.state().snapshot()).stream()
+                        .anyMatch(used -> (used.mask() & lacking) != 0);
     }
 
     private IOException refusal(NodeId node, PrepareVoterReply reply) {

@@ -32,13 +32,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The lean channel against grpc-java's server, and against what is no gRPC server. */
+/** The client against grpc-java's server, and against what is no gRPC server. */
 class MeshClientTest {
     private static final int CELLS = 200_000;
     private static final int EVENTS = 5_000;
 
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private Server server;
+    private MeshClient client;
 
     @BeforeEach
     void start() throws Exception {
@@ -46,15 +47,17 @@ class MeshClientTest {
                 .addService(new LongAnswers())
                 .build()
                 .start();
+        client = MeshClient.to(new Endpoint("127.0.0.1", server.getPort()), Duration.ofSeconds(20));
     }
 
     @AfterEach
     void stop() {
+        client.close();
         server.shutdownNow();
     }
 
     private MeshClient client() {
-        return MeshClient.to(new Endpoint("127.0.0.1", server.getPort()), Duration.ofSeconds(20));
+        return client;
     }
 
     /** Megabytes of answer, thousands of events, and a status with a long text that makes Netty use Huffman. */
@@ -93,7 +96,7 @@ class MeshClientTest {
 
     @Test
     void anAnswerOfMegabytesArrivesWhole() {
-        MatrixReply reply = client().ask(stub -> stub.matrix(MatrixRequest.getDefaultInstance()));
+        MatrixReply reply = client.call(MeshGrpc.getMatrixMethod(), MatrixRequest.getDefaultInstance());
         assertThat(reply.getCellsCount()).isEqualTo(CELLS);
         assertThat(reply.getCells(CELLS - 1).getFrom()).isEqualTo(CELLS - 1);
         assertThat(reply.getSerializedSize()).isGreaterThan(3 << 20);
@@ -107,6 +110,15 @@ class MeshClientTest {
             assertThat(events.next().getSequence()).isEqualTo(expected++);
         }
         assertThat(expected).isEqualTo(EVENTS + 1);
+    }
+
+    @Test
+    void aReaderThatStopsCancelsTheStream() throws Exception {
+        client.stream(
+                MeshGrpc.getEventsMethod(),
+                EventsRequest.newBuilder().setFollow(true).build(),
+                event -> event.getSequence() < 3);
+        assertThat(cancelled.await(20, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
@@ -173,7 +185,7 @@ class MeshClientTest {
             answering.start();
             MeshClient client =
                     MeshClient.to(new Endpoint("127.0.0.1", stranger.getLocalPort()), Duration.ofSeconds(10));
-            try {
+            try (client) {
                 client.ask(stub -> stub.status(StatusRequest.getDefaultInstance()));
                 throw new AssertionError("a stranger's answer was taken");
             } catch (CommandException expected) {

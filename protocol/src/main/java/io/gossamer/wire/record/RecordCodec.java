@@ -49,6 +49,7 @@ public final class RecordCodec {
                 .setPortHttp(profile.ports().http())
                 .putAllTags(profile.tags())
                 .setSoftware(profile.version())
+                .setCapabilities(profile.capabilities())
                 .setStartedUnixMillis(profile.startedUnixMillis());
         profile.raftSeat()
                 .ifPresent(seat -> content.setRaftSeat(RaftSeatContent.newBuilder()
@@ -156,7 +157,8 @@ public final class RecordCodec {
                 content.getTagsMap(),
                 content.getSoftware(),
                 content.getStartedUnixMillis(),
-                content.hasRaftSeat() ? Optional.of(seat(content.getRaftSeat())) : Optional.empty());
+                content.hasRaftSeat() ? Optional.of(seat(content.getRaftSeat())) : Optional.empty(),
+                content.getCapabilities());
     }
 
     private static NodePorts ports(MemberContent content) throws MalformedPacketException {

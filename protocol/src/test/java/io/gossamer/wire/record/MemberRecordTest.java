@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
@@ -79,11 +80,13 @@ class MemberRecordTest {
                 tags,
                 "v".repeat(64),
                 4_000_000_000_000L,
-                Optional.of(new NodeProfile.RaftSeat(new NodeId(-1, -1), 1L << 31, "p".repeat(41))));
+                Optional.of(new NodeProfile.RaftSeat(new NodeId(-1, -1), 1L << 31, "p".repeat(41))),
+                Capability.all());
         ByteString content = RecordCodec.content(KEY, -1, Lifecycle.STOPPED, -1, longest);
         assertThat(MemberRecord.of(new NodeId(1, 2), -1, Lifecycle.STOPPED, -1, content, SIGNATURE)
                         .encodedBytes())
                 .isLessThanOrEqualTo(MemberRecord.ENCODED_MAX);
+        assertThat(RecordCodec.profile(content)).isEqualTo(longest);
     }
 
     @Test

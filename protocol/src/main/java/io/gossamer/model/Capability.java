@@ -1,0 +1,78 @@
+package io.gossamer.model;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A feature that not every release has. Nodes advertise their capabilities in their signed member record, one bit each, because the
+ * record must fit a datagram. A bit is never reused.
+ */
+public enum Capability {
+    /** Alert routing and grouping. */
+    ALERT_ROUTING(0),
+    /** Mutual TLS, API tokens, secret rotation and the audit log. */
+    SECURITY(1),
+    /** Extended target definitions. */
+    TARGET_OPTIONS(2),
+    /** Mesh analysis and user-defined rules. */
+    ANALYSIS(3),
+    /** History queries and reports. */
+    REPORTS(4),
+    /** Trace ingestion and storage. */
+    TRACE_INGEST(5),
+    /** Trace queries. */
+    TRACE_QUERY(6);
+
+    private final int bit;
+
+    Capability(int bit) {
+        this.bit = bit;
+    }
+
+    /** The name that users see, such as {@code alert-routing}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** This capability's bit in {@link NodeProfile#capabilities}. */
+    public long mask() {
+        return 1L << bit;
+    }
+
+    /** The bits of everything this build supports. */
+    public static long all() {
+        long bits = 0;
+        for (Capability capability : values()) {
+            bits |= capability.mask();
+        }
+        return bits;
+    }
+
+    /** Names of the members without this capability. Stopped and dead members count, since they may return; those that left do not. */
+    public List<String> membersLacking(MembershipView view) {
+        return view.members().stream()
+                .filter(member ->
+                        member.state() != MemberState.LEFT && !member.profile().supports(this))
+                .map(Member::name)
+                .toList();
+    }
+
+    /** Names of the voters without this capability. A voter whose record is unknown counts as lacking it. */
+    public List<String> votersLacking(RaftView raft, MembershipView view) {
+        return raft.voterNodes().stream()
+                .filter(id -> view.member(id)
+                        .filter(member -> member.profile().supports(this))
+                        .isEmpty())
+                .map(id -> view.member(id).map(Member::name).orElseGet(id::shortText))
+                .toList();
+    }
+
+    public boolean onAllMembers(MembershipView view) {
+        return membersLacking(view).isEmpty();
+    }
+
+    /** False while the voters are unknown. */
+    public boolean onAllVoters(RaftView raft, MembershipView view) {
+        return !raft.voters().isEmpty() && votersLacking(raft, view).isEmpty();
+    }
+}
