@@ -206,8 +206,11 @@ final class AlertBook {
 
     private AlertRecord cleared(AlertRecord before, Verdict.Cleared cleared, StateMoment now) {
         AlertRecord.Builder after = before.toBuilder().clearUnjudgedSince();
-        if (!before.hasClearSince()) {
-            after.setClearSince(now);
+        long sinceNanos = Math.max(0, now.getStateNanos() - cleared.clearForNanos());
+        if (!before.hasClearSince() || sinceNanos < before.getClearSince().getStateNanos()) {
+            after.setClearSince(now.toBuilder()
+                    .setStateNanos(sinceNanos)
+                    .setWallUnixMillis(now.getWallUnixMillis() - cleared.clearForNanos() / 1_000_000));
         }
         long keepNanos = before.getFlapping()
                 ? Flapping.KEEP_NANOS

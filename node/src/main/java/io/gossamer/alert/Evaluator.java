@@ -3,6 +3,7 @@ package io.gossamer.alert;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alert.mute.Inhibition;
 import io.gossamer.alert.rule.AlertRules;
+import io.gossamer.alert.rule.DetectorRegistry;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
@@ -65,7 +66,6 @@ public final class Evaluator {
         this.receivers = receivers.stream().map(Receiver::name).toList();
         this.stateTime = stateTime;
         this.inOrder = rules.detectors();
-        inOrder.forEach(detector -> detectors.put(detector.rule(), detector));
     }
 
     /**
@@ -83,7 +83,13 @@ public final class Evaluator {
             return List.of();
         }
         List<Detection> detections = new ArrayList<>();
-        inOrder.forEach(detector -> detections.addAll(detector.detect(picture)));
+        List<Detector> all = new ArrayList<>(inOrder);
+        all.addAll(rules.refreshContributed());
+        detectors.clear();
+        for (Detector detector : all) {
+            detectors.put(detector.rule(), detector);
+            detections.addAll(detector.detect(picture));
+        }
         detections.replaceAll(detection -> CheckWords.with(picture, detection));
         inhibition.look(picture, stateTime.now(now), detections);
         calm = detections.isEmpty();
@@ -143,6 +149,13 @@ public final class Evaluator {
         Detector detector = detectors.get(rule);
         if (detector != null) {
             return detector.judge(picture, key);
+        }
+        boolean wasContributed = picture.control()
+                .open(rule, key)
+                .filter(alert -> alert.containsLabels(DetectorRegistry.SOURCE_LABEL))
+                .isPresent();
+        if (wasContributed && !picture.isYoung()) {
+            return Verdict.over("the rule was removed");
         }
         return rules.byName().containsKey(rule) ? Verdict.over("the rule was switched off") : Verdict.blind();
     }

@@ -13,4 +13,9 @@ public interface Detector {
 
     /** Of a key that this picture does not detect: is it over, or can this node not tell? */
     Verdict judge(MeshPicture picture, String key);
+
+    /** Severity and timing of a contributed detector's rule. Read once, at registration. */
+    default RuleDefinition definition() {
+        return RuleDefinition.DEFAULT;
+    }
 }

@@ -23,10 +23,15 @@ public final class Rules {
     public static final String TARGET_DOWN = "target_down";
     public static final String TARGET_UNREACHABLE_FROM = "target_unreachable_from";
     public static final String CERTIFICATE_EXPIRING = "certificate_expiring";
+    public static final String LATENCY_CHANGE = "latency_change";
+    public static final String TARGET_LATENCY = "target_latency";
+
+    /** The rules whose key is a {@link Pair}. */
+    public static final List<String> OF_LINKS = List.of(LINK_DOWN, LINK_LOSS, LINK_RTT);
 
     /** What single paths, or many alike, do to packets that go over them. */
     public static final List<String> OF_PATHS =
-            List.of(SHARED_DOWN, SHARED_LOSS, SHARED_RTT, MTU_BLACK_HOLE, CLASS_LOST, CLASS_REMARKED);
+            List.of(SHARED_DOWN, SHARED_LOSS, SHARED_RTT, MTU_BLACK_HOLE, CLASS_LOST, CLASS_REMARKED, LATENCY_CHANGE);
 
     /** The key of a trouble of which a mesh has at most one. */
     public static final String MESH_KEY = "mesh";

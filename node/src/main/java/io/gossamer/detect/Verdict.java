@@ -7,7 +7,16 @@ package io.gossamer.detect;
 public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind {
 
     /** Fresh evidence says that the trouble is over; the reason goes into the alert: returned, left, recovered … */
-    record Cleared(String reason, boolean forGood) implements Verdict {}
+    record Cleared(String reason, boolean forGood, long clearForNanos) implements Verdict {
+        public Cleared(String reason, boolean forGood) {
+            this(reason, forGood, 0);
+        }
+    }
+
+    /** The evidence shows that it has already been over for this long, which counts towards {@code keep_firing_for}. */
+    static Verdict clearedFor(String reason, long nanos) {
+        return new Cleared(reason, false, nanos);
+    }
 
     record Blind() implements Verdict {}
 

@@ -120,14 +120,14 @@ public final class Inhibition {
     private static String explainedBy(String rule) {
         return switch (rule) {
             case Rules.SHARED_DOWN -> Rules.LINK_DOWN;
-            case Rules.SHARED_RTT -> Rules.LINK_RTT;
+            case Rules.SHARED_RTT, Rules.LATENCY_CHANGE -> Rules.LINK_RTT;
             case Rules.MTU_BLACK_HOLE, Rules.CLASS_LOST, Rules.CLASS_REMARKED -> rule;
             default -> Rules.LINK_LOSS;
         };
     }
 
     public static boolean isLinkRule(String rule) {
-        return rule.startsWith("link_");
+        return Rules.OF_LINKS.contains(rule);
     }
 
     /** Id of the alert that speaks for this trouble, or words where there is no alert yet; empty: it speaks for itself. */

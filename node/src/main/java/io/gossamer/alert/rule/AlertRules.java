@@ -64,12 +64,36 @@ public final class AlertRules {
     private static final List<Map.Entry<String, Double>> RTT_PARAMETERS =
             List.of(entry("factor", 2.0), entry("floor_seconds", 0.005), entry("windows", 3.0));
 
-    private final SortedMap<String, AlertRule> byName;
+    private final SortedMap<String, AlertRule> configured;
     private final Duration stopGrace;
+    private final DetectorRegistry registry;
+    private volatile SortedMap<String, AlertRule> byName;
 
-    private AlertRules(SortedMap<String, AlertRule> byName, Duration stopGrace) {
-        this.byName = Collections.unmodifiableSortedMap(byName);
+    private AlertRules(SortedMap<String, AlertRule> configured, Duration stopGrace) {
+        this(configured, stopGrace, new DetectorRegistry());
+    }
+
+    private AlertRules(SortedMap<String, AlertRule> configured, Duration stopGrace, DetectorRegistry registry) {
+        this.configured = Collections.unmodifiableSortedMap(configured);
         this.stopGrace = stopGrace;
+        this.registry = registry;
+        refreshContributed();
+    }
+
+    /** These rules plus whatever is registered in {@code contributed}, now or later. */
+    public AlertRules with(DetectorRegistry contributed) {
+        return new AlertRules(configured, stopGrace, contributed);
+    }
+
+    /** Adopts the registry's current rules and returns their detectors. Called before each evaluation, so rules never change during one. */
+    public List<Detector> refreshContributed() {
+        List<DetectorRegistry.Contribution> contributions = registry.contributions();
+        SortedMap<String, AlertRule> all = new TreeMap<>(configured);
+        contributions.forEach(each -> all.put(each.rule().name(), each.rule()));
+        byName = Collections.unmodifiableSortedMap(all);
+        return contributions.stream()
+                .map(DetectorRegistry.Contribution::detector)
+                .toList();
     }
 
     /** Throws IllegalArgumentException, in words for a person, on an unknown rule or parameter. */
