@@ -1,7 +1,9 @@
 package io.gossamer.detect;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * How the findings of a contributed {@link Detector} become alerts.
@@ -20,6 +22,6 @@ public record RuleDefinition(
         if (holdFor.isNegative() || keepFiringFor.isNegative()) {
             throw new IllegalArgumentException("Rule durations must not be negative");
         }
-        parameters = Map.copyOf(parameters);
+        parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
     }
 }

@@ -1,5 +1,6 @@
 package io.gossamer.alert.rule;
 
+import io.gossamer.control.ControlLimits;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,8 +21,14 @@ public final class DetectorRegistry {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,63}");
 
     private volatile List<Contribution> contributions = List.of();
+    private volatile Consumer<String> problems = problem -> {};
 
     record Contribution(String source, AlertRule rule, Detector detector) {}
+
+    /** Sets where detector failures are reported, at most once per rule in five minutes. */
+    public void onProblem(Consumer<String> listener) {
+        problems = listener;
+    }
 
     /** Replaces all detectors of a source, from the next evaluation on. Throws as {@link #prepare} does. */
     public void replace(String source, List<? extends Detector> detectors) {
@@ -55,7 +63,12 @@ public final class DetectorRegistry {
                     new TreeMap<>(definition.parameters()),
                     true,
                     definition.help());
-            added.add(new Contribution(source, rule, new GuardedDetector(source, name, detector)));
+            added.add(new Contribution(
+                    source, rule, new GuardedDetector(source, name, detector, problem -> problems.accept(problem))));
+        }
+        if (taken.size() > ControlLimits.SHIPPED.rulesMax()) {
+            throw new IllegalArgumentException("Too many alert rules: %d including the built-in ones; the limit is %d"
+                    .formatted(taken.size(), ControlLimits.SHIPPED.rulesMax()));
         }
         return () -> apply(source, added);
     }

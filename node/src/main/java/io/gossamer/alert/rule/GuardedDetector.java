@@ -6,27 +6,29 @@ import io.gossamer.detect.Detector;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 
 /** Keeps a contributed detector's failures and floods away from the other rules. While it fails, its open alerts stay as they are. */
 final class GuardedDetector implements Detector {
     static final int DETECTIONS_MAX = 200;
-    private static final Logger LOG = LoggerFactory.getLogger(GuardedDetector.class);
+
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(5).toNanos();
 
     private final String source;
     private final String rule;
     private final Detector delegate;
+    private final Consumer<String> problems;
     private boolean incomplete;
     private OptionalLong loggedNanos = OptionalLong.empty();
 
-    GuardedDetector(String source, String rule, Detector delegate) {
+    GuardedDetector(String source, String rule, Detector delegate, Consumer<String> problems) {
+        this.problems = problems;
         this.source = source;
         this.rule = rule;
         this.delegate = delegate;
@@ -43,7 +45,8 @@ final class GuardedDetector implements Detector {
             List<Detection> all = delegate.detect(picture);
             incomplete = all.size() > DETECTIONS_MAX;
             if (incomplete && shouldLog(picture)) {
-                LOG.warn("Rule {} has {} findings; only the first {} become alerts", rule, all.size(), DETECTIONS_MAX);
+                problems.accept("Rule %s has %d findings; only the first %d become alerts"
+                        .formatted(rule, all.size(), DETECTIONS_MAX));
             }
             return all.stream().limit(DETECTIONS_MAX).map(this::labelled).toList();
         } catch (Exception | LinkageError | AssertionError | StackOverflowError failure) {
@@ -65,7 +68,8 @@ final class GuardedDetector implements Detector {
 
     private Detection labelled(Detection detection) {
         Finding finding = detection.finding();
-        Map<String, String> labels = new TreeMap<>(Map.copyOf(finding.labels()));
+        Map<String, String> labels = new TreeMap<>(finding.labels());
+        labels.values().removeIf(Objects::isNull);
         labels.put(DetectorRegistry.SOURCE_LABEL, source);
         return new Detection(
                 new Finding(
@@ -80,7 +84,12 @@ final class GuardedDetector implements Detector {
 
     private void report(MeshPicture picture, Throwable failure) {
         if (shouldLog(picture)) {
-            LOG.error("Detector for rule {} ({}) failed; other rules are not affected", rule, source, failure);
+            String place = Arrays.stream(failure.getStackTrace())
+                    .findFirst()
+                    .map(frame -> " at " + frame)
+                    .orElse("");
+            problems.accept("Detector for rule %s (%s) failed; other rules are not affected: %s%s"
+                    .formatted(rule, source, failure, place));
         }
     }
 
