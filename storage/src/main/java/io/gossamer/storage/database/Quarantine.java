@@ -12,18 +12,18 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Sets a damaged directory aside as {@code NAME.corrupt-<time>} and keeps the newest {@value #KEPT_MAX} of them. */
-final class Quarantine {
+public final class Quarantine {
     static final int KEPT_MAX = 2;
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
     private final Path directory;
 
-    Quarantine(Path directory) {
+    public Quarantine(Path directory) {
         this.directory = directory.toAbsolutePath();
     }
 
     /** Returns where it is now. */
-    Path setAside(long wallMillis) throws IOException {
+    public Path setAside(long wallMillis) throws IOException {
         String name = directory.getFileName() + ".corrupt-" + STAMP.format(Instant.ofEpochMilli(wallMillis));
         Path aside = directory.resolveSibling(name);
         for (int i = 1; Files.exists(aside); i++) {
