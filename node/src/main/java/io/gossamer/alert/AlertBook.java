@@ -1,5 +1,6 @@
 package io.gossamer.alert;
 
+import io.gossamer.alert.rule.DetectorRegistry;
 import io.gossamer.alert.mute.Inhibition;
 import io.gossamer.alert.mute.Silences;
 import io.gossamer.alert.rule.AlertRule;
@@ -64,10 +65,16 @@ final class AlertBook {
 
     private final AlertRules rules;
     private final Outbox outbox;
+private ControlLimits limits = ControlLimits.SHIPPED;
 
     AlertBook(AlertRules rules, Outbox outbox) {
         this.rules = rules;
         this.outbox = outbox;
+    }
+
+    /** Sets the limits under which the next changes will be applied. */
+    void useLimits(ControlLimits applied) {
+        limits = applied;
     }
 
     /**
@@ -80,6 +87,7 @@ final class AlertBook {
             BiFunction<String, String, Verdict> judge,
             BiFunction<String, String, String> inhibitedBy,
             StateMoment now) {
+        outbox.prepare(view);
         Map<String, Detection> detected = new LinkedHashMap<>();
         detections.forEach(detection -> detected.put(
                 trouble(detection.finding().kind(), detection.finding().key()), detection));
@@ -100,7 +108,9 @@ final class AlertBook {
             Finding finding = detection.finding();
             String inhibitor = inhibitedBy.apply(finding.kind(), finding.key());
             boolean isLink = Inhibition.isLinkRule(finding.kind());
-            if (!isLink || inhibitor.isEmpty() && open < OPEN_WITH_LINKS_MAX) {
+            boolean hasRoom = open < OPEN_WITH_LINKS_MAX + limits.alertsMax() - ControlLimits.SHIPPED.alertsMax();
+boolean mayFlood = finding.labels().containsKey(DetectorRegistry.SOURCE_LABEL) && !finding.kind().equals(Routing.RECEIVER_FAILING);
+if (isLink ? inhibitor.isEmpty() && hasRoom : hasRoom || !mayFlood) {
                 open++;
                 AlertRecord opened =
                         withDetection(open(view, finding, now), detection, inhibitor, linksMayFire > 0, now);
@@ -120,7 +130,8 @@ final class AlertBook {
                 .flatMap(alert -> alert.getNotificationsList().stream())
                 .filter(notification -> notification.getState() == NotificationState.NOTIFICATION_QUEUED)
                 .count();
-        return Math.toIntExact((QUEUED_WITH_LINKS_MAX - queued) / Math.max(1, outbox.receivers()));
+        long room = (long) QUEUED_WITH_LINKS_MAX * limits.outboxMax() / ControlLimits.SHIPPED.outboxMax();
+return Math.toIntExact((room - queued) / Math.max(1, outbox.receivers()));
     }
 
     private static boolean isNewlyFiring(AlertRecord before, AlertRecord after) {

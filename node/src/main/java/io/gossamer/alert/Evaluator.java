@@ -1,5 +1,8 @@
 package io.gossamer.alert;
 
+import io.gossamer.model.Capability;
+import io.gossamer.control.ControlLimits;
+import java.util.stream.Stream;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alert.mute.Inhibition;
 import io.gossamer.alert.rule.AlertRules;
@@ -61,9 +64,14 @@ public final class Evaluator {
 
     /** {@code stateTime} is shared with whoever stamps operators' commands on this node; told here, on this thread. */
     public Evaluator(AlertRules rules, List<Receiver> receivers, Duration repeatAfter, StateTime stateTime) {
+this(rules, receivers, repeatAfter, Routing.NONE, stateTime);
+}
+
+/** The same with routed receivers. */
+public Evaluator(AlertRules rules, List<Receiver> receivers, Duration repeatAfter, Routing routing, StateTime stateTime) {
         this.rules = rules;
-        this.book = new AlertBook(rules, new Outbox(receivers, repeatAfter));
-        this.receivers = receivers.stream().map(Receiver::name).toList();
+        this.book = new AlertBook(rules, new Outbox(receivers, repeatAfter, routing));
+        this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream()).toList();
         this.stateTime = stateTime;
         this.inOrder = rules.detectors();
     }
@@ -134,9 +142,13 @@ public final class Evaluator {
                 || !view.receivers().equals(receivers)) {
             commands.add(Commands.rules(stamp, records, receivers));
         }
-        List<AlertChange> changes =
+        boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
+book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
+List<AlertChange> changes =
                 book.step(view, detections, (rule, key) -> judge(picture, rule, key), inhibition::inhibitedBy, now);
-        commands.addAll(Commands.alertsInParts(stamp, changes));
+        for (Command part : Commands.alertsInParts(stamp, changes)) {
+commands.add(extended ? Commands.withExtendedLimits(part) : part);
+}
         boolean late = now.getStateNanos() - view.stateNanos() >= TICK_NANOS;
         if (commands.isEmpty() && late) {
             commands.add(Commands.tick(stamp));

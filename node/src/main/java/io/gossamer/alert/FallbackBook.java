@@ -1,5 +1,6 @@
 package io.gossamer.alert;
 
+import io.gossamer.model.Finding;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alert.rule.AlertRules;
 import io.gossamer.control.StateTime;
@@ -60,23 +61,31 @@ public final class FallbackBook {
 
     private final StateTime stateTime;
     private long stoppedStateNanos = -1;
-    private NodeId speaker;
+    private StateMoment lastTick = StateMoment.getDefaultInstance();
+private NodeId speaker;
     private long speakerSinceNanos;
     private Optional<Long> lookedNanos = Optional.empty();
     private Optional<Long> wokeNanos = Optional.empty();
 
     /** {@code stateTime} is shared, and told here at each tick. */
     public FallbackBook(AlertRules rules, List<Receiver> receivers, StateTime stateTime) {
+this(rules, receivers, Routing.NONE, stateTime);
+}
+
+/** The same with routed receivers. */
+public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing, StateTime stateTime) {
         this.stateTime = stateTime;
         this.detectors = rules.fallbackDetectors();
-        Outbox outbox = new Outbox(receivers, Duration.ZERO);
+        Outbox outbox = new Outbox(receivers, Duration.ZERO, routing);
         this.speaking = new AlertBook(rules, outbox);
         this.listening = new AlertBook(rules, outbox.withoutFiring());
     }
 
     /** Once a second on every node; does nothing but end its alerts while {@code picture.raft()} has a quorum. */
     public synchronized void onTick(MeshPicture picture) {
-        if (isJustWoken(picture.nowNanos())) {
+        StateMoment now = StateMoment.newBuilder().setStateNanos(picture.nowNanos()).setWallUnixMillis(picture.wallUnixMillis()).build();
+lastTick = now;
+if (isJustWoken(picture.nowNanos())) {
             open.values().removeIf(alert -> alert.getPhase() == AlertPhase.PHASE_PENDING);
             return;
         }
@@ -84,12 +93,10 @@ public final class FallbackBook {
         if (!picture.raft().quorum()) {
             detectors.forEach(detector -> detections.addAll(detector.detect(picture)));
         }
+        detections.replaceAll(FallbackBook::withLocalScope);
         boolean alone = detections.stream()
                 .anyMatch(detection -> detection.finding().kind().equals(Rules.ALONE));
-        StateMoment now = StateMoment.newBuilder()
-                .setStateNanos(picture.nowNanos())
-                .setWallUnixMillis(picture.wallUnixMillis())
-                .build();
+        
         AlertBook book = speaks(picture) ? speaking : listening;
         stateTime.observe(picture.control(), picture.nowNanos());
         long aheadNanos = picture.nowNanos() - stateTime.now(picture.nowNanos());
@@ -100,6 +107,15 @@ public final class FallbackBook {
                 (rule, key) -> alone && rule.equals(Rules.NO_QUORUM) ? Rules.ALONE : "",
                 now);
         changes.forEach(change -> make(picture, change));
+    }
+
+    /** Routes and silences must see the label from the first evaluation on. */
+    private static Detection withLocalScope(Detection detection) {
+        Finding found = detection.finding();
+        Map<String, String> labels = new TreeMap<>(found.labels());
+        labels.put("scope", "local");
+        return new Detection(new Finding(found.kind(), found.key(), found.subject(), found.summary(), labels, found.evidence()),
+                detection.ripe(), detection.sides(), detection.lostNodes(), detection.pairs(), detection.known());
     }
 
     /** No second of sleep counts towards the time that a trouble must last. */
@@ -161,7 +177,7 @@ public final class FallbackBook {
                                 ? known.getId()
                                 : AlertIds.of(
                                         after.getRule(), after.getKey() + "\n" + speaker, stoppedStateNanos + nth))
-                .putLabels("scope", "local")
+                
                 .setLocal(true)
                 .build();
         if (after.getPhase() == AlertPhase.PHASE_RESOLVED) {
@@ -192,7 +208,8 @@ public final class FallbackBook {
                 open.put(alert.getRule() + "\n" + alert.getKey(), alert);
             }
         }
-        stoppedStateNanos = before.stoppedStateNanos;
+        lastTick = before.lastTick;
+stoppedStateNanos = before.stoppedStateNanos;
         resolvedHere.putAll(before.resolvedHere);
     }
 
@@ -236,7 +253,7 @@ public final class FallbackBook {
         resolved.replaceAll(alert -> settled(alert, outcome));
     }
 
-    private static AlertRecord settled(AlertRecord alert, NotificationOutcome outcome) {
+    private AlertRecord settled(AlertRecord alert, NotificationOutcome outcome) {
         if (!alert.getId().equals(outcome.getAlertId())) {
             return alert;
         }
@@ -254,6 +271,9 @@ public final class FallbackBook {
                                 .setState(outcome.getState())
                                 .setAttempts(outcome.getAttempts())
                                 .setError(outcome.getError()));
+if (outcome.getState() != NotificationState.NOTIFICATION_QUEUED) {
+after.getNotificationsBuilder(i).setDoneAt(lastTick);
+}
             }
         }
         return after.build();

@@ -1,5 +1,6 @@
 package io.gossamer.alert;
 
+import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -26,8 +27,12 @@ final class Outbox {
     private final List<Receiver> receivers;
     private final Duration repeatAfter;
     private final boolean tellsFiring;
+private final Routing routing;
+private final RoutedOutbox routed;
 
-    private Outbox(List<Receiver> receivers, Duration repeatAfter, boolean tellsFiring) {
+    private Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing, boolean tellsFiring) {
+this.routing = routing;
+this.routed = new RoutedOutbox(routing);
         this.receivers = List.copyOf(receivers);
         this.repeatAfter = repeatAfter;
         this.tellsFiring = tellsFiring;
@@ -35,21 +40,38 @@ final class Outbox {
 
     /** {@code repeatAfter} zero: never. */
     Outbox(List<Receiver> receivers, Duration repeatAfter) {
-        this(receivers, repeatAfter, true);
+        this(receivers, repeatAfter, Routing.NONE);
+}
+
+/** {@code receivers} get every alert at once; those of {@code routing} get what their routes select. */
+Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing) {
+this(receivers, repeatAfter, routing, true);
+}
+
+/** Called once before the alerts of an evaluation. */
+void prepare(ControlView view) {
+routed.prepare(view);
     }
 
     /** One that begins no conversation and ends those that were begun. */
     Outbox withoutFiring() {
-        return new Outbox(receivers, repeatAfter, false);
+        return new Outbox(receivers, repeatAfter, routing, false);
     }
 
     int receivers() {
-        return receivers.size();
+        return receivers.size() + routing.receivers().size();
     }
 
     /** What is owed while it fires and is not muted. */
     void oweFiring(AlertRecord.Builder alert, StateMoment now) {
-        for (Receiver receiver : tellsFiring ? receivers : List.<Receiver>of()) {
+        if (!tellsFiring) {
+return;
+}
+routed.queueFiring(alert, now);
+for (Receiver receiver : receivers) {
+if (alert.getRule().equals(Routing.RECEIVER_FAILING) && receiver.name().equals(alert.getLabelsOrDefault("receiver", ""))) {
+continue;
+}
             NotificationRecord last = last(alert, receiver.name(), FIRING);
             if (last == null) {
                 alert.addNotifications(queued(receiver.name(), FIRING, 1, now));
@@ -71,7 +93,7 @@ final class Outbox {
      * The nodes that it speaks for are muted: nobody else would tell of them. After many messages the next one waits longer, for a host that
      * comes and goes.
      */
-    private static boolean hasGrown(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
+    static boolean hasGrown(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
         long gap = Math.min(GROWTH_NANOS_MAX, GROWTH_NANOS << Math.min(GROWTH_SHIFT_MAX, last.getSequence() - 1));
         return alert.getGrownAt().getStateNanos() > last.getQueuedAt().getStateNanos()
                 && last.getState() != NotificationState.NOTIFICATION_QUEUED
@@ -91,13 +113,13 @@ final class Outbox {
                 .filter(receiver -> !receiver.sendResolved())
                 .forEach(receiver -> told.remove(receiver.name()));
         for (String receiver : told) {
-            if (last(alert, receiver, RESOLVED) == null) {
-                alert.addNotifications(queued(receiver, RESOLVED, 1, now));
+            if (last(alert, receiver, RESOLVED) == null && routing.sendsResolved(receiver)) {
+                alert.addNotifications(following(last(alert, receiver, FIRING), RESOLVED, 1, now));
             }
         }
     }
 
-    private static NotificationRecord last(AlertRecord.Builder alert, String receiver, String transition) {
+    static NotificationRecord last(AlertRecord.Builder alert, String receiver, String transition) {
         for (int i = alert.getNotificationsCount() - 1; i >= 0; i--) {
             NotificationRecord record = alert.getNotifications(i);
             if (record.getReceiver().equals(receiver) && record.getTransition().equals(transition)) {
@@ -107,7 +129,12 @@ final class Outbox {
         return null;
     }
 
-    private static NotificationRecord queued(String receiver, String transition, int sequence, StateMoment now) {
+    /** A further record in the route, group and thread of {@code earlier}. */
+static NotificationRecord.Builder following(NotificationRecord earlier, String transition, int sequence, StateMoment now) {
+return queued(earlier.getReceiver(), transition, sequence, now).toBuilder().setRoute(earlier.getRoute()).setGroup(earlier.getGroup()).setThread(earlier.getThread());
+}
+
+static NotificationRecord queued(String receiver, String transition, int sequence, StateMoment now) {
         return NotificationRecord.newBuilder()
                 .setReceiver(receiver)
                 .setTransition(transition)

@@ -52,9 +52,10 @@ final class AlertTable {
         resolvedAlerts.forEach(this::put);
     }
 
-    void change(AlertChange change, StateMoment now) {
+    void change(AlertChange change, boolean extended, StateMoment now) {
+ControlLimits applied = extended ? limits.extended() : limits;
         AlertRecord after = change.getAfter();
-        String refusal = refusal(change, after);
+        String refusal = refusal(change, after, applied.alertsMax());
         if (!refusal.isEmpty()) {
             counts.add(refusal);
             return;
@@ -65,11 +66,11 @@ final class AlertTable {
         }
         put(trimmed(
                 after.toBuilder().setRevision(change.getExpectedRevision() + 1).build()));
-        shrinkOutbox(now);
+        shrinkOutbox(applied.outboxMax(), now);
     }
 
     /** Why a change is not made; empty when it is. */
-    private String refusal(AlertChange change, AlertRecord after) {
+    private String refusal(AlertChange change, AlertRecord after, int alertsMax) {
         if (after.getId().isEmpty()
                 || after.getRule().isEmpty()
                 || after.getSerializedSize() > limits.recordBytesMax()) {
@@ -77,7 +78,7 @@ final class AlertTable {
         }
         AlertRecord before = open.get(after.getId());
         if (before == null) {
-            return refusalToOpen(change, after);
+            return refusalToOpen(change, after, alertsMax);
         }
         if (before.getRevision() != change.getExpectedRevision()) {
             return "alert_revision_stale";
@@ -91,7 +92,7 @@ final class AlertTable {
         return sameTrouble && (step == 0 || step == 1) ? "" : "alert_phase_invalid";
     }
 
-    private String refusalToOpen(AlertChange change, AlertRecord after) {
+    private String refusalToOpen(AlertChange change, AlertRecord after, int alertsMax) {
         if (change.getExpectedRevision() != 0 || change.getDrop() || resolved.containsKey(after.getId())) {
             return "alert_revision_stale";
         }
@@ -101,7 +102,7 @@ final class AlertTable {
         if (openByTrouble.containsKey(trouble(after))) {
             return "alert_already_open";
         }
-        return open.size() < limits.alertsMax() ? "" : "alerts_full";
+        return open.size() < alertsMax ? "" : "alerts_full";
     }
 
     void acknowledge(AcknowledgeAlert acknowledge, StateMoment now) {
@@ -154,6 +155,9 @@ final class AlertTable {
         if (outcome.getState() != NotificationState.NOTIFICATION_QUEUED) {
             after.setDoneAt(now);
         }
+        if (!outcome.getThread().isEmpty()) {
+after.setThread(ControlLimits.shortened(outcome.getThread()));
+}
         return after.build();
     }
 
@@ -231,8 +235,8 @@ final class AlertTable {
     }
 
     /** Gives up the oldest queued notification until the outbox fits. */
-    private void shrinkOutbox(StateMoment now) {
-        while (queued > limits.outboxMax()) {
+    private void shrinkOutbox(int outboxMax, StateMoment now) {
+        while (queued > outboxMax) {
             AlertRecord holder = null;
             int index = -1;
             long oldest = Long.MAX_VALUE;

@@ -49,6 +49,11 @@ public final class Commands {
         return parts(changes).stream().map(part -> alerts(stamp, part)).toList();
     }
 
+    /** Marks a command of alert changes for {@link ControlLimits#extended}, which every voter must support. */
+    public static Command withExtendedLimits(Command alerts) {
+        return alerts.toBuilder().setAlerts(alerts.getAlerts().toBuilder().setExtendedLimits(true)).build();
+    }
+
     private static <M extends MessageLite> List<List<M>> parts(List<M> messages) {
         List<List<M>> parts = new ArrayList<>();
         long bytes = 0;
@@ -83,6 +88,10 @@ public final class Commands {
                         .setBy(by)
                         .setComment(comment))
                 .build();
+    }
+
+    public static Command addSilence(StateStamp stamp, SilenceRecord silence) {
+        return stamped(stamp).setAddSilence(silence).build();
     }
 
     public static Command expireSilence(StateStamp stamp, String id) {

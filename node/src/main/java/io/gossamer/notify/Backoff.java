@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 public record Backoff(Duration first, Duration max) {
     public static final Backoff SHIPPED = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
-    long nanosAfter(int attempts, RandomGenerator random) {
+    public long nanosAfter(int attempts, RandomGenerator random) {
         long whole = Math.min(max.toNanos(), first.toNanos() << Math.min(30, Math.max(0, attempts - 1)));
         return whole / 2 + random.nextLong(whole / 2 + 1);
     }

@@ -1,5 +1,7 @@
 package io.gossamer.notify;
 
+import io.gossamer.control.ControlLimits;
+import java.util.function.Supplier;
 import io.gossamer.proto.AlertNotification;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,11 +16,48 @@ public interface Notifier extends AutoCloseable {
 
     CompletableFuture<Delivery> send(AlertNotification notification);
 
+    /** Sends a group of alerts. The default sends each changed alert in turn and stops at the first failure. */
+    default CompletableFuture<Delivery> sendGroup(Message message) {
+        CompletableFuture<Delivery> result = CompletableFuture.completedFuture(new Delivery.Delivered());
+        for (AlertNotification alert : message.changed()) {
+            result = result.thenCompose(last -> last instanceof Delivery.Delivered ? send(alert) : CompletableFuture.completedFuture(last));
+        }
+        return result;
+    }
+
+    /** How often firing alerts are restated, for a receiver that holds a state. */
+    default Optional<Duration> refreshInterval() {
+        return Optional.empty();
+    }
+
     @Override
     void close();
 
     /** What became of one attempt. */
     sealed interface Delivery {
+        /** A failure that is retried with the usual back-off. */
+        static Delivery failed(String error) {
+            return new Failed(error, Optional.empty());
+        }
+
+        /** Starts an attempt and turns anything it throws into a failure. */
+        static CompletableFuture<Delivery> guarded(Supplier<CompletableFuture<Delivery>> attempt) {
+            try {
+                return attempt.get().handle((delivery, thrown) -> delivery != null ? delivery : failed(String.valueOf(thrown)));
+            } catch (RuntimeException | Error unable) {
+                return CompletableFuture.completedFuture(failed(unable.toString()));
+            }
+        }
+
+        /** One short line; empty only if the attempt succeeded. */
+        default String cause() {
+            if (this instanceof Delivered) {
+                return "";
+            }
+            String error = this instanceof Failed failed ? failed.error() : ((Refused) this).error();
+            return error == null || error.isBlank() ? "unknown error" : ControlLimits.shortened(error.replaceAll("[\\s\\p{Cntrl}]+", " ").strip());
+        }
+
         record Delivered() implements Delivery {}
 
         /** It may get through later; {@code after} is the receiver's own wish. */

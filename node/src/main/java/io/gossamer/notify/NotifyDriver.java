@@ -1,5 +1,8 @@
 package io.gossamer.notify;
 
+import java.util.function.BiConsumer;
+import java.util.HashMap;
+import java.util.Set;
 import io.gossamer.alert.FallbackBook;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlView;
@@ -43,6 +46,7 @@ public final class NotifyDriver implements AutoCloseable {
     /** Given up after so long, in state time since it was queued. */
     static final long GIVE_UP_NANOS = Duration.ofHours(6).toNanos();
 
+    /** Per receiver, so that a slow one delays no other. */
     private static final int IN_FLIGHT_MAX = 32;
 
     private final Supplier<ControlView> state;
@@ -57,6 +61,9 @@ public final class NotifyDriver implements AutoCloseable {
     private final String sender;
     private final Tally tally;
     private final Map<String, Attempts> attempts = new TreeMap<>();
+    private final Map<String, Integer> inFlightByReceiver = new HashMap<>();
+    private Set<String> routed = Set.of();
+    private BiConsumer<String, Delivery> results = (receiver, delivery) -> {};
     private boolean wasLeader;
     private long leaderSinceNanos;
     private long leaderTerm;
@@ -101,6 +108,18 @@ public final class NotifyDriver implements AutoCloseable {
         notifiers.forEach(notifier -> this.notifiers.put(notifier.name(), notifier));
     }
 
+    /** Leaves the records of these receivers to the dispatcher. */
+    public synchronized NotifyDriver ignoring(Set<String> routedReceivers) {
+        routed = Set.copyOf(routedReceivers);
+        return this;
+    }
+
+    /** Passes the result of every attempt to {@code listener}. */
+    public synchronized NotifyDriver reportingTo(BiConsumer<String, Delivery> listener) {
+        results = listener;
+        return this;
+    }
+
     /**
      * On every node: one that leads sends, all see to it that their outcomes are committed.
      *
@@ -136,13 +155,13 @@ public final class NotifyDriver implements AutoCloseable {
         return (leader && !replicated.isEmpty()) || !local.isEmpty() || !attempts.isEmpty();
     }
 
-    private static List<Duty> duties(List<AlertRecord> some, List<AlertRecord> others) {
+    private List<Duty> duties(List<AlertRecord> some, List<AlertRecord> others) {
         List<AlertRecord> alerts = new ArrayList<>(others);
         alerts.addAll(some);
         List<Duty> duties = new ArrayList<>();
         for (AlertRecord alert : alerts) {
             for (NotificationRecord record : alert.getNotificationsList()) {
-                if (record.getState() == NotificationState.NOTIFICATION_QUEUED) {
+                if (record.getState() == NotificationState.NOTIFICATION_QUEUED && !routed.contains(record.getReceiver())) {
                     duties.add(new Duty(alert, record));
                 }
             }
@@ -218,11 +237,12 @@ public final class NotifyDriver implements AutoCloseable {
             judge(duty, mine, unknown);
             return;
         }
-        if (attempts.values().stream().filter(attempt -> attempt.inFlight).count() >= IN_FLIGHT_MAX) {
+        if (inFlightByReceiver.getOrDefault(notifier.name(), 0) >= IN_FLIGHT_MAX) {
             mine.made--;
             return;
         }
         mine.inFlight = true;
+inFlightByReceiver.merge(notifier.name(), 1, Integer::sum);
         CompletableFuture<Delivery> sending;
         try {
             sending = notifier.send(Notifications.of(duty.alert(), duty.record(), cluster, sender));
@@ -236,6 +256,7 @@ public final class NotifyDriver implements AutoCloseable {
 
     private synchronized void onAnswer(Duty duty, Attempts mine, Delivery delivery, Throwable failure) {
         mine.inFlight = false;
+inFlightByReceiver.merge(duty.record().getReceiver(), -1, Integer::sum);
         judge(duty, mine, failure == null ? delivery : new Delivery.Failed(failure.toString(), Optional.empty()));
         if (!ticking) {
             proposeOutcomes(monotonicNanos.getAsLong());
@@ -244,6 +265,7 @@ public final class NotifyDriver implements AutoCloseable {
 
     private void judge(Duty duty, Attempts mine, Delivery delivery) {
         String receiver = duty.record().getReceiver();
+results.accept(receiver, delivery);
         if (delivery instanceof Delivery.Delivered) {
             tally.count("sent", receiver);
             settle(duty, mine, NotificationState.NOTIFICATION_SENT, "");

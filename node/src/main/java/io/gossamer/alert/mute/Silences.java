@@ -16,9 +16,7 @@ import java.util.TreeMap;
 /**
  * Which alerts people asked not to be told of: silences in force, and drained nodes.
  *
- * <p>A silence matches when each of its matchers does: label → exact value, or a prefix that ends in {@code *}. Besides its own
- * labels an alert has {@code rule}, {@code severity} and {@code id}. Which end of a link is called {@code from} means something only
- * where the trouble lies one way: otherwise a silence may name them in either order.
+ * <p>A silence applies when its matchers accept the {@link AlertLabels} of an alert.
  */
 public final class Silences {
     private Silences() {}
@@ -30,8 +28,9 @@ public final class Silences {
      */
     public static String silencedBy(
             ControlView view, AlertRecord alert, Optional<Detection> detection, long stateNanosNow) {
+Map<String, String> labels = view.silences().isEmpty() ? Map.of() : AlertLabels.of(alert);
         for (SilenceRecord silence : view.silences().values()) {
-            if (silence.getEndsAt().getStateNanos() > stateNanosNow && matches(silence, alert)) {
+            if (SilenceRecords.isActive(silence, stateNanosNow) && SilenceRecords.matchers(silence).matches(labels)) {
                 return silence.getId();
             }
         }
@@ -57,46 +56,16 @@ public final class Silences {
      */
     static boolean isSilencedAtLarge(ControlView view, AlertRecord alert, long stateNanosNow) {
         List<SilenceRecord> silences = view.silences().values().stream()
-                .filter(silence -> silence.getEndsAt().getStateNanos() > stateNanosNow && matches(silence, alert))
+                .filter(silence -> SilenceRecords.isActive(silence, stateNanosNow) && matches(silence, alert))
                 .toList();
         return !silences.isEmpty()
                 && silences.stream()
-                        .noneMatch(
-                                silence -> silence.containsMatchers("id") || silence.containsMatchers(Rules.CUT_OFF));
+                        .flatMap(silence -> SilenceRecords.matchers(silence).all().stream()).noneMatch(matcher -> !matcher.isNegative() && List.of("id", Rules.CUT_OFF).contains(matcher.name()));
     }
 
     /** Whether it is in force is not asked. */
     public static boolean matches(SilenceRecord silence, AlertRecord alert) {
-        TreeMap<String, String> labels = new TreeMap<>(alert.getLabelsMap());
-        labels.put("rule", alert.getRule());
-        labels.put("severity", alert.getSeverity());
-        labels.put("id", alert.getId());
-        boolean either =
-                labels.containsKey("direction") && !labels.get("direction").equals("one_way");
-        return matches(silence, labels) || either && matches(silence, turned(labels));
-    }
-
-    private static Map<String, String> turned(Map<String, String> labels) {
-        TreeMap<String, String> turned = new TreeMap<>(labels);
-        turned.put("from", labels.getOrDefault("to", ""));
-        turned.put("to", labels.getOrDefault("from", ""));
-        return turned;
-    }
-
-    private static boolean matches(SilenceRecord silence, Map<String, String> labels) {
-        for (Map.Entry<String, String> matcher : silence.getMatchersMap().entrySet()) {
-            String value = labels.get(matcher.getKey());
-            if (value == null || !matches(matcher.getValue(), value)) {
-                return false;
-            }
-        }
-        return silence.getMatchersCount() > 0;
-    }
-
-    private static boolean matches(String pattern, String value) {
-        return pattern.endsWith("*")
-                ? value.startsWith(pattern.substring(0, pattern.length() - 1))
-                : value.equals(pattern);
+        return SilenceRecords.matchers(silence).matches(AlertLabels.of(alert));
     }
 
     /** Its own alerts, and those of links with it at one end. */
