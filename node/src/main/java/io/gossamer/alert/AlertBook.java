@@ -1,10 +1,11 @@
 package io.gossamer.alert;
 
-import io.gossamer.alert.rule.DetectorRegistry;
 import io.gossamer.alert.mute.Inhibition;
 import io.gossamer.alert.mute.Silences;
+import io.gossamer.alert.route.Routing;
 import io.gossamer.alert.rule.AlertRule;
 import io.gossamer.alert.rule.AlertRules;
+import io.gossamer.alert.rule.DetectorRegistry;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
@@ -65,7 +66,7 @@ final class AlertBook {
 
     private final AlertRules rules;
     private final Outbox outbox;
-private ControlLimits limits = ControlLimits.SHIPPED;
+    private ControlLimits limits = ControlLimits.SHIPPED;
 
     AlertBook(AlertRules rules, Outbox outbox) {
         this.rules = rules;
@@ -109,8 +110,9 @@ private ControlLimits limits = ControlLimits.SHIPPED;
             String inhibitor = inhibitedBy.apply(finding.kind(), finding.key());
             boolean isLink = Inhibition.isLinkRule(finding.kind());
             boolean hasRoom = open < OPEN_WITH_LINKS_MAX + limits.alertsMax() - ControlLimits.SHIPPED.alertsMax();
-boolean mayFlood = finding.labels().containsKey(DetectorRegistry.SOURCE_LABEL) && !finding.kind().equals(Routing.RECEIVER_FAILING);
-if (isLink ? inhibitor.isEmpty() && hasRoom : hasRoom || !mayFlood) {
+            boolean mayFlood = finding.labels().containsKey(DetectorRegistry.SOURCE_LABEL)
+                    && !finding.kind().equals(Routing.RECEIVER_FAILING);
+            if (isLink ? inhibitor.isEmpty() && hasRoom : hasRoom || !mayFlood) {
                 open++;
                 AlertRecord opened =
                         withDetection(open(view, finding, now), detection, inhibitor, linksMayFire > 0, now);
@@ -131,7 +133,7 @@ if (isLink ? inhibitor.isEmpty() && hasRoom : hasRoom || !mayFlood) {
                 .filter(notification -> notification.getState() == NotificationState.NOTIFICATION_QUEUED)
                 .count();
         long room = (long) QUEUED_WITH_LINKS_MAX * limits.outboxMax() / ControlLimits.SHIPPED.outboxMax();
-return Math.toIntExact((room - queued) / Math.max(1, outbox.receivers()));
+        return Math.toIntExact((room - queued) / Math.max(1, outbox.receivers()));
     }
 
     private static boolean isNewlyFiring(AlertRecord before, AlertRecord after) {

@@ -1,19 +1,19 @@
 package io.gossamer.alert;
 
-import io.gossamer.model.Capability;
-import io.gossamer.control.ControlLimits;
-import java.util.stream.Stream;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alert.mute.Inhibition;
+import io.gossamer.alert.route.Routing;
 import io.gossamer.alert.rule.AlertRules;
 import io.gossamer.alert.rule.DetectorRegistry;
 import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
 import io.gossamer.detect.CheckWords;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Verdict;
+import io.gossamer.model.Capability;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.Command;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Looks at the mesh with all detectors: on every voter, so that what a new leader remembers (since when a node is silent) is not new;
@@ -64,14 +65,16 @@ public final class Evaluator {
 
     /** {@code stateTime} is shared with whoever stamps operators' commands on this node; told here, on this thread. */
     public Evaluator(AlertRules rules, List<Receiver> receivers, Duration repeatAfter, StateTime stateTime) {
-this(rules, receivers, repeatAfter, Routing.NONE, stateTime);
-}
+        this(rules, receivers, repeatAfter, Routing.NONE, stateTime);
+    }
 
-/** The same with routed receivers. */
-public Evaluator(AlertRules rules, List<Receiver> receivers, Duration repeatAfter, Routing routing, StateTime stateTime) {
+    /** The same with routed receivers. */
+    public Evaluator(
+            AlertRules rules, List<Receiver> receivers, Duration repeatAfter, Routing routing, StateTime stateTime) {
         this.rules = rules;
         this.book = new AlertBook(rules, new Outbox(receivers, repeatAfter, routing));
-        this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream()).toList();
+        this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream())
+                .toList();
         this.stateTime = stateTime;
         this.inOrder = rules.detectors();
     }
@@ -143,12 +146,12 @@ public Evaluator(AlertRules rules, List<Receiver> receivers, Duration repeatAfte
             commands.add(Commands.rules(stamp, records, receivers));
         }
         boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
-book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
-List<AlertChange> changes =
+        book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
+        List<AlertChange> changes =
                 book.step(view, detections, (rule, key) -> judge(picture, rule, key), inhibition::inhibitedBy, now);
         for (Command part : Commands.alertsInParts(stamp, changes)) {
-commands.add(extended ? Commands.withExtendedLimits(part) : part);
-}
+            commands.add(extended ? Commands.withExtendedLimits(part) : part);
+        }
         boolean late = now.getStateNanos() - view.stateNanos() >= TICK_NANOS;
         if (commands.isEmpty() && late) {
             commands.add(Commands.tick(stamp));

@@ -1,13 +1,14 @@
 package io.gossamer.alert;
 
-import io.gossamer.model.Finding;
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alert.route.Routing;
 import io.gossamer.alert.rule.AlertRules;
 import io.gossamer.control.StateTime;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
+import io.gossamer.model.Finding;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -62,18 +63,18 @@ public final class FallbackBook {
     private final StateTime stateTime;
     private long stoppedStateNanos = -1;
     private StateMoment lastTick = StateMoment.getDefaultInstance();
-private NodeId speaker;
+    private NodeId speaker;
     private long speakerSinceNanos;
     private Optional<Long> lookedNanos = Optional.empty();
     private Optional<Long> wokeNanos = Optional.empty();
 
     /** {@code stateTime} is shared, and told here at each tick. */
     public FallbackBook(AlertRules rules, List<Receiver> receivers, StateTime stateTime) {
-this(rules, receivers, Routing.NONE, stateTime);
-}
+        this(rules, receivers, Routing.NONE, stateTime);
+    }
 
-/** The same with routed receivers. */
-public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing, StateTime stateTime) {
+    /** The same with routed receivers. */
+    public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing, StateTime stateTime) {
         this.stateTime = stateTime;
         this.detectors = rules.fallbackDetectors();
         Outbox outbox = new Outbox(receivers, Duration.ZERO, routing);
@@ -83,9 +84,12 @@ public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing,
 
     /** Once a second on every node; does nothing but end its alerts while {@code picture.raft()} has a quorum. */
     public synchronized void onTick(MeshPicture picture) {
-        StateMoment now = StateMoment.newBuilder().setStateNanos(picture.nowNanos()).setWallUnixMillis(picture.wallUnixMillis()).build();
-lastTick = now;
-if (isJustWoken(picture.nowNanos())) {
+        StateMoment now = StateMoment.newBuilder()
+                .setStateNanos(picture.nowNanos())
+                .setWallUnixMillis(picture.wallUnixMillis())
+                .build();
+        lastTick = now;
+        if (isJustWoken(picture.nowNanos())) {
             open.values().removeIf(alert -> alert.getPhase() == AlertPhase.PHASE_PENDING);
             return;
         }
@@ -96,7 +100,7 @@ if (isJustWoken(picture.nowNanos())) {
         detections.replaceAll(FallbackBook::withLocalScope);
         boolean alone = detections.stream()
                 .anyMatch(detection -> detection.finding().kind().equals(Rules.ALONE));
-        
+
         AlertBook book = speaks(picture) ? speaking : listening;
         stateTime.observe(picture.control(), picture.nowNanos());
         long aheadNanos = picture.nowNanos() - stateTime.now(picture.nowNanos());
@@ -114,8 +118,13 @@ if (isJustWoken(picture.nowNanos())) {
         Finding found = detection.finding();
         Map<String, String> labels = new TreeMap<>(found.labels());
         labels.put("scope", "local");
-        return new Detection(new Finding(found.kind(), found.key(), found.subject(), found.summary(), labels, found.evidence()),
-                detection.ripe(), detection.sides(), detection.lostNodes(), detection.pairs(), detection.known());
+        return new Detection(
+                new Finding(found.kind(), found.key(), found.subject(), found.summary(), labels, found.evidence()),
+                detection.ripe(),
+                detection.sides(),
+                detection.lostNodes(),
+                detection.pairs(),
+                detection.known());
     }
 
     /** No second of sleep counts towards the time that a trouble must last. */
@@ -177,7 +186,6 @@ if (isJustWoken(picture.nowNanos())) {
                                 ? known.getId()
                                 : AlertIds.of(
                                         after.getRule(), after.getKey() + "\n" + speaker, stoppedStateNanos + nth))
-                
                 .setLocal(true)
                 .build();
         if (after.getPhase() == AlertPhase.PHASE_RESOLVED) {
@@ -209,7 +217,7 @@ if (isJustWoken(picture.nowNanos())) {
             }
         }
         lastTick = before.lastTick;
-stoppedStateNanos = before.stoppedStateNanos;
+        stoppedStateNanos = before.stoppedStateNanos;
         resolvedHere.putAll(before.resolvedHere);
     }
 
@@ -271,9 +279,9 @@ stoppedStateNanos = before.stoppedStateNanos;
                                 .setState(outcome.getState())
                                 .setAttempts(outcome.getAttempts())
                                 .setError(outcome.getError()));
-if (outcome.getState() != NotificationState.NOTIFICATION_QUEUED) {
-after.getNotificationsBuilder(i).setDoneAt(lastTick);
-}
+                if (outcome.getState() != NotificationState.NOTIFICATION_QUEUED) {
+                    after.getNotificationsBuilder(i).setDoneAt(lastTick);
+                }
             }
         }
         return after.build();

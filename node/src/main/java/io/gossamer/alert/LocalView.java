@@ -24,7 +24,8 @@ final class LocalView {
         open.values().forEach(alert -> byId.put(alert.getId(), alert));
         TreeMap<String, SilenceRecord> silences = new TreeMap<>(control.silences());
         silences.replaceAll((id, silence) -> silence.toBuilder()
-                .setStartsAt(later(silence.getStartsAt(), aheadNanos)).setEndsAt(later(silence.getEndsAt(), aheadNanos))
+                .setStartsAt(later(silence.getStartsAt(), aheadNanos))
+                .setEndsAt(later(silence.getEndsAt(), aheadNanos))
                 .build());
         TreeMap<NodeId, DrainRecord> drains = new TreeMap<>(control.drains());
         drains.replaceAll((node, drain) ->

@@ -1,5 +1,6 @@
 package io.gossamer.alert;
 
+import io.gossamer.alert.route.Routing;
 import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
@@ -27,12 +28,12 @@ final class Outbox {
     private final List<Receiver> receivers;
     private final Duration repeatAfter;
     private final boolean tellsFiring;
-private final Routing routing;
-private final RoutedOutbox routed;
+    private final Routing routing;
+    private final RoutedOutbox routed;
 
     private Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing, boolean tellsFiring) {
-this.routing = routing;
-this.routed = new RoutedOutbox(routing);
+        this.routing = routing;
+        this.routed = new RoutedOutbox(routing);
         this.receivers = List.copyOf(receivers);
         this.repeatAfter = repeatAfter;
         this.tellsFiring = tellsFiring;
@@ -41,16 +42,16 @@ this.routed = new RoutedOutbox(routing);
     /** {@code repeatAfter} zero: never. */
     Outbox(List<Receiver> receivers, Duration repeatAfter) {
         this(receivers, repeatAfter, Routing.NONE);
-}
+    }
 
-/** {@code receivers} get every alert at once; those of {@code routing} get what their routes select. */
-Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing) {
-this(receivers, repeatAfter, routing, true);
-}
+    /** {@code receivers} get every alert at once; those of {@code routing} get what their routes select. */
+    Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing) {
+        this(receivers, repeatAfter, routing, true);
+    }
 
-/** Called once before the alerts of an evaluation. */
-void prepare(ControlView view) {
-routed.prepare(view);
+    /** Called once before the alerts of an evaluation. */
+    void prepare(ControlView view) {
+        routed.prepare(view);
     }
 
     /** One that begins no conversation and ends those that were begun. */
@@ -65,13 +66,14 @@ routed.prepare(view);
     /** What is owed while it fires and is not muted. */
     void oweFiring(AlertRecord.Builder alert, StateMoment now) {
         if (!tellsFiring) {
-return;
-}
-routed.queueFiring(alert, now);
-for (Receiver receiver : receivers) {
-if (alert.getRule().equals(Routing.RECEIVER_FAILING) && receiver.name().equals(alert.getLabelsOrDefault("receiver", ""))) {
-continue;
-}
+            return;
+        }
+        routed.queueFiring(alert, now);
+        for (Receiver receiver : receivers) {
+            if (alert.getRule().equals(Routing.RECEIVER_FAILING)
+                    && receiver.name().equals(alert.getLabelsOrDefault("receiver", ""))) {
+                continue;
+            }
             NotificationRecord last = last(alert, receiver.name(), FIRING);
             if (last == null) {
                 alert.addNotifications(queued(receiver.name(), FIRING, 1, now));
@@ -130,11 +132,15 @@ continue;
     }
 
     /** A further record in the route, group and thread of {@code earlier}. */
-static NotificationRecord.Builder following(NotificationRecord earlier, String transition, int sequence, StateMoment now) {
-return queued(earlier.getReceiver(), transition, sequence, now).toBuilder().setRoute(earlier.getRoute()).setGroup(earlier.getGroup()).setThread(earlier.getThread());
-}
+    static NotificationRecord.Builder following(
+            NotificationRecord earlier, String transition, int sequence, StateMoment now) {
+        return queued(earlier.getReceiver(), transition, sequence, now).toBuilder()
+                .setRoute(earlier.getRoute())
+                .setGroup(earlier.getGroup())
+                .setThread(earlier.getThread());
+    }
 
-static NotificationRecord queued(String receiver, String transition, int sequence, StateMoment now) {
+    static NotificationRecord queued(String receiver, String transition, int sequence, StateMoment now) {
         return NotificationRecord.newBuilder()
                 .setReceiver(receiver)
                 .setTransition(transition)

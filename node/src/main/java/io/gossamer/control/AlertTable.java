@@ -53,7 +53,7 @@ final class AlertTable {
     }
 
     void change(AlertChange change, boolean extended, StateMoment now) {
-ControlLimits applied = extended ? limits.extended() : limits;
+        ControlLimits applied = extended ? limits.extended() : limits;
         AlertRecord after = change.getAfter();
         String refusal = refusal(change, after, applied.alertsMax());
         if (!refusal.isEmpty()) {
@@ -156,8 +156,8 @@ ControlLimits applied = extended ? limits.extended() : limits;
             after.setDoneAt(now);
         }
         if (!outcome.getThread().isEmpty()) {
-after.setThread(ControlLimits.shortened(outcome.getThread()));
-}
+            after.setThread(ControlLimits.shortened(outcome.getThread()));
+        }
         return after.build();
     }
 

@@ -51,7 +51,9 @@ public final class Commands {
 
     /** Marks a command of alert changes for {@link ControlLimits#extended}, which every voter must support. */
     public static Command withExtendedLimits(Command alerts) {
-        return alerts.toBuilder().setAlerts(alerts.getAlerts().toBuilder().setExtendedLimits(true)).build();
+        return alerts.toBuilder()
+                .setAlerts(alerts.getAlerts().toBuilder().setExtendedLimits(true))
+                .build();
     }
 
     private static <M extends MessageLite> List<List<M>> parts(List<M> messages) {

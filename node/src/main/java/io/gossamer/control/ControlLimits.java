@@ -44,7 +44,18 @@ public record ControlLimits(
 
     /** The limits for commands marked {@code extended_limits}. Grouped notifications wait in the outbox, so it needs more room. */
     public ControlLimits extended() {
-        return new ControlLimits(alertsMax * 3 / 2, resolvedMax, resolvedKeepNanos, silencesMax, drainsMax, departuresMax, rulesMax, outboxMax * 20, notificationsPerAlertMax, recordBytesMax, targetsMax);
+        return new ControlLimits(
+                alertsMax * 3 / 2,
+                resolvedMax,
+                resolvedKeepNanos,
+                silencesMax,
+                drainsMax,
+                departuresMax,
+                rulesMax,
+                outboxMax * 20,
+                notificationsPerAlertMax,
+                recordBytesMax,
+                targetsMax);
     }
 
     /** The form in which the state keeps texts that others made: an error, a summary. */

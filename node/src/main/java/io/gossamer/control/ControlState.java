@@ -85,7 +85,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
     private void act(Command command) {
         StateMoment now = now();
         switch (command.getActionCase()) {
-            case ALERTS -> command.getAlerts().getChangesList().forEach(change -> alerts.change(change, command.getAlerts().getExtendedLimits(), now));
+            case ALERTS ->
+                command.getAlerts()
+                        .getChangesList()
+                        .forEach(change ->
+                                alerts.change(change, command.getAlerts().getExtendedLimits(), now));
             case ACKNOWLEDGE -> alerts.acknowledge(command.getAcknowledge(), now);
             case ADD_SILENCE -> operators.addSilence(command.getAddSilence(), now);
             case EXPIRE_SILENCE ->

@@ -1,14 +1,14 @@
 package io.gossamer.notify;
 
-import io.gossamer.time.Clock;
 import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.TreeMap;
 
 /** Makes this node's delivery results visible: in the log, as events and as a state per receiver. Thread-safe. */
 public final class DeliveryHealth {
@@ -53,7 +53,8 @@ public final class DeliveryHealth {
         Long reported = reportedNanos.get(receiver);
         if (reported == null || clock.monotonicNanos() - reported >= REPORT_INTERVAL_NANOS) {
             reportedNanos.put(receiver, clock.monotonicNanos());
-            String text = describe(receiver, error) + (delivery instanceof Delivery.Refused ? "; not retrying" : "; retrying");
+            String text = describe(receiver, error)
+                    + (delivery instanceof Delivery.Refused ? "; not retrying" : "; retrying");
             LOG.warn(text);
             listener.onEvent("notification.failed", receiver, text);
         }

@@ -13,7 +13,13 @@ import java.util.stream.Stream;
  * @param active all alerts that fire for this receiver once the message is delivered, for receivers that hold a state
  * @param threads keys of the earlier messages that first reported these alerts
  */
-public record Message(String key, Kind kind, NotifyDriver.Sender sender, List<Group> groups, List<AlertNotification> active, List<String> threads) {
+public record Message(
+        String key,
+        Kind kind,
+        NotifyDriver.Sender sender,
+        List<Group> groups,
+        List<AlertNotification> active,
+        List<String> threads) {
 
     /** Why the message is sent. */
     public enum Kind {
@@ -31,18 +37,23 @@ public record Message(String key, Kind kind, NotifyDriver.Sender sender, List<Gr
      */
     public record Group(String key, List<AlertNotification> changed, List<AlertNotification> unchanged) {
         public List<AlertNotification> firing() {
-            return Stream.concat(changed.stream().filter(Message::isFiring), unchanged.stream()).toList();
+            return Stream.concat(changed.stream().filter(Message::isFiring), unchanged.stream())
+                    .toList();
         }
     }
 
     /** Firing alerts first, the most severe at the top. */
-    public static final Comparator<AlertNotification> URGENT_FIRST = Comparator.comparing((AlertNotification alert) -> !isFiring(alert))
+    public static final Comparator<AlertNotification> URGENT_FIRST = Comparator.comparing(
+                    (AlertNotification alert) -> !isFiring(alert))
             .thenComparingInt(alert -> -level(alert))
             .thenComparing(AlertNotification::getSubject);
 
     /** A message about one alert, outside any group. */
     public static Message of(AlertNotification alert) {
-        return new Message(alert.getIdempotencyKey(), Kind.CHANGE, new NotifyDriver.Sender(alert.getCluster(), alert.getSender()),
+        return new Message(
+                alert.getIdempotencyKey(),
+                Kind.CHANGE,
+                new NotifyDriver.Sender(alert.getCluster(), alert.getSender()),
                 List.of(new Group(alert.getAlertId(), List.of(alert), List.of())),
                 isFiring(alert) ? List.of(alert) : List.of(),
                 isFiring(alert) ? List.of() : List.of(alert.getAlertId() + "-firing"));
@@ -62,11 +73,17 @@ public record Message(String key, Kind kind, NotifyDriver.Sender sender, List<Gr
     }
 
     public List<AlertNotification> changed() {
-        return groups.stream().flatMap(group -> group.changed().stream()).sorted(URGENT_FIRST).toList();
+        return groups.stream()
+                .flatMap(group -> group.changed().stream())
+                .sorted(URGENT_FIRST)
+                .toList();
     }
 
     public List<AlertNotification> unchanged() {
-        return groups.stream().flatMap(group -> group.unchanged().stream()).sorted(URGENT_FIRST).toList();
+        return groups.stream()
+                .flatMap(group -> group.unchanged().stream())
+                .sorted(URGENT_FIRST)
+                .toList();
     }
 
     /** This message, reduced to the given alerts. */

@@ -1,11 +1,11 @@
 package io.gossamer.notify;
 
 import io.gossamer.control.ControlLimits;
-import java.util.function.Supplier;
 import io.gossamer.proto.AlertNotification;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** One receiver. Sends without blocking; the answer comes on any thread and never exceptionally. */
 public interface Notifier extends AutoCloseable {
@@ -20,7 +20,8 @@ public interface Notifier extends AutoCloseable {
     default CompletableFuture<Delivery> sendGroup(Message message) {
         CompletableFuture<Delivery> result = CompletableFuture.completedFuture(new Delivery.Delivered());
         for (AlertNotification alert : message.changed()) {
-            result = result.thenCompose(last -> last instanceof Delivery.Delivered ? send(alert) : CompletableFuture.completedFuture(last));
+            result = result.thenCompose(
+                    last -> last instanceof Delivery.Delivered ? send(alert) : CompletableFuture.completedFuture(last));
         }
         return result;
     }
@@ -43,7 +44,8 @@ public interface Notifier extends AutoCloseable {
         /** Starts an attempt and turns anything it throws into a failure. */
         static CompletableFuture<Delivery> guarded(Supplier<CompletableFuture<Delivery>> attempt) {
             try {
-                return attempt.get().handle((delivery, thrown) -> delivery != null ? delivery : failed(String.valueOf(thrown)));
+                return attempt.get()
+                        .handle((delivery, thrown) -> delivery != null ? delivery : failed(String.valueOf(thrown)));
             } catch (RuntimeException | Error unable) {
                 return CompletableFuture.completedFuture(failed(unable.toString()));
             }
@@ -55,7 +57,10 @@ public interface Notifier extends AutoCloseable {
                 return "";
             }
             String error = this instanceof Failed failed ? failed.error() : ((Refused) this).error();
-            return error == null || error.isBlank() ? "unknown error" : ControlLimits.shortened(error.replaceAll("[\\s\\p{Cntrl}]+", " ").strip());
+            return error == null || error.isBlank()
+                    ? "unknown error"
+                    : ControlLimits.shortened(
+                            error.replaceAll("[\\s\\p{Cntrl}]+", " ").strip());
         }
 
         record Delivered() implements Delivery {}

@@ -1,8 +1,5 @@
 package io.gossamer.notify;
 
-import java.util.function.BiConsumer;
-import java.util.HashMap;
-import java.util.Set;
 import io.gossamer.alert.FallbackBook;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlView;
@@ -16,11 +13,14 @@ import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateStamp;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -161,7 +161,8 @@ public final class NotifyDriver implements AutoCloseable {
         List<Duty> duties = new ArrayList<>();
         for (AlertRecord alert : alerts) {
             for (NotificationRecord record : alert.getNotificationsList()) {
-                if (record.getState() == NotificationState.NOTIFICATION_QUEUED && !routed.contains(record.getReceiver())) {
+                if (record.getState() == NotificationState.NOTIFICATION_QUEUED
+                        && !routed.contains(record.getReceiver())) {
                     duties.add(new Duty(alert, record));
                 }
             }
@@ -242,7 +243,7 @@ public final class NotifyDriver implements AutoCloseable {
             return;
         }
         mine.inFlight = true;
-inFlightByReceiver.merge(notifier.name(), 1, Integer::sum);
+        inFlightByReceiver.merge(notifier.name(), 1, Integer::sum);
         CompletableFuture<Delivery> sending;
         try {
             sending = notifier.send(Notifications.of(duty.alert(), duty.record(), cluster, sender));
@@ -256,7 +257,7 @@ inFlightByReceiver.merge(notifier.name(), 1, Integer::sum);
 
     private synchronized void onAnswer(Duty duty, Attempts mine, Delivery delivery, Throwable failure) {
         mine.inFlight = false;
-inFlightByReceiver.merge(duty.record().getReceiver(), -1, Integer::sum);
+        inFlightByReceiver.merge(duty.record().getReceiver(), -1, Integer::sum);
         judge(duty, mine, failure == null ? delivery : new Delivery.Failed(failure.toString(), Optional.empty()));
         if (!ticking) {
             proposeOutcomes(monotonicNanos.getAsLong());
@@ -265,7 +266,7 @@ inFlightByReceiver.merge(duty.record().getReceiver(), -1, Integer::sum);
 
     private void judge(Duty duty, Attempts mine, Delivery delivery) {
         String receiver = duty.record().getReceiver();
-results.accept(receiver, delivery);
+        results.accept(receiver, delivery);
         if (delivery instanceof Delivery.Delivered) {
             tally.count("sent", receiver);
             settle(duty, mine, NotificationState.NOTIFICATION_SENT, "");

@@ -1,5 +1,6 @@
 package io.gossamer.alert.mute;
 
+import io.gossamer.alert.match.AlertLabels;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Rules;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 
 /**
  * Which alerts people asked not to be told of: silences in force, and drained nodes.
@@ -28,9 +28,10 @@ public final class Silences {
      */
     public static String silencedBy(
             ControlView view, AlertRecord alert, Optional<Detection> detection, long stateNanosNow) {
-Map<String, String> labels = view.silences().isEmpty() ? Map.of() : AlertLabels.of(alert);
+        Map<String, String> labels = view.silences().isEmpty() ? Map.of() : AlertLabels.of(alert);
         for (SilenceRecord silence : view.silences().values()) {
-            if (SilenceRecords.isActive(silence, stateNanosNow) && SilenceRecords.matchers(silence).matches(labels)) {
+            if (SilenceRecords.isActive(silence, stateNanosNow)
+                    && SilenceRecords.matchers(silence).matches(labels)) {
                 return silence.getId();
             }
         }
@@ -60,7 +61,9 @@ Map<String, String> labels = view.silences().isEmpty() ? Map.of() : AlertLabels.
                 .toList();
         return !silences.isEmpty()
                 && silences.stream()
-                        .flatMap(silence -> SilenceRecords.matchers(silence).all().stream()).noneMatch(matcher -> !matcher.isNegative() && List.of("id", Rules.CUT_OFF).contains(matcher.name()));
+                        .flatMap(silence -> SilenceRecords.matchers(silence).all().stream())
+                        .noneMatch(matcher -> !matcher.isNegative()
+                                && List.of("id", Rules.CUT_OFF).contains(matcher.name()));
     }
 
     /** Whether it is in force is not asked. */

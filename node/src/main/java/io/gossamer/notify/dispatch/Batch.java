@@ -1,12 +1,13 @@
 package io.gossamer.notify.dispatch;
 
-import io.gossamer.proto.AlertNotification;
-import java.util.ArrayList;
+import io.gossamer.alert.route.Digest;
 import io.gossamer.notify.Duty;
-import java.util.List;
-import java.util.Map;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.NotifyDriver;
+import io.gossamer.proto.AlertNotification;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -37,23 +38,34 @@ record Batch(Message message, List<Duty> duties) {
                 keys.add(alert.getIdempotencyKey());
                 active.compute(alert.getAlertId(), (id, before) -> Message.isFiring(alert) ? alert : null);
                 if (entry.reported()) {
-                    threads.add(entry.firing().getThread().isEmpty() ? alert.getAlertId() + "-firing" : entry.firing().getThread());
+                    threads.add(
+                            entry.firing().getThread().isEmpty()
+                                    ? alert.getAlertId() + "-firing"
+                                    : entry.firing().getThread());
                 }
             }
-            List<OutboxEntry> others = plan.entries().stream().filter(entry -> !changed.containsKey(entry.alert().getId())).toList();
+            List<OutboxEntry> others = plan.entries().stream()
+                    .filter(entry -> !changed.containsKey(entry.alert().getId()))
+                    .toList();
             groups.add(new Message.Group(plan.key(), List.copyOf(changed.values()), active(others, sender)));
         }
         String key = keys.size() == 1 ? keys.first() : Digest.of(keys.toString());
-        return new Batch(new Message(key, kind, sender, groups, List.copyOf(active.values()), List.copyOf(threads)), duties);
+        return new Batch(
+                new Message(key, kind, sender, groups, List.copyOf(active.values()), List.copyOf(threads)), duties);
     }
 
     /** Restates {@code own}, the alerts that this node is responsible for. */
     static Batch refresh(List<OutboxEntry> own, List<OutboxEntry> all, NotifyDriver.Sender sender) {
         Message.Group group = new Message.Group("refresh", List.of(), active(own, sender));
-        return new Batch(new Message("refresh", Message.Kind.REFRESH, sender, List.of(group), active(all, sender), List.of()), List.of());
+        return new Batch(
+                new Message("refresh", Message.Kind.REFRESH, sender, List.of(group), active(all, sender), List.of()),
+                List.of());
     }
 
     static List<AlertNotification> active(List<OutboxEntry> entries, NotifyDriver.Sender sender) {
-        return entries.stream().filter(OutboxEntry::isActive).map(entry -> new Duty(entry.alert(), entry.firing()).notification(sender)).toList();
+        return entries.stream()
+                .filter(OutboxEntry::isActive)
+                .map(entry -> new Duty(entry.alert(), entry.firing()).notification(sender))
+                .toList();
     }
 }

@@ -1,21 +1,22 @@
 package io.gossamer.notify.dispatch;
 
+import io.gossamer.alert.FallbackBook;
+import io.gossamer.alert.route.Routing;
+import io.gossamer.control.ControlView;
+import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.notify.NotifyDriver;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import io.gossamer.control.ControlView;
-import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.proto.NotificationOutcome;
 import java.time.Duration;
-import io.gossamer.alert.FallbackBook;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.gossamer.proto.NotificationOutcome;
-import io.gossamer.notify.Notifier;
-import io.gossamer.notify.NotifyDriver;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -44,7 +45,12 @@ public final class Dispatcher {
      * @param results is given the result of every attempt
      * @param wakeUp requests a tick; called from any thread
      */
-    public record Environment(NotifyDriver.Sender sender, Consumer<List<NotificationOutcome>> propose, BiConsumer<String, Delivery> results, Runnable wakeUp, RandomGenerator random) {}
+    public record Environment(
+            NotifyDriver.Sender sender,
+            Consumer<List<NotificationOutcome>> propose,
+            BiConsumer<String, Delivery> results,
+            Runnable wakeUp,
+            RandomGenerator random) {}
 
     /** A receiver and its limit. */
     public record Channel(Notifier notifier, Optional<RateLimit> rateLimit) {}
@@ -54,7 +60,14 @@ public final class Dispatcher {
      *
      * @param leaderTerm present while this node leads
      */
-    public record Moment(ControlView view, FallbackBook fallback, OptionalLong leaderTerm, boolean votersSupportRouting, long stateNanos, long localNanos, long unixMillis) {
+    public record Moment(
+            ControlView view,
+            FallbackBook fallback,
+            OptionalLong leaderTerm,
+            boolean votersSupportRouting,
+            long stateNanos,
+            long localNanos,
+            long unixMillis) {
         long nanosFor(AlertRecord alert) {
             return alert.getLocal() ? localNanos : stateNanos;
         }
@@ -80,7 +93,8 @@ public final class Dispatcher {
         }
         boolean leader = term.isPresent() && now.localNanos() - termStartNanos >= GRACE_NANOS;
         for (Channel channel : channels) {
-            queues.computeIfAbsent(channel.notifier().name(), name -> new ReceiverQueue(name, environment)).tick(channel, routing, now, leader);
+            queues.computeIfAbsent(channel.notifier().name(), name -> new ReceiverQueue(name, environment))
+                    .tick(channel, routing, now, leader);
         }
     }
 

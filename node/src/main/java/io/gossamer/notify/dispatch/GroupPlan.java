@@ -1,5 +1,6 @@
 package io.gossamer.notify.dispatch;
 
+import io.gossamer.alert.route.Route;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,17 +27,27 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
                 waiting.add(entry);
             }
         }
-        List<OutboxEntry> claimed = waiting.stream().filter(OutboxEntry::isClaimed).toList();
+        List<OutboxEntry> claimed =
+                waiting.stream().filter(OutboxEntry::isClaimed).toList();
         if (!claimed.isEmpty() || waiting.isEmpty()) {
             return new GroupPlan(key, entries, claimed, obsolete);
         }
-        long oldest = waiting.stream().mapToLong(entry -> entry.next().getQueuedAt().getStateNanos()).min().orElseThrow();
+        long oldest = waiting.stream()
+                .mapToLong(entry -> entry.next().getQueuedAt().getStateNanos())
+                .min()
+                .orElseThrow();
         boolean isNew = entries.stream().noneMatch(OutboxEntry::isActive);
-        long dueNanos = isNew ? oldest + route.grouping().groupWait().toNanos() : nextInterval(entries, oldest, route.grouping().groupInterval().toNanos());
+        long dueNanos = isNew
+                ? oldest + route.grouping().groupWait().toNanos()
+                : nextInterval(entries, oldest, route.grouping().groupInterval().toNanos());
         if (nowNanos < dueNanos) {
             return new GroupPlan(key, entries, List.of(), obsolete);
         }
-        if (isNew && waiting.stream().allMatch(entry -> entry.hasEnded() && entry.alert().getResolvedAt().getStateNanos() < dueNanos && !entry.alert().getLocal())) {
+        if (isNew
+                && waiting.stream()
+                        .allMatch(entry -> entry.hasEnded()
+                                && entry.alert().getResolvedAt().getStateNanos() < dueNanos
+                                && !entry.alert().getLocal())) {
             obsolete.addAll(waiting);
             waiting.clear();
         }
@@ -52,7 +63,8 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
 
     /** The first multiple of the interval after the group's last message that is not before {@code queuedNanos}. */
     private static long nextInterval(List<OutboxEntry> entries, long queuedNanos, long intervalNanos) {
-        long lastSent = entries.stream().mapToLong(OutboxEntry::lastSentNanos).max().orElseThrow();
+        long lastSent =
+                entries.stream().mapToLong(OutboxEntry::lastSentNanos).max().orElseThrow();
         if (intervalNanos == 0 || lastSent == Long.MIN_VALUE) {
             return queuedNanos;
         }
@@ -64,6 +76,8 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
     }
 
     boolean isCritical() {
-        return due.stream().anyMatch(entry -> !entry.hasEnded() && entry.alert().getSeverity().equals("critical"));
+        return due.stream()
+                .anyMatch(entry ->
+                        !entry.hasEnded() && entry.alert().getSeverity().equals("critical"));
     }
 }

@@ -1,12 +1,12 @@
 package io.gossamer.notify.dispatch;
 
+import io.gossamer.notify.Duty;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
-import io.gossamer.notify.Duty;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one alert for one receiver.
@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param reported whether the receiver has been sent this alert
  * @param lastSentNanos when; {@link Long#MIN_VALUE} if never
  */
-record OutboxEntry(AlertRecord alert, NotificationRecord firing, @Nullable NotificationRecord resolved, boolean reported, long lastSentNanos) {
+record OutboxEntry(
+        AlertRecord alert,
+        NotificationRecord firing,
+        @Nullable NotificationRecord resolved,
+        boolean reported,
+        long lastSentNanos) {
 
     static Optional<OutboxEntry> of(AlertRecord alert, String receiver) {
         NotificationRecord firing = null;
@@ -36,7 +41,9 @@ record OutboxEntry(AlertRecord alert, NotificationRecord firing, @Nullable Notif
             reported |= sent || !record.getThread().isEmpty();
             lastSent = sent ? Math.max(lastSent, record.getDoneAt().getStateNanos()) : lastSent;
         }
-        return firing == null ? Optional.empty() : Optional.of(new OutboxEntry(alert, firing, resolved, reported, lastSent));
+        return firing == null
+                ? Optional.empty()
+                : Optional.of(new OutboxEntry(alert, firing, resolved, reported, lastSent));
     }
 
     static boolean isQueued(@Nullable NotificationRecord record) {

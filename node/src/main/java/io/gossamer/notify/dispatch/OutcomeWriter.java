@@ -1,13 +1,13 @@
 package io.gossamer.notify.dispatch;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
 import io.gossamer.control.ControlView;
-import java.time.Duration;
-import java.util.List;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** Proposes one receiver's outcomes until the replicated state shows them. Used by the dispatcher's thread. */
 final class OutcomeWriter {
@@ -42,7 +42,10 @@ final class OutcomeWriter {
                         && record.getReceiver().equals(outcome.getReceiver())
                         && record.getTransition().equals(outcome.getTransition())
                         && record.getSequence() == outcome.getSequence()
-                        && (isFinal(outcome) || record.getAttempts() < outcome.getAttempts() || (record.getError().isEmpty() && !outcome.getError().isEmpty())));
+                        && (isFinal(outcome)
+                                || record.getAttempts() < outcome.getAttempts()
+                                || (record.getError().isEmpty()
+                                        && !outcome.getError().isEmpty())));
     }
 
     void flush(long nowNanos) {

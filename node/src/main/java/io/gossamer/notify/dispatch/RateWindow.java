@@ -1,9 +1,9 @@
 package io.gossamer.notify.dispatch;
 
-import java.util.List;
-import java.util.NavigableSet;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** Counts a receiver's recent messages from the times in its outbox records, so that a failover does not reset the limit. */
@@ -15,8 +15,10 @@ final class RateWindow {
     int remaining(RateLimit limit, List<OutboxEntry> entries, long stateNanos, long localNanos) {
         for (OutboxEntry entry : entries) {
             for (NotificationRecord record : entry.alert().getNotificationsList()) {
-                if (record.getState() == NotificationState.NOTIFICATION_SENT && record.getReceiver().equals(entry.firing().getReceiver())) {
-                    (entry.alert().getLocal() ? local : replicated).add(record.getDoneAt().getStateNanos());
+                if (record.getState() == NotificationState.NOTIFICATION_SENT
+                        && record.getReceiver().equals(entry.firing().getReceiver())) {
+                    (entry.alert().getLocal() ? local : replicated)
+                            .add(record.getDoneAt().getStateNanos());
                 }
             }
         }

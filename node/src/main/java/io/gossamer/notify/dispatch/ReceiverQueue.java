@@ -1,28 +1,29 @@
 package io.gossamer.notify.dispatch;
 
-import java.util.ArrayList;
+import io.gossamer.alert.FallbackBook;
+import io.gossamer.alert.route.Routing;
+import io.gossamer.control.ControlView;
 import io.gossamer.notify.Backoff;
+import io.gossamer.notify.Duty;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.proto.NotificationOutcome;
+import io.gossamer.proto.NotificationState;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import io.gossamer.control.ControlView;
-import io.gossamer.notify.Notifier.Delivery;
-import java.time.Duration;
-import io.gossamer.notify.Duty;
-import io.gossamer.alert.FallbackBook;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.gossamer.notify.Message;
-import io.gossamer.proto.NotificationOutcome;
-import io.gossamer.proto.NotificationState;
-import io.gossamer.notify.Notifier;
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers to one receiver, one message at a time. The next replicated message waits until the last outcome is committed, which is why a
@@ -64,11 +65,14 @@ final class ReceiverQueue {
     void tick(Dispatcher.Channel channel, Routing routing, Dispatcher.Moment now, boolean leader) {
         writer.confirm(now.view(), leader);
         Attempt attempt = inFlight;
-        if (attempt != null && (attempt.result().isDone() || now.localNanos() - attempt.startedNanos() > ANSWER_NANOS)) {
+        if (attempt != null
+                && (attempt.result().isDone() || now.localNanos() - attempt.startedNanos() > ANSWER_NANOS)) {
             inFlight = null;
             finish(attempt.batch(), attempt.result().getNow(Delivery.failed("no answer within 5 minutes")), now);
         }
-        if (inFlight == null && (failures == 0 || now.localNanos() >= retryNanos) && (leader || !now.fallback().alerts().isEmpty())) {
+        if (inFlight == null
+                && (failures == 0 || now.localNanos() >= retryNanos)
+                && (leader || !now.fallback().alerts().isEmpty())) {
             advance(channel, routing, now, leader && writer.isIdle());
         }
         writer.flush(now.localNanos());
@@ -83,9 +87,13 @@ final class ReceiverQueue {
 
     private void advance(Dispatcher.Channel channel, Routing routing, Dispatcher.Moment now, boolean replicated) {
         List<OutboxEntry> all = entries(name, now.view(), now.fallback());
-        List<OutboxEntry> own = all.stream().filter(entry -> replicated || entry.alert().getLocal()).toList();
+        List<OutboxEntry> own = all.stream()
+                .filter(entry -> replicated || entry.alert().getLocal())
+                .toList();
         List<GroupPlan> due = plan(own, routing, now);
-        int budget = channel.rateLimit().map(limit -> window.remaining(limit, all, now.stateNanos(), now.localNanos())).orElse(Integer.MAX_VALUE);
+        int budget = channel.rateLimit()
+                .map(limit -> window.remaining(limit, all, now.stateNanos(), now.localNanos()))
+                .orElse(Integer.MAX_VALUE);
         if (due.isEmpty() || budget <= 0) {
             throttled |= !due.isEmpty();
             refresh(channel.notifier(), own, all, now);
@@ -94,35 +102,60 @@ final class ReceiverQueue {
         List<GroupPlan> ready = claim(due, now);
         if (!ready.isEmpty()) {
             boolean summary = throttled || ready.size() > budget;
-            send(channel.notifier(), Batch.of(summary ? ready : ready.subList(0, 1), summary ? Message.Kind.SUMMARY : Message.Kind.CHANGE, all, environment.sender()), now);
+            send(
+                    channel.notifier(),
+                    Batch.of(
+                            summary ? ready : ready.subList(0, 1),
+                            summary ? Message.Kind.SUMMARY : Message.Kind.CHANGE,
+                            all,
+                            environment.sender()),
+                    now);
         }
     }
 
     /** Groups that failed go last, so that one undeliverable message does not block the others. */
     private List<GroupPlan> plan(List<OutboxEntry> entries, Routing routing, Dispatcher.Moment now) {
         List<GroupPlan> due = new ArrayList<>();
-        entries.stream().collect(Collectors.groupingBy(OutboxEntry::groupKey, LinkedHashMap::new, Collectors.toList())).forEach((key, members) -> {
-            OutboxEntry newest = Collections.max(members, Comparator.comparingLong(entry -> entry.firing().getQueuedAt().getStateNanos()));
-            GroupPlan plan = GroupPlan.of(key, members, routing.route(newest.firing().getRoute(), name), now.nanosFor(newest.alert()), now.unixMillis());
-            plan.obsolete().forEach(entry -> write(entry.duty(), entry.duty().outcome(NotificationState.NOTIFICATION_SUPPRESSED, 0, ""), now));
-            if (!plan.due().isEmpty()) {
-                due.add(plan);
-            }
-        });
-        due.sort(Comparator.comparingInt((GroupPlan plan) -> failuresByGroup.getOrDefault(plan.key(), 0)).thenComparing(plan -> !plan.isCritical()));
+        entries.stream()
+                .collect(Collectors.groupingBy(OutboxEntry::groupKey, LinkedHashMap::new, Collectors.toList()))
+                .forEach((key, members) -> {
+                    OutboxEntry newest = Collections.max(members, Comparator.comparingLong(entry -> entry.firing()
+                            .getQueuedAt()
+                            .getStateNanos()));
+                    GroupPlan plan = GroupPlan.of(
+                            key,
+                            members,
+                            routing.route(newest.firing().getRoute(), name),
+                            now.nanosFor(newest.alert()),
+                            now.unixMillis());
+                    plan.obsolete()
+                            .forEach(entry -> write(
+                                    entry.duty(),
+                                    entry.duty().outcome(NotificationState.NOTIFICATION_SUPPRESSED, 0, ""),
+                                    now));
+                    if (!plan.due().isEmpty()) {
+                        due.add(plan);
+                    }
+                });
+        due.sort(Comparator.comparingInt((GroupPlan plan) -> failuresByGroup.getOrDefault(plan.key(), 0))
+                .thenComparing(plan -> !plan.isCritical()));
         return due;
     }
 
     /** Commits each batch's content before it is sent, and returns the groups that may be sent now. */
     private List<GroupPlan> claim(List<GroupPlan> due, Dispatcher.Moment now) {
-        due.stream().flatMap(plan -> plan.due().stream()).filter(entry -> !entry.isClaimed())
-                .forEach(entry -> write(entry.duty(), entry.duty().outcome(NotificationState.NOTIFICATION_QUEUED, 1, ""), now));
+        due.stream()
+                .flatMap(plan -> plan.due().stream())
+                .filter(entry -> !entry.isClaimed())
+                .forEach(entry ->
+                        write(entry.duty(), entry.duty().outcome(NotificationState.NOTIFICATION_QUEUED, 1, ""), now));
         return writer.isIdle() ? due : due.stream().filter(GroupPlan::isLocal).toList();
     }
 
     private void refresh(Notifier notifier, List<OutboxEntry> own, List<OutboxEntry> all, Dispatcher.Moment now) {
         boolean due = notifier.refreshInterval()
-                .filter(interval -> refreshedNanos.isEmpty() || now.localNanos() - refreshedNanos.getAsLong() >= interval.toNanos())
+                .filter(interval ->
+                        refreshedNanos.isEmpty() || now.localNanos() - refreshedNanos.getAsLong() >= interval.toNanos())
                 .isPresent();
         if (due && own.stream().anyMatch(OutboxEntry::isActive)) {
             refreshedNanos = OptionalLong.of(now.localNanos());
@@ -131,7 +164,10 @@ final class ReceiverQueue {
     }
 
     private void send(Notifier notifier, Batch batch, Dispatcher.Moment now) {
-        if (batch.message().active().size() <= batch.duties().stream().filter(duty -> duty.record().getTransition().equals("firing")).count()) {
+        if (batch.message().active().size()
+                <= batch.duties().stream()
+                        .filter(duty -> duty.record().getTransition().equals("firing"))
+                        .count()) {
             refreshedNanos = OptionalLong.of(now.localNanos()); // this message covers everything that fires
         }
         CompletableFuture<Delivery> result = Delivery.guarded(() -> notifier.sendGroup(batch.message()));
@@ -141,13 +177,16 @@ final class ReceiverQueue {
 
     private void finish(Batch batch, Delivery delivery, Dispatcher.Moment now) {
         environment.results().accept(name, delivery);
-        List<String> groups = batch.message().groups().stream().map(Message.Group::key).toList();
+        List<String> groups =
+                batch.message().groups().stream().map(Message.Group::key).toList();
         int attempts = failuresByGroup.getOrDefault(groups.get(0), 0) + 1;
         boolean retry = delivery instanceof Delivery.Failed && (attempts < ATTEMPTS_MIN || !isTooOld(batch, now));
-        groups.forEach(group -> failuresByGroup.compute(group, (key, before) -> retry ? Integer.valueOf(attempts) : null));
+        groups.forEach(
+                group -> failuresByGroup.compute(group, (key, before) -> retry ? Integer.valueOf(attempts) : null));
         if (delivery instanceof Delivery.Failed failed) {
             long requested = failed.after().map(Duration::toNanos).orElse(0L);
-            retryNanos = now.localNanos() + Math.max(requested, Backoff.SHIPPED.nanosAfter(++failures, environment.random()));
+            retryNanos = now.localNanos()
+                    + Math.max(requested, Backoff.SHIPPED.nanosAfter(++failures, environment.random()));
         } else {
             failures = 0;
             throttled &= batch.duties().isEmpty();
@@ -156,9 +195,12 @@ final class ReceiverQueue {
             return; // only the 1st, 2nd, 4th, ... failure goes into the Raft log
         }
         boolean sent = delivery instanceof Delivery.Delivered;
-        NotificationState unsent = retry ? NotificationState.NOTIFICATION_QUEUED : NotificationState.NOTIFICATION_FAILED;
+        NotificationState unsent =
+                retry ? NotificationState.NOTIFICATION_QUEUED : NotificationState.NOTIFICATION_FAILED;
         for (Duty duty : batch.duties()) {
-            NotificationOutcome.Builder outcome = duty.outcome(sent ? NotificationState.NOTIFICATION_SENT : unsent, attempts, delivery.cause()).toBuilder();
+            NotificationOutcome.Builder outcome = duty
+                    .outcome(sent ? NotificationState.NOTIFICATION_SENT : unsent, attempts, delivery.cause())
+                    .toBuilder();
             if (sent && now.votersSupportRouting() && duty.record().getThread().isEmpty()) {
                 outcome.setThread(batch.message().key());
             }
@@ -167,7 +209,9 @@ final class ReceiverQueue {
     }
 
     private static boolean isTooOld(Batch batch, Dispatcher.Moment now) {
-        return batch.duties().stream().allMatch(duty -> now.nanosFor(duty.alert()) - duty.record().getQueuedAt().getStateNanos() > GIVE_UP_NANOS);
+        return batch.duties().stream()
+                .allMatch(duty ->
+                        now.nanosFor(duty.alert()) - duty.record().getQueuedAt().getStateNanos() > GIVE_UP_NANOS);
     }
 
     private void write(Duty duty, NotificationOutcome outcome, Dispatcher.Moment now) {
