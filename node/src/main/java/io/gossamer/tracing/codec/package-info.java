@@ -1,0 +1,5 @@
+/** The OTLP and Zipkin wire formats. */
+@NullMarked
+package io.gossamer.tracing.codec;
+
+import org.jspecify.annotations.NullMarked;

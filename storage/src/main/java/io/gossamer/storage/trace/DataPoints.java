@@ -1,0 +1,188 @@
+package io.gossamer.storage.trace;
+
+import com.google.protobuf.Message;
+import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
+import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint.Buckets;
+import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Arithmetic on OTLP data points: adding the deltas of one minute, and converting points for display. */
+final class DataPoints {
+    private static final int EXPONENTIAL_BUCKETS_MAX = 320;
+    private static final int NO_RECORDED_VALUE = 1;
+
+    private DataPoints() {}
+
+    static boolean isDelta(Metric metric) {
+        AggregationTemporality delta = AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA;
+        return metric.getSum().getAggregationTemporality() == delta
+                || metric.getHistogram().getAggregationTemporality() == delta
+                || metric.getExponentialHistogram().getAggregationTemporality() == delta;
+    }
+
+    /** Adds two deltas of one series. The result has the time and exemplars of the later one. */
+    static Message add(Message earlier, Message later) {
+        if (earlier instanceof NumberDataPoint a && later instanceof NumberDataPoint b) {
+            NumberDataPoint.Builder sum =
+                    b.toBuilder().setStartTimeUnixNano(a.getStartTimeUnixNano()).setFlags(a.getFlags() & b.getFlags());
+            return (a.hasAsInt() && b.hasAsInt()
+                            ? sum.setAsInt(a.getAsInt() + b.getAsInt())
+                            : sum.setAsDouble(value(a) + value(b)))
+                    .build();
+        }
+        if (earlier instanceof HistogramDataPoint a && later instanceof HistogramDataPoint b) {
+            return addHistograms(a, b);
+        }
+        return addExponential((ExponentialHistogramDataPoint) earlier, (ExponentialHistogramDataPoint) later);
+    }
+
+    /** The bounds are part of a series' identity, so both have the same. */
+    private static Message addHistograms(HistogramDataPoint a, HistogramDataPoint b) {
+        HistogramDataPoint.Builder sum = b.toBuilder()
+                .setStartTimeUnixNano(a.getStartTimeUnixNano())
+                .setFlags(a.getFlags() & b.getFlags())
+                .setCount(a.getCount() + b.getCount())
+                .setSum(a.getSum() + b.getSum());
+        for (int i = 0; i < Math.min(a.getBucketCountsCount(), b.getBucketCountsCount()); i++) {
+            sum.setBucketCounts(i, a.getBucketCounts(i) + b.getBucketCounts(i));
+        }
+        if (a.hasMin() && (!b.hasMin() || a.getMin() < b.getMin())) {
+            sum.setMin(a.getMin());
+        }
+        if (a.hasMax() && (!b.hasMax() || a.getMax() > b.getMax())) {
+            sum.setMax(a.getMax());
+        }
+        return sum.build();
+    }
+
+    private static Message addExponential(ExponentialHistogramDataPoint a, ExponentialHistogramDataPoint b) {
+        ExponentialHistogramDataPoint.Builder sum = b.toBuilder()
+                .setStartTimeUnixNano(a.getStartTimeUnixNano())
+                .setFlags(a.getFlags() & b.getFlags())
+                .setCount(a.getCount() + b.getCount())
+                .setSum(a.getSum() + b.getSum())
+                .setZeroCount(a.getZeroCount() + b.getZeroCount());
+        if (a.hasMin() && (!b.hasMin() || a.getMin() < b.getMin())) {
+            sum.setMin(a.getMin());
+        }
+        if (a.hasMax() && (!b.hasMax() || a.getMax() > b.getMax())) {
+            sum.setMax(a.getMax());
+        }
+        for (long scale = Math.min(a.getScale(), b.getScale()); ; scale--) {
+            Buckets positive = addBuckets(a.getPositive(), a.getScale() - scale, b.getPositive(), b.getScale() - scale);
+            Buckets negative = addBuckets(a.getNegative(), a.getScale() - scale, b.getNegative(), b.getScale() - scale);
+            if (positive != null && negative != null) {
+                return sum.setScale((int) scale)
+                        .setPositive(positive)
+                        .setNegative(negative)
+                        .build();
+            }
+        }
+    }
+
+    /** Returns null if the sum needs too many buckets at this scale. */
+    private static @Nullable Buckets addBuckets(Buckets a, long shiftA, Buckets b, long shiftB) {
+        NavigableMap<Long, Long> counts = new TreeMap<>();
+        downscale(a, shiftA, counts);
+        downscale(b, shiftB, counts);
+        if (counts.isEmpty()) {
+            return Buckets.getDefaultInstance();
+        }
+        if (counts.lastKey() - counts.firstKey() >= EXPONENTIAL_BUCKETS_MAX) {
+            return null;
+        }
+        Buckets.Builder sum = Buckets.newBuilder().setOffset(counts.firstKey().intValue());
+        LongStream.rangeClosed(counts.firstKey(), counts.lastKey())
+                .forEach(index -> sum.addBucketCounts(counts.getOrDefault(index, 0L)));
+        return sum.build();
+    }
+
+    private static void downscale(Buckets buckets, long shift, Map<Long, Long> counts) {
+        for (int i = 0; i < buckets.getBucketCountsCount(); i++) {
+            counts.merge((long) buckets.getOffset() + i >> Math.min(63, shift), buckets.getBucketCounts(i), Long::sum);
+        }
+    }
+
+    /** Returns null for a point that only marks its series as stale. */
+    static @Nullable MetricPoint read(Metric metric, long minuteNanos, byte[] bytes) throws IOException {
+        switch (metric.getDataCase()) {
+            case HISTOGRAM -> {
+                HistogramDataPoint point = HistogramDataPoint.parseFrom(bytes);
+                return recorded(
+                        point.getFlags(),
+                        new MetricPoint(
+                                minuteNanos,
+                                point.getStartTimeUnixNano(),
+                                point.getSum(),
+                                point.getCount(),
+                                point.getExplicitBoundsList(),
+                                point.getBucketCountsList()));
+            }
+            case EXPONENTIAL_HISTOGRAM -> {
+                ExponentialHistogramDataPoint point = ExponentialHistogramDataPoint.parseFrom(bytes);
+                return recorded(point.getFlags(), withExplicitBounds(minuteNanos, point));
+            }
+            case SUMMARY -> {
+                SummaryDataPoint point = SummaryDataPoint.parseFrom(bytes);
+                return recorded(
+                        point.getFlags(),
+                        new MetricPoint(
+                                minuteNanos,
+                                point.getStartTimeUnixNano(),
+                                point.getSum(),
+                                point.getCount(),
+                                List.of(),
+                                List.of()));
+            }
+            default -> {
+                NumberDataPoint point = NumberDataPoint.parseFrom(bytes);
+                return recorded(
+                        point.getFlags(),
+                        new MetricPoint(
+                                minuteNanos, point.getStartTimeUnixNano(), value(point), 0, List.of(), List.of()));
+            }
+        }
+    }
+
+    private static @Nullable MetricPoint recorded(int flags, MetricPoint point) {
+        return (flags & NO_RECORDED_VALUE) == 0 ? point : null;
+    }
+
+    private static MetricPoint withExplicitBounds(long minuteNanos, ExponentialHistogramDataPoint point) {
+        double step = Math.pow(2, -point.getScale());
+        NavigableMap<Double, Long> counts = new TreeMap<>(Map.of(point.getZeroThreshold(), point.getZeroCount()));
+        Buckets negative = point.getNegative();
+        for (int i = 0; i < negative.getBucketCountsCount(); i++) {
+            counts.merge(-Math.pow(2, step * (negative.getOffset() + i)), negative.getBucketCounts(i), Long::sum);
+        }
+        Buckets positive = point.getPositive();
+        for (int i = 0; i < positive.getBucketCountsCount(); i++) {
+            counts.putIfAbsent(Math.pow(2, step * (positive.getOffset() + i)), 0L);
+            counts.merge(Math.pow(2, step * (positive.getOffset() + i + 1)), positive.getBucketCounts(i), Long::sum);
+        }
+        List<Long> buckets = new ArrayList<>(counts.values());
+        buckets.add(0L);
+        return new MetricPoint(
+                minuteNanos,
+                point.getStartTimeUnixNano(),
+                point.getSum(),
+                point.getCount(),
+                List.copyOf(counts.keySet()),
+                buckets);
+    }
+
+    private static double value(NumberDataPoint point) {
+        return point.hasAsInt() ? (double) point.getAsInt() : point.getAsDouble();
+    }
+}

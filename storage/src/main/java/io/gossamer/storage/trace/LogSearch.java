@@ -1,0 +1,75 @@
+package io.gossamer.storage.trace;
+
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+
+/** One search for the newest log entries that match a filter. */
+final class LogSearch {
+    private final LogFilter filter;
+    private final String text;
+    private final long to;
+    private final int limit;
+    private List<LogEntry> found = List.of();
+    /** Rises to the time of the last entry once there are enough. */
+    private long from;
+
+    LogSearch(LogFilter filter, long from, long to, int limit) {
+        this.filter = filter;
+        this.text = filter.text().toLowerCase(Locale.ROOT);
+        this.from = from;
+        this.to = to;
+        this.limit = Math.max(1, limit);
+    }
+
+    List<LogEntry> run(List<SegmentRef> newestFirst) throws IOException {
+        List<Long> terms = filter.service().isEmpty() ? List.of() : List.of(Hashes.nameTerm(filter.service()));
+        for (SegmentRef ref : newestFirst) {
+            if (ref.info().logs > 0 && ref.info().hasStartIn(from, to)) {
+                ref.readIfIndexed(terms, this::search);
+            }
+        }
+        return found;
+    }
+
+    private void search(Segment row) throws IOException {
+        BooleanSupplier shapeMatches = row.where(shape -> shape.log()
+                && (filter.minSeverity() == 0 || shape.kind() >= filter.minSeverity())
+                && SpanSearch.nameMatches(filter.service(), shape.name().service()));
+        List<LogEntry> candidates = new ArrayList<>(found);
+        while (row.next()) {
+            if (row.startNanos() >= from
+                    && row.startNanos() < to
+                    && shapeMatches.getAsBoolean()
+                    && (filter.traceId() == null || filter.traceId().equals(row.traceId()))) {
+                LogEntry entry = row.log();
+                if (text.isEmpty() || hasText(entry.log())) {
+                    candidates.add(entry);
+                }
+            }
+        }
+        found = candidates.stream()
+                .sorted(Comparator.comparingLong(LogEntry::timeNanos).reversed())
+                .distinct()
+                .limit(limit)
+                .toList();
+        if (found.size() == limit) {
+            from = Math.max(from, found.get(limit - 1).timeNanos());
+        }
+    }
+
+    private boolean hasText(LogRecord log) {
+        return hasText(Attributes.text(log.getBody()))
+                || hasText(log.getEventName())
+                || log.getAttributesList().stream()
+                        .anyMatch(attribute -> hasText(Attributes.text(attribute.getValue())));
+    }
+
+    private boolean hasText(String value) {
+        return value.toLowerCase(Locale.ROOT).contains(text);
+    }
+}

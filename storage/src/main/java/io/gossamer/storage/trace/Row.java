@@ -1,0 +1,105 @@
+package io.gossamer.storage.trace;
+
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** A span or log entry split into the columns of a segment. It is prepared and hashed outside the writer's lock. */
+final class Row {
+    static final int LOG = 1;
+    static final int ERROR = 2;
+    static final int SHARED = 4;
+    static final int UNTIMED = 8;
+    /** Start delta and duration are stored in microseconds. */
+    static final int MICROS = 16;
+
+    final Origin origin;
+    final TraceId traceId;
+    final long spanId;
+    final long parentId;
+    final long indexNanos;
+    final long durationNanos;
+    final int flags;
+    /** The kind of a span or the severity of a log entry. */
+    final int kind;
+
+    final SpanName name;
+    final List<KeyValue> attributes;
+    final long[] attributeHashes;
+    final List<Span.Event> events;
+    /** Every field that has no column, as OTLP protobuf. */
+    final byte[] remainder;
+
+    final long contentHash;
+
+    /** A record without any timestamp is indexed at the time that {@code fallbackNanos} gives for its trace. */
+    Row(Telemetry record, ToLongFunction<TraceId> fallbackNanos) {
+        origin = record.origin();
+        traceId = record.traceId();
+        long start;
+        long time;
+        if (record instanceof SpanRecord spanRecord) {
+            Span span = spanRecord.span();
+            start = span.getStartTimeUnixNano();
+            time = start;
+            spanId = spanRecord.spanId();
+            parentId = spanRecord.parentId();
+            durationNanos = span.getEndTimeUnixNano() - start;
+            flags = (spanRecord.error() ? ERROR : 0) | (spanRecord.shared() ? SHARED : 0) | (start == 0 ? UNTIMED : 0);
+            kind = span.getKindValue();
+            name = new SpanName(origin.service(), span.getName(), spanRecord.remoteService());
+            attributes = span.getAttributesList();
+            events = span.getEventsList();
+            remainder = span.toBuilder()
+                    .clearTraceId()
+                    .clearSpanId()
+                    .clearParentSpanId()
+                    .clearName()
+                    .clearKind()
+                    .clearStartTimeUnixNano()
+                    .clearEndTimeUnixNano()
+                    .clearAttributes()
+                    .build()
+                    .toByteArray();
+        } else {
+            LogEntry entry = (LogEntry) record;
+            LogRecord log = entry.log();
+            start = log.getTimeUnixNano();
+            time = entry.timeNanos();
+            spanId = Ids.toLong(log.getSpanId());
+            parentId = 0;
+            durationNanos = log.getObservedTimeUnixNano() - start;
+            flags = LOG | (start == 0 ? UNTIMED : 0);
+            kind = entry.severity();
+            name = new SpanName(origin.service(), "", "");
+            attributes = log.getAttributesList();
+            events = List.of();
+            remainder = log.toBuilder()
+                    .clearTraceId()
+                    .clearSpanId()
+                    .clearTimeUnixNano()
+                    .clearObservedTimeUnixNano()
+                    .clearAttributes()
+                    .build()
+                    .toByteArray();
+        }
+        indexNanos = time != 0 ? time : fallbackNanos.applyAsLong(traceId);
+
+        long hash = Hashes.mix(origin.contentHash(), Hashes.of(traceId));
+        hash = Hashes.mix(hash, Hashes.mix(spanId, parentId));
+        hash = Hashes.mix(hash, Hashes.mix(start, durationNanos));
+        hash = Hashes.mix(hash + kind, Hashes.mix(Hashes.of(name.operation()) + flags, Hashes.of(remainder)));
+        attributeHashes = new long[attributes.size()];
+        for (int i = 0; i < attributeHashes.length; i++) {
+            attributeHashes[i] = hash(attributes.get(i));
+            hash = Hashes.mix(hash, attributeHashes[i]);
+        }
+        contentHash = hash;
+    }
+
+    private static long hash(KeyValue attribute) {
+        return Hashes.of(attribute.toByteArray());
+    }
+}

@@ -1,0 +1,231 @@
+package io.gossamer.storage.trace;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A forward-only cursor over the rows of a segment. Attributes and other details are loaded only if asked for. Not thread-safe. */
+final class Segment implements SpanSummary {
+    static final int IDS_PER_ROW = 4;
+
+    /** What many rows have in common. */
+    record Shape(int origin, int instance, boolean log, int kind, SpanName name) {}
+
+    /** Loads a {@link Part}. */
+    interface Source {
+        ByteString load(int part) throws IOException;
+    }
+
+    private final Source source;
+    private final List<Shape> shapes;
+    private final LongBuffer ids;
+    private final CodedInputStream rows;
+    private final CodedInputStream times;
+    private final long[] rowIds = new long[IDS_PER_ROW];
+    private @Nullable SegmentDetails details;
+    private int row = -1;
+    private int shape;
+    private int flags;
+    private long start;
+    private long duration;
+
+    Segment(Source source) throws IOException {
+        this.source = source;
+        shapes = readShapes(source.load(Part.SHAPES));
+        ids = source.load(Part.IDS)
+                .asReadOnlyByteBuffer()
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asLongBuffer();
+        rows = source.load(Part.ROWS).newCodedInput();
+        times = source.load(Part.TIMES).newCodedInput();
+    }
+
+    static List<Shape> readShapes(ByteString column) throws IOException {
+        List<Shape> shapes = new ArrayList<>();
+        CodedInputStream in = column.newCodedInput();
+        while (!in.isAtEnd()) {
+            shapes.add(new Shape(
+                    in.readInt32(),
+                    in.readInt32(),
+                    in.readBool(),
+                    in.readInt32(),
+                    new SpanName(in.readString(), in.readString(), in.readString())));
+        }
+        return shapes;
+    }
+
+    /** Moves to the next row; false at the end. */
+    boolean next() throws IOException {
+        if (rows.isAtEnd()) {
+            return false;
+        }
+        row++;
+        shape = rows.readRawVarint32();
+        flags = rows.readRawVarint32();
+        for (int field = 0; field < IDS_PER_ROW; field++) {
+            int code = rows.readRawVarint32();
+            if (code != 1) {
+                rowIds[field] = code == 0 ? ids.get() : ids.get(ids.position() + 1 - code);
+            }
+        }
+        long unit = (flags & Row.MICROS) != 0 ? 1000 : 1;
+        start += times.readSInt64() * unit;
+        duration = times.readSInt64() * unit;
+        return true;
+    }
+
+    int row() {
+        return row;
+    }
+
+    boolean isLog() {
+        return (flags & Row.LOG) != 0;
+    }
+
+    Shape shape() {
+        return shapes.get(shape);
+    }
+
+    /** Evaluates a condition once per shape, and returns a test of the current row. */
+    BooleanSupplier where(Predicate<Shape> condition) {
+        BitSet matching = new BitSet();
+        for (int i = 0; i < shapes.size(); i++) {
+            matching.set(i, condition.test(shapes.get(i)));
+        }
+        return () -> matching.get(shape);
+    }
+
+    TraceId traceId() {
+        return new TraceId(traceHigh(), traceLow());
+    }
+
+    Telemetry record() throws IOException {
+        return isLog() ? log() : span();
+    }
+
+    SpanRecord span() throws IOException {
+        SegmentDetails found = details();
+        long rawStart = timed() ? start : 0;
+        return new SpanRecord(
+                found.origin(shape().origin()),
+                Span.newBuilder()
+                        .mergeFrom(found.remainder())
+                        .setTraceId(traceId().bytes())
+                        .setSpanId(Ids.toBytes(spanId()))
+                        .setParentSpanId(Ids.toBytes(parentId()))
+                        .setName(operation())
+                        .setKindValue(shape().kind())
+                        .setStartTimeUnixNano(rawStart)
+                        .setEndTimeUnixNano(rawStart + duration)
+                        .addAllAttributes(found.attributes())
+                        .build());
+    }
+
+    LogEntry log() throws IOException {
+        SegmentDetails found = details();
+        long rawTime = timed() ? start : 0;
+        return new LogEntry(
+                found.origin(shape().origin()),
+                LogRecord.newBuilder()
+                        .mergeFrom(found.remainder())
+                        .setTraceId(
+                                traceId().isZero()
+                                        ? ByteString.EMPTY
+                                        : traceId().bytes())
+                        .setSpanId(Ids.toBytes(spanId()))
+                        .setTimeUnixNano(rawTime)
+                        .setObservedTimeUnixNano(rawTime + duration)
+                        .addAllAttributes(found.attributes())
+                        .build());
+    }
+
+    /** The details of the current row. */
+    SegmentDetails details() throws IOException {
+        if (details == null) {
+            details = new SegmentDetails(source);
+        }
+        details.advanceTo(row);
+        return details;
+    }
+
+    @Override
+    public long traceHigh() {
+        return rowIds[0];
+    }
+
+    @Override
+    public long traceLow() {
+        return rowIds[1];
+    }
+
+    @Override
+    public long spanId() {
+        return rowIds[2];
+    }
+
+    @Override
+    public long parentId() {
+        return rowIds[3];
+    }
+
+    @Override
+    public long startNanos() {
+        return start;
+    }
+
+    @Override
+    public long durationNanos() {
+        return Math.max(0, duration);
+    }
+
+    @Override
+    public boolean timed() {
+        return (flags & Row.UNTIMED) == 0;
+    }
+
+    @Override
+    public Span.SpanKind kind() {
+        return Objects.requireNonNullElse(Span.SpanKind.forNumber(shape().kind()), Span.SpanKind.SPAN_KIND_UNSPECIFIED);
+    }
+
+    @Override
+    public boolean shared() {
+        return (flags & Row.SHARED) != 0;
+    }
+
+    @Override
+    public boolean error() {
+        return (flags & Row.ERROR) != 0;
+    }
+
+    @Override
+    public int instance() {
+        return shape().instance();
+    }
+
+    @Override
+    public String service() {
+        return shape().name().service();
+    }
+
+    @Override
+    public String operation() {
+        return shape().name().operation();
+    }
+
+    @Override
+    public String remoteService() {
+        return shape().name().remoteService();
+    }
+}

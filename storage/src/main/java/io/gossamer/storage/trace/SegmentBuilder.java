@@ -1,0 +1,174 @@
+package io.gossamer.storage.trace;
+
+import com.google.protobuf.ByteString;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The open segment. Every column is append-only, so a record is encoded once: the journal stores what each request added to the
+ * columns, and sealing stores the same columns whole. Not thread-safe.
+ */
+final class SegmentBuilder {
+    static final int ROWS_MAX = 4096;
+    private static final int BYTES_MAX = 1 << 20;
+
+    final SegmentInfo info;
+    private final ByteSink[] columns = new ByteSink[Part.COLUMNS];
+    private final int[] journaled = new int[Part.COLUMNS];
+    private final Map<Segment.Shape, Integer> shapes = new HashMap<>();
+    private final LongIntMap origins = new LongIntMap(16);
+    private final LongIntMap ids = new LongIntMap(2 * ROWS_MAX);
+    private final LongIntMap attributes = new LongIntMap(2 * ROWS_MAX);
+    private final LongIntMap terms = new LongIntMap(2 * ROWS_MAX);
+    private final LongIntMap traces = new LongIntMap(512);
+    private final Set<String> attributeKeys = new HashSet<>();
+    private final long[] previousIds = new long[Segment.IDS_PER_ROW];
+    private long previousStart;
+
+    SegmentBuilder(int id) {
+        info = new SegmentInfo(id);
+        Arrays.setAll(columns, column -> new ByteSink());
+    }
+
+    boolean isFull() {
+        int bytes = 0;
+        for (ByteSink column : columns) {
+            bytes += column.size();
+        }
+        return info.rows() >= ROWS_MAX || bytes >= BYTES_MAX;
+    }
+
+    void add(Row row) {
+        info.add(row);
+        long delta = row.indexNanos - previousStart;
+        previousStart = row.indexNanos;
+        boolean micros = delta % 1000 == 0 && row.durationNanos % 1000 == 0;
+        columns[Part.TIMES]
+                .signed(micros ? delta / 1000 : delta)
+                .signed(micros ? row.durationNanos / 1000 : row.durationNanos);
+        columns[Part.ROWS].varint(shape(row)).varint(row.flags | (micros ? Row.MICROS : 0));
+        addId(0, row.traceId.high());
+        addId(1, row.traceId.low());
+        addId(2, row.spanId);
+        addId(3, row.parentId);
+        traces.put(Hashes.of(row.traceId), 0);
+
+        ByteSink details = columns[Part.DETAILS].varint(row.attributeHashes.length);
+        for (int i = 0; i < row.attributeHashes.length; i++) {
+            int known = attributes.get(row.attributeHashes[i]);
+            details.varint(known + 1L);
+            if (known == LongIntMap.ABSENT) {
+                attributes.put(row.attributeHashes[i], attributes.size());
+                columns[Part.ATTRIBUTES].bytes(row.attributes.get(i).toByteArray());
+                index(row.attributes.get(i));
+            }
+        }
+        details.bytes(row.remainder);
+        if ((row.flags & Row.ERROR) != 0) {
+            indexKey("error");
+        }
+        for (Span.Event event : row.events) {
+            indexKey(event.getName());
+        }
+    }
+
+    /** Writes 0 for a new id, 1 for the same id as in the previous row, or else 1 plus the distance back in the id column. */
+    private void addId(int field, long id) {
+        int code = 1;
+        if (id != previousIds[field]) {
+            previousIds[field] = id;
+            int known = ids.get(id);
+            if (known == LongIntMap.ABSENT) {
+                ids.put(id, ids.size());
+                columns[Part.IDS].fixed64(id);
+                code = 0;
+            } else {
+                code = 1 + ids.size() - known;
+            }
+        }
+        columns[Part.ROWS].varint(code);
+    }
+
+    private int shape(Row row) {
+        Segment.Shape shape = new Segment.Shape(
+                origin(row.origin), row.origin.hashCode() >>> 4, (row.flags & Row.LOG) != 0, row.kind, row.name);
+        Integer known = shapes.get(shape);
+        if (known != null) {
+            return known;
+        }
+        ByteSink out = columns[Part.SHAPES]
+                .varint(shape.origin())
+                .varint(shape.instance())
+                .varint(shape.log() ? 1 : 0)
+                .varint(shape.kind());
+        for (String name : List.of(row.name.service(), row.name.operation(), row.name.remoteService())) {
+            out.string(name);
+            terms.put(Hashes.nameTerm(name), 0);
+        }
+        shapes.put(shape, shapes.size());
+        return shapes.size() - 1;
+    }
+
+    private int origin(Origin origin) {
+        long key = origin.node().isEmpty()
+                ? origin.contentHash()
+                : Hashes.mix(origin.contentHash(), Hashes.of(origin.node()));
+        if (origins.get(key) == LongIntMap.ABSENT) {
+            origins.put(key, origins.size());
+            columns[Part.ORIGINS].bytes(origin.encode()).string(origin.node());
+            origin.resource().getAttributesList().forEach(this::index);
+        }
+        return origins.get(key);
+    }
+
+    private void index(KeyValue attribute) {
+        indexKey(attribute.getKey());
+        terms.put(Hashes.attributeTerm(attribute.getKey(), Attributes.text(attribute.getValue())), 0);
+    }
+
+    private void indexKey(String key) {
+        if (attributeKeys.add(key)) {
+            terms.put(Hashes.attributeTerm(key, ""), 0);
+        }
+    }
+
+    /** Returns the receive time and what each column gained since the previous call. */
+    byte[] takeJournalEntry() {
+        ByteSink entry = new ByteSink().varint(info.receivedMillis);
+        for (int column = 0; column < Part.COLUMNS; column++) {
+            entry.tail(columns[column], journaled[column]);
+            journaled[column] = columns[column].size();
+        }
+        return entry.toArray();
+    }
+
+    List<ByteString> columns() {
+        return Arrays.stream(columns).map(ByteSink::view).toList();
+    }
+
+    Set<Segment.Shape> shapes() {
+        return shapes.keySet();
+    }
+
+    long[] terms() {
+        return terms.keys();
+    }
+
+    boolean hasTerm(long term) {
+        return terms.get(term) != LongIntMap.ABSENT;
+    }
+
+    long[] traceHashes() {
+        return traces.keys();
+    }
+
+    boolean hasTrace(TraceId id) {
+        return traces.get(Hashes.of(id)) != LongIntMap.ABSENT;
+    }
+}

@@ -1,0 +1,36 @@
+package io.gossamer.storage.trace;
+
+import com.google.protobuf.ByteString;
+
+/** The Bloom filter of a segment's index terms: 10 bits per term, about 1% false positives. */
+final class TermFilter {
+    private static final int PROBES = 5;
+
+    private TermFilter() {}
+
+    static byte[] build(long[] terms) {
+        byte[] bits = new byte[terms.length * 10 / 8 + 8];
+        for (long term : terms) {
+            for (int probe = 0; probe < PROBES; probe++) {
+                int bit = bit(term, probe, bits.length);
+                bits[bit >>> 3] |= (byte) (1 << (bit & 7));
+            }
+        }
+        return bits;
+    }
+
+    static boolean mayContain(ByteString bits, long term) {
+        for (int probe = 0; probe < PROBES; probe++) {
+            int bit = bit(term, probe, bits.size());
+            if ((bits.byteAt(bit >>> 3) & 1 << (bit & 7)) == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int bit(long term, int probe, int bytes) {
+        long hash = term + probe * (term >>> 32) & 0xffffffffL;
+        return (int) (hash * bytes * 8 >>> 32);
+    }
+}

@@ -1,0 +1,254 @@
+package io.gossamer.storage.trace;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.RocksObject;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The RocksDB instance of a trace store. Segment keys only ever ascend, so table files never overlap: compaction moves them without
+ * rewriting, and retention deletes them whole. {@link TraceStore} prevents calls after {@link #close}.
+ */
+final class TraceDatabase implements AutoCloseable {
+    private static final long CACHE_BYTES = 24L << 20;
+
+    /** Fills an atomic batch. */
+    interface Writes {
+        void addTo(WriteBatch batch) throws RocksDBException;
+    }
+
+    /** Receives the entries of a scan. */
+    interface Entries {
+        void accept(byte[] key, byte[] value) throws IOException;
+    }
+
+    private interface Change {
+        void apply() throws RocksDBException;
+    }
+
+    final ColumnFamilyHandle state;
+    final ColumnFamilyHandle journal;
+    final ColumnFamilyHandle recent;
+    final ColumnFamilyHandle kept;
+    final ColumnFamilyHandle metrics;
+    /** The size of the write-ahead log at which memtables are flushed. */
+    final long walBytes;
+
+    private final Deque<RocksObject> owned = new ArrayDeque<>();
+    private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    private final RocksDB db;
+    private final WriteOptions writeOptions;
+    private final AtomicLong writtenBytes = new AtomicLong();
+    private volatile long syncedBytes;
+    private volatile @Nullable RocksDBException failure;
+
+    TraceDatabase(Path directory, long diskBytes) throws IOException {
+        RocksDB.loadLibrary();
+        walBytes = Math.min(16L << 20, diskBytes / 32);
+        writeOptions = own(new WriteOptions());
+        DBOptions options = own(new DBOptions()
+                .setCreateIfMissing(true)
+                .setCreateMissingColumnFamilies(true)
+                .setMaxOpenFiles(256)
+                .setMaxBackgroundJobs(2)
+                .setMaxTotalWalSize(walBytes)
+                .setAllowFAllocate(false)
+                .setMaxManifestFileSize(1 << 20)
+                .setKeepLogFileNum(2)
+                .setMaxLogFileSize(1 << 19)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                .setStatsDumpPeriodSec(0)
+                .setStatsPersistPeriodSec(0));
+        LRUCache cache = own(new LRUCache(CACHE_BYTES, 2));
+        // A tiny block size gives every column its own compressed block, so reading one does not decompress its
+        // neighbours.
+        ColumnFamilyOptions segments =
+                familyOptions(cache, 16).setLevel0FileNumCompactionTrigger(1).setTtl(0);
+        ColumnFamilyOptions entries = familyOptions(cache, 16 << 10).setLevel0FileNumCompactionTrigger(2);
+        try {
+            db = own(RocksDB.open(
+                    options,
+                    directory.toString(),
+                    List.of(
+                            descriptor("default", entries),
+                            descriptor("journal", entries),
+                            descriptor("recent", segments),
+                            descriptor("kept", segments),
+                            descriptor("metrics", entries)),
+                    families));
+        } catch (RocksDBException e) {
+            owned.forEach(RocksObject::close);
+            throw new IOException(e.getMessage(), e);
+        }
+        families.forEach(owned::push);
+        state = families.get(0);
+        journal = families.get(1);
+        recent = families.get(2);
+        kept = families.get(3);
+        metrics = families.get(4);
+    }
+
+    private ColumnFamilyOptions familyOptions(LRUCache cache, int blockBytes) {
+        return own(new ColumnFamilyOptions()
+                .setWriteBufferSize(walBytes)
+                .setTargetFileSizeBase(walBytes / 2)
+                .setMaxBytesForLevelBase(walBytes * 2)
+                .setCompressionType(CompressionType.ZSTD_COMPRESSION)
+                .setTableFormatConfig(
+                        new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(blockBytes)));
+    }
+
+    private static ColumnFamilyDescriptor descriptor(String name, ColumnFamilyOptions options) {
+        return new ColumnFamilyDescriptor(name.getBytes(UTF_8), options);
+    }
+
+    private <T extends RocksObject> T own(T object) {
+        owned.push(object);
+        return object;
+    }
+
+    static boolean isCorruption(IOException e) {
+        return e instanceof SegmentRef.ExpiredException
+                || e.getCause() instanceof RocksDBException cause
+                        && cause.getStatus() != null
+                        && cause.getStatus().getCode() == Status.Code.Corruption;
+    }
+
+    byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
+        try {
+            return db.get(family, key);
+        } catch (RocksDBException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    void scan(ColumnFamilyHandle family, byte[] from, byte[] to, Entries entries) throws IOException {
+        try (RocksIterator iterator = db.newIterator(family)) {
+            for (iterator.seek(from);
+                    iterator.isValid() && Arrays.compareUnsigned(iterator.key(), to) < 0;
+                    iterator.next()) {
+                entries.accept(iterator.key(), iterator.value());
+            }
+            iterator.status();
+        } catch (RocksDBException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    byte @Nullable [] ceilingKey(ColumnFamilyHandle family, byte[] from) {
+        try (RocksIterator iterator = db.newIterator(family)) {
+            iterator.seek(from);
+            return iterator.isValid() ? iterator.key() : null;
+        }
+    }
+
+    void put(ColumnFamilyHandle family, byte[] key, byte[] value) throws IOException {
+        change(() -> db.put(family, writeOptions, key, value));
+        writtenBytes.addAndGet((long) key.length + value.length);
+    }
+
+    void write(Writes writes) throws IOException {
+        change(() -> {
+            try (WriteBatch batch = new WriteBatch()) {
+                writes.addTo(batch);
+                db.write(writeOptions, batch);
+                writtenBytes.addAndGet(batch.getDataSize());
+            }
+        });
+    }
+
+    /** Forces the write-ahead log to the device. */
+    void sync() throws IOException {
+        long written = writtenBytes.get();
+        if (written != syncedBytes) {
+            change(db::syncWal);
+            syncedBytes = written;
+        }
+    }
+
+    void flush() throws IOException {
+        try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {
+            change(() -> db.flush(options, families));
+        }
+    }
+
+    void deleteFiles(ColumnFamilyHandle family, byte[] from, byte[] to) throws IOException {
+        change(() -> db.deleteFilesInRanges(family, List.of(from, to), false));
+    }
+
+    /** Deletes a range and gives its space back. */
+    void purge(ColumnFamilyHandle family, byte[] from, byte[] to) throws IOException {
+        write(batch -> batch.deleteRange(family, from, to));
+        deleteFiles(family, from, to);
+        change(() -> db.compactRange(family, from, to));
+    }
+
+    List<SstFileMetaData> files(ColumnFamilyHandle family) {
+        return db.getColumnFamilyMetaData(family).levels().stream()
+                .flatMap(level -> level.files().stream())
+                .toList();
+    }
+
+    long tableBytes(ColumnFamilyHandle family) throws IOException {
+        try {
+            return db.getLongProperty(family, "rocksdb.live-sst-files-size");
+        } catch (RocksDBException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    long writtenBytes() {
+        return writtenBytes.get();
+    }
+
+    boolean hasFailed() {
+        return failure != null;
+    }
+
+    /** After one failed write, memory is ahead of the disk, so nothing more is written until the store is reopened. */
+    void checkWritable() throws IOException {
+        RocksDBException cause = failure;
+        if (cause != null) {
+            throw new IOException(cause.getMessage(), cause);
+        }
+    }
+
+    private void change(Change change) throws IOException {
+        checkWritable();
+        try {
+            change.apply();
+        } catch (RocksDBException e) {
+            failure = e;
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        owned.forEach(RocksObject::close);
+    }
+}

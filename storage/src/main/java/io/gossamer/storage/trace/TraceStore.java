@@ -1,0 +1,506 @@
+package io.gossamer.storage.trace;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossamer.storage.database.Quarantine;
+import io.gossamer.storage.database.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One node's spans, logs and application metrics. When an append returns, its records are in the write-ahead log and visible to
+ * queries; they survive a process crash at once, and a power cut after the next {@link #sync}.
+ *
+ * <p>Thread-safe and blocking; it starts no Java thread. Time ranges are [from, to) in Unix nanoseconds.
+ */
+public final class TraceStore implements AutoCloseable {
+    /** {@link #get} refuses to load more than this many records at once. */
+    public static final int RECORDS_PER_READ_MAX = 250_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TraceStore.class);
+    private static final String FORMAT_VERSION = "1";
+    private static final String PIN_PREFIX = "pin/";
+    private static final int ROWS_PER_WRITE = 1024;
+
+    /** Records in arrival order, the position after them, and whether retention deleted records before they were read. */
+    public record Page(List<Telemetry> records, long next, boolean gap) {}
+
+    /** The size of a store. {@code oldestMillis} is when its oldest recent segment was last written, or zero. */
+    public record Usage(long diskBytes, long spans, long logs, long keptSpans, long oldestMillis) {}
+
+    private interface Operation<T> {
+        T run() throws IOException;
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    private final ReentrantReadWriteLock lifecycle = new ReentrantReadWriteLock();
+    private final TraceDatabase database;
+    private final LongSupplier wallMillis;
+    private final SegmentLog recent;
+    private final SegmentLog kept;
+    private final MetricStore metrics;
+    private final TraceRetention retention;
+    private final Set<TraceId> pinned = ConcurrentHashMap.newKeySet();
+    private volatile StoreLimits limits;
+    private boolean closed;
+
+    private TraceStore(Path directory, TraceDatabase database, StoreLimits limits, LongSupplier wallMillis)
+            throws IOException {
+        this.database = database;
+        this.limits = limits;
+        this.wallMillis = wallMillis;
+        recent = new SegmentLog(database, Tier.RECENT);
+        kept = new SegmentLog(database, Tier.KEPT);
+        metrics = new MetricStore(database);
+        readState(database, PIN_PREFIX).keySet().forEach(id -> pinned.add(TraceId.parse(id)));
+        retention = new TraceRetention(directory, database, recent, kept, metrics, pinned, wallMillis.getAsLong());
+        retention.enforce(limits, wallMillis.getAsLong());
+    }
+
+    /** Opens or creates a store. A corrupt one is set aside; one of another format version is refused and left untouched. */
+    public static TraceStore open(Path directory, StoreLimits limits, LongSupplier wallMillis) throws StorageException {
+        try {
+            try {
+                return openOnce(directory, limits, wallMillis);
+            } catch (IOException e) {
+                if (!TraceDatabase.isCorruption(e)) {
+                    throw e;
+                }
+                Path aside = new Quarantine(directory).setAside(wallMillis.getAsLong());
+                LOG.error("Trace store is corrupt ({}); moved it to {} and starting empty", e.getMessage(), aside);
+                return openOnce(directory, limits, wallMillis);
+            }
+        } catch (IOException e) {
+            throw new StorageException("Cannot open the trace store in " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static TraceStore openOnce(Path directory, StoreLimits limits, LongSupplier wallMillis) throws IOException {
+        Path marker = Files.createDirectories(directory).resolve("FORMAT");
+        String version = Files.exists(marker) ? Files.readString(marker).trim() : "";
+        if (version.isEmpty()) {
+            Files.writeString(marker, FORMAT_VERSION + "\n");
+        } else if (!version.equals(FORMAT_VERSION)) {
+            throw new IOException("it has format " + version + " and this release reads format " + FORMAT_VERSION
+                    + "; upgrade Gossamer or move the directory away");
+        }
+        TraceDatabase database = new TraceDatabase(directory, limits.diskBytes());
+        try {
+            return new TraceStore(directory, database, limits, wallMillis);
+        } catch (IOException | RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    /** Stores spans and returns how many were not duplicates. */
+    public int appendSpans(List<SpanRecord> spans) throws StorageException {
+        return append(Tier.RECENT, spans, service -> {});
+    }
+
+    /** Stores log entries and returns how many were not duplicates. */
+    public int appendLogs(List<LogEntry> logs) throws StorageException {
+        return append(Tier.RECENT, logs, service -> {});
+    }
+
+    /** Stores records, reports the service of each duplicate, and returns how many were new. After a failure, some may be stored. */
+    public int append(Tier tier, List<? extends Telemetry> records, Consumer<String> duplicateOfService)
+            throws StorageException {
+        long now = wallMillis.getAsLong();
+        ToLongFunction<TraceId> fallbackNanos = fallbackTimes(records, now);
+        List<String> duplicates = new ArrayList<>();
+        run(() -> {
+            for (int from = 0; from < records.size(); from += ROWS_PER_WRITE) {
+                retention.beforeWrite(limits, now);
+                List<Row> rows = new ArrayList<>();
+                for (Telemetry record : records.subList(from, Math.min(records.size(), from + ROWS_PER_WRITE))) {
+                    rows.add(new Row(record, fallbackNanos));
+                }
+                log(tier).append(rows, now, 0, duplicates::add);
+            }
+        });
+        duplicates.forEach(duplicateOfService);
+        return records.size() - duplicates.size();
+    }
+
+    /** A record without a timestamp is indexed with the rest of its trace in the batch, or else at the time it arrived. */
+    private static ToLongFunction<TraceId> fallbackTimes(List<? extends Telemetry> records, long nowMillis) {
+        Map<TraceId, Long> starts = new HashMap<>();
+        return trace -> {
+            if (starts.isEmpty()) {
+                Otlp.only(SpanRecord.class, records).stream()
+                        .filter(span -> span.startNanos() != 0)
+                        .forEach(span -> starts.merge(span.traceId(), span.startNanos(), Math::min));
+            }
+            return starts.computeIfAbsent(trace, id -> nowMillis * 1_000_000);
+        };
+    }
+
+    public MetricOutcome appendMetric(MetricSample sample) throws StorageException {
+        return call(() -> {
+            retention.beforeWrite(limits, wallMillis.getAsLong());
+            return metrics.append(sample, wallMillis.getAsLong(), limits);
+        });
+    }
+
+    /** Returns the spans of those traces that are stored here, in either tier. Identical spans appear once. */
+    public Map<TraceId, List<SpanRecord>> get(Collection<TraceId> traces) throws StorageException {
+        Set<Telemetry> distinct = new LinkedHashSet<>();
+        for (Tier tier : Tier.values()) {
+            distinct.addAll(records(tier, traces, false));
+        }
+        Map<TraceId, List<SpanRecord>> found = new LinkedHashMap<>();
+        distinct.forEach(span ->
+                found.computeIfAbsent(span.traceId(), id -> new ArrayList<>()).add((SpanRecord) span));
+        return found;
+    }
+
+    /** Streams the spans of the traces until the sink returns false. A span that is in both tiers is passed twice. */
+    public void get(Collection<TraceId> traces, Predicate<SpanRecord> sink) throws StorageException {
+        AtomicBoolean wanted = new AtomicBoolean(true);
+        for (Tier tier : Tier.values()) {
+            run(() -> forEachRow(log(tier), traces, row -> {
+                if (wanted.get() && !row.isLog()) {
+                    wanted.set(sink.test(row.span()));
+                }
+            }));
+        }
+    }
+
+    /** Deletes all spans and logs. */
+    public void clear() throws StorageException {
+        run(() -> {
+            for (SegmentLog log : List.of(recent, kept)) {
+                log.sealIfOpenedBefore(Long.MAX_VALUE);
+                log.dropBefore(log.firstReceivedAfter(Long.MAX_VALUE));
+            }
+        });
+    }
+
+    /** Returns the spans, and optionally the logs, that one tier holds of the traces. */
+    public List<Telemetry> records(Tier tier, Collection<TraceId> traces, boolean withLogs) throws StorageException {
+        List<Telemetry> found = new ArrayList<>();
+        run(() -> forEachRow(log(tier), traces, row -> {
+            if (found.size() >= RECORDS_PER_READ_MAX) {
+                throw new IOException(
+                        "the requested traces have more than " + RECORDS_PER_READ_MAX + " spans on this node");
+            }
+            if (withLogs || !row.isLog()) {
+                found.add(row.record());
+            }
+        }));
+        return found;
+    }
+
+    /** Copies the spans and logs of the traces from the recent to the kept tier, and returns how many there were. */
+    public long keep(Collection<TraceId> traces) throws StorageException {
+        long now = wallMillis.getAsLong();
+        AtomicLong count = new AtomicLong();
+        List<Row> rows = new ArrayList<>();
+        Action write = () -> {
+            retention.beforeWrite(limits, now);
+            kept.append(rows, now, 0, service -> {});
+            count.addAndGet(rows.size());
+            rows.clear();
+        };
+        run(() -> {
+            forEachRow(recent, traces, row -> {
+                rows.add(new Row(row.record(), trace -> row.startNanos()));
+                if (rows.size() == ROWS_PER_WRITE) {
+                    write.run();
+                }
+            });
+            write.run();
+        });
+        return count.get();
+    }
+
+    private static void forEachRow(SegmentLog log, Collection<TraceId> traces, SegmentRef.Visitor visitor)
+            throws IOException {
+        Set<TraceId> wanted = new HashSet<>(traces);
+        LongIntMap lowHalves = new LongIntMap(64);
+        wanted.forEach(trace -> lowHalves.put(trace.low(), 0));
+        for (SegmentRef ref : log.segmentsOf(wanted)) {
+            ref.read(row -> {
+                while (row.next()) {
+                    if (lowHalves.get(row.traceLow()) != LongIntMap.ABSENT && wanted.contains(row.traceId())) {
+                        visitor.visit(row);
+                    }
+                }
+            });
+        }
+    }
+
+    /** Returns the newest {@code limit} traces with a matching span that starts in the range, and any that tie with the last. */
+    public List<TraceHit> find(SpanFilter filter, long from, long to, int limit) throws StorageException {
+        SpanSearch search = new SpanSearch(filter, from, to, limit);
+        return call(() -> search.run(newestFirst(recent.segments(search.terms()), kept.segments(search.terms()))));
+    }
+
+    /** Returns the newest matching log entries, newest first. */
+    public List<LogEntry> logs(LogFilter filter, long from, long to, int limit) throws StorageException {
+        TraceId trace = filter.traceId();
+        return call(() -> new LogSearch(filter, from, to, limit)
+                .run(
+                        trace == null
+                                ? newestFirst(recent.segments(List.of()), kept.segments(List.of()))
+                                : newestFirst(recent.segmentsOf(Set.of(trace)), kept.segmentsOf(Set.of(trace)))));
+    }
+
+    private static List<SegmentRef> newestFirst(List<SegmentRef> some, List<SegmentRef> others) {
+        List<SegmentRef> all = new ArrayList<>(some);
+        all.addAll(others);
+        all.sort((a, b) -> Long.compare(b.info().maxStart, a.info().maxStart));
+        return all;
+    }
+
+    /** Visits the recent spans that overlap the range, in arrival order. Kept copies are left out, so that sampling does not bias statistics. */
+    public void scan(long from, long to, Consumer<SpanSummary> visitor) throws StorageException {
+        long start = Math.max(0, from);
+        run(() -> {
+            for (SegmentRef ref : recent.segments(List.of())) {
+                if (ref.info().spans > 0 && ref.info().hasStartIn(start - ref.info().maxDuration, to)) {
+                    ref.read(row -> {
+                        while (row.next()) {
+                            if (!row.isLog()
+                                    && row.startNanos() < to
+                                    && row.startNanos() >= start - row.durationNanos()) {
+                                visitor.accept(row);
+                            }
+                        }
+                    });
+                }
+            }
+        });
+    }
+
+    /** Counts recent spans by the epoch minute of their start, for every minute that overlaps the range. Reads no disk. */
+    public NavigableMap<Long, Long> spansPerMinute(long from, long to) throws StorageException {
+        NavigableMap<Long, Long> counts = new TreeMap<>();
+        for (SegmentRef ref : call(() -> recent.segments(List.of()))) {
+            for (long minute : ref.info().spansPerMinute.keys()) {
+                if (minute >= from / SegmentInfo.MINUTE_NANOS && minute * SegmentInfo.MINUTE_NANOS < to) {
+                    counts.merge(minute, (long) ref.info().spansPerMinute.get(minute), Long::sum);
+                }
+            }
+        }
+        return counts;
+    }
+
+    /** Returns the distinct names of stored spans, up to the 50,000 most recently seen in each tier. */
+    public List<SpanName> names() throws StorageException {
+        Set<SpanName> names = call(recent::names);
+        names.addAll(kept.names());
+        return List.copyOf(names);
+    }
+
+    public List<MetricSeries> series() throws StorageException {
+        return call(metrics::series);
+    }
+
+    public List<MetricPoint> points(long seriesId, long from, long to) throws StorageException {
+        return call(() -> metrics.points(seriesId, from, to));
+    }
+
+    /** Reads up to {@code limit} records from a position, which is zero or came from this store. Positions survive restarts. */
+    public Page read(Tier tier, long position, int limit) throws StorageException {
+        List<Telemetry> records = new ArrayList<>();
+        long next = call(() -> follow(log(tier), position, limit, row -> records.add(row.record())));
+        return new Page(
+                records, next, position != 0 && segmentOf(position) < log(tier).firstId());
+    }
+
+    /** Visits the spans of at most one segment from a position, and returns the next position: the same one at the end. */
+    public long follow(Tier tier, long position, Consumer<SpanSummary> visitor) throws StorageException {
+        return call(() -> follow(log(tier), position, SegmentBuilder.ROWS_MAX, row -> {
+            if (!row.isLog()) {
+                visitor.accept(row);
+            }
+        }));
+    }
+
+    private static long follow(SegmentLog log, long position, int limit, SegmentRef.Visitor visitor)
+            throws IOException {
+        SegmentRef ref = log.segmentFrom(segmentOf(position));
+        int first = ref.info().id == segmentOf(position) ? (int) position : 0;
+        if (first >= ref.info().rows()) {
+            return ref.sealed()
+                    ? follow(log, position(ref.info().id + 1, 0), limit, visitor)
+                    : position(ref.info().id, first);
+        }
+        int end = (int) Math.min(ref.info().rows(), (long) first + limit);
+        ref.read(row -> {
+            while (row.next() && row.row() < end) {
+                if (row.row() >= first) {
+                    visitor.visit(row);
+                }
+            }
+        });
+        return ref.sealed() && end == ref.info().rows() ? position(ref.info().id + 1, 0) : position(ref.info().id, end);
+    }
+
+    /** Counts the records from a position to the end. */
+    public long remaining(Tier tier, long position) throws StorageException {
+        long count = 0;
+        for (SegmentRef ref : call(() -> log(tier).segments(List.of()))) {
+            if (ref.info().id >= segmentOf(position)) {
+                count += ref.info().rows() - (ref.info().id == segmentOf(position) ? (int) position : 0);
+            }
+        }
+        return count;
+    }
+
+    private static long position(int segment, int row) {
+        return (long) segment << 32 | row;
+    }
+
+    private static int segmentOf(long position) {
+        return (int) (position >>> 32);
+    }
+
+    /** Exempts a trace from retention, or ends the exemption. */
+    public void setPinned(TraceId trace, boolean pin) throws StorageException {
+        putState(PIN_PREFIX + trace, pin ? "" : null);
+        if (pin) {
+            pinned.add(trace);
+        } else {
+            pinned.remove(trace);
+        }
+    }
+
+    public Set<TraceId> pinned() {
+        return Set.copyOf(pinned);
+    }
+
+    /** Saves a small value, such as a read position, in the same log as the records. Null deletes it. */
+    public void putState(String key, @Nullable String value) throws StorageException {
+        run(() -> database.write(batch -> {
+            if (value == null) {
+                batch.delete(database.state, key.getBytes(UTF_8));
+            } else {
+                batch.put(database.state, key.getBytes(UTF_8), value.getBytes(UTF_8));
+            }
+        }));
+    }
+
+    /** Returns the saved values whose keys begin with a prefix, by the rest of the key. */
+    public Map<String, String> state(String prefix) throws StorageException {
+        return call(() -> readState(database, prefix));
+    }
+
+    private static Map<String, String> readState(TraceDatabase database, String prefix) throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        database.scan(
+                database.state,
+                prefix.getBytes(UTF_8),
+                (prefix + Character.MAX_VALUE).getBytes(UTF_8),
+                (key, value) ->
+                        values.put(new String(key, UTF_8).substring(prefix.length()), new String(value, UTF_8)));
+        return values;
+    }
+
+    public Usage usage() throws StorageException {
+        return call(() -> {
+            List<SegmentInfo> infos =
+                    recent.segments(List.of()).stream().map(SegmentRef::info).toList();
+            return new Usage(
+                    retention.diskBytes(),
+                    infos.stream().mapToLong(info -> info.spans).sum(),
+                    infos.stream().mapToLong(info -> info.logs).sum(),
+                    kept.segments(List.of()).stream()
+                            .mapToLong(ref -> ref.info().spans)
+                            .sum(),
+                    infos.get(0).receivedMillis);
+        });
+    }
+
+    /** Applies the limits, which also hold from now on. Call this every few seconds. */
+    public void maintain(StoreLimits current) throws StorageException {
+        limits = current;
+        run(() -> retention.enforce(current, wallMillis.getAsLong()));
+    }
+
+    /** Forces the write-ahead log to the device. */
+    public void sync() throws StorageException {
+        run(database::sync);
+    }
+
+    /** Says why appends are refused for lack of space, if they are. */
+    public Optional<String> shortage() {
+        return Optional.ofNullable(retention.shortage());
+    }
+
+    /** Whether a write has failed. The store then stays read-only until it is reopened. */
+    public boolean hasFailed() {
+        return database.hasFailed();
+    }
+
+    private SegmentLog log(Tier tier) {
+        return tier == Tier.RECENT ? recent : kept;
+    }
+
+    private void run(Action action) throws StorageException {
+        call(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    private <T> T call(Operation<T> operation) throws StorageException {
+        lifecycle.readLock().lock();
+        try {
+            if (closed) {
+                throw new StorageException("Trace store is closed");
+            }
+            return operation.run();
+        } catch (IOException e) {
+            throw new StorageException("Trace store: " + e.getMessage(), e);
+        } finally {
+            lifecycle.readLock().unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        lifecycle.writeLock().lock();
+        try {
+            if (!closed) {
+                closed = true;
+                try (database) {
+                    database.flush();
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("Trace store was not flushed; the next start replays its write-ahead log: {}", e.getMessage());
+        } finally {
+            lifecycle.writeLock().unlock();
+        }
+    }
+}
