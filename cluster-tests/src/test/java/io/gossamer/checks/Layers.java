@@ -15,8 +15,9 @@ final class Layers {
     /** From the bottom up. */
     enum Layer {
         LIBRARY("model time proto wire coordinate linkstate swim flight storage"),
-        CORE("text net logging config environment host identity security module events metrics api query http"
-                + " gossip membership consensus control relay measure probe passive"),
+        CORE(
+                "text net logging config environment host identity security module events metrics api http scheduler server replication"
+                        + " gossip membership consensus control relay measure probe passive"),
         FEATURE(""),
         DAEMON("daemon"),
         CLI("cli"),

@@ -1,14 +1,14 @@
 package io.gossamer.daemon;
 
+import io.gossamer.api.Replies;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.daemon.answers.NodeAnswers;
-import io.gossamer.daemon.answers.NodeChanges;
+import io.gossamer.consensus.node.ConsensusNode;
 import io.gossamer.daemon.ground.StartException;
-import io.gossamer.daemon.log.LogLevels;
-import io.gossamer.identity.DataDirectoryException;
+import io.gossamer.environment.StartupException;
+import io.gossamer.logging.LogLevels;
+import io.gossamer.membership.MembershipModule;
 import io.gossamer.proto.ChangeReply;
-import io.gossamer.proto.KnownMembers;
-import java.util.List;
+import io.gossamer.replication.ReplicationModule;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -31,13 +31,17 @@ public final class Daemon {
     /** Time for the last word, stopped or left, to reach the others by gossip. */
     private static final long LAST_WORD_MILLIS = 700;
 
-    private final NodeParts parts;
+    private final Modules modules;
+    private final MembershipModule membership;
+    private final ConsensusNode consensus;
     private final Callable<GossamerConfig> reread;
     private final AtomicBoolean ending = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    private Daemon(NodeParts parts, Callable<GossamerConfig> reread) {
-        this.parts = parts;
+    private Daemon(Modules modules, Callable<GossamerConfig> reread) {
+        this.modules = modules;
+        this.membership = modules.get(MembershipModule.class);
+        this.consensus = modules.get(ReplicationModule.class).consensus();
         this.reread = reread;
     }
 
@@ -49,7 +53,7 @@ public final class Daemon {
     public static Daemon start(GossamerConfig config, Callable<GossamerConfig> reread) throws StartException {
         LogLevels.apply(config.log());
         CompletableFuture<Daemon> self = new CompletableFuture<>();
-        NodeParts parts = NodeParts.start(config, new NodeAnswers.Lifecycle() {
+        Modules.Lifecycle lifecycle = new Modules.Lifecycle() {
             @Override
             public CompletableFuture<ChangeReply> leave() {
                 return self.thenCompose(Daemon::leave);
@@ -57,12 +61,20 @@ public final class Daemon {
 
             @Override
             public CompletableFuture<ChangeReply> reload() {
-                return self.thenApply(daemon -> NodeChanges.text(daemon.reloadNow()));
+                return self.thenApply(daemon -> Replies.changed(daemon.reloadNow()));
             }
-        });
-        Daemon daemon = new Daemon(parts, reread);
-        self.complete(daemon);
-        return daemon;
+        };
+        try {
+            Daemon daemon = new Daemon(Modules.start(config, lifecycle), reread);
+            self.complete(daemon);
+            return daemon;
+        } catch (StartupException e) {
+            throw new StartException(e.getMessage(), e);
+        }
+    }
+
+    Modules modules() {
+        return modules;
     }
 
     /** Returns once {@link #stop} or a leave has ended everything. */
@@ -77,8 +89,8 @@ public final class Daemon {
             return;
         }
         LOG.info("stopping: the others are told and expect this node back");
-        parts.membership().change((machine, now) -> machine.stop(now));
-        await("leadership is handed over", parts.consensus().handOver("stopping", node -> true), HAND_OVER_SECONDS);
+        membership.node().change((machine, now) -> machine.stop(now));
+        await("leadership is handed over", consensus.handOver("stopping", node -> true), HAND_OVER_SECONDS);
         pause();
         close();
     }
@@ -92,28 +104,18 @@ public final class Daemon {
                 () -> {
                     LOG.info("leaving for good");
                     // First the word: the leader drops a voter only once gossip says that it left.
-                    parts.membership().change((machine, now) -> machine.leave(now));
-                    await("its vote is given up", parts.consensus().resign(), RESIGN_SECONDS);
-                    await("its part of the log is put aside", parts.consensus().leaveGroup(), RESIGN_SECONDS);
+                    membership.node().change((machine, now) -> machine.leave(now));
+                    await("its vote is given up", consensus.resign(), RESIGN_SECONDS);
+                    await("its part of the log is put aside", consensus.leaveGroup(), RESIGN_SECONDS);
                     pause();
-                    forgetMesh();
+                    membership.forgetMesh();
                     close();
                 },
                 "gossamer-leave");
         leaving.start();
         return CompletableFuture.completedFuture(
-                NodeChanges.text(
+                Replies.changed(
                         "this node leaves for good; its history stays in its data directory, and `gossamer agent --join` brings it back as a new member"));
-    }
-
-    private void forgetMesh() {
-        try {
-            parts.ground().peersFile().write(List.of());
-            parts.ground().membersFile().write(KnownMembers.getDefaultInstance());
-            parts.ground().meshFile().remove();
-        } catch (DataDirectoryException unwritable) {
-            LOG.warn("the mesh that was left could not be forgotten: {}", unwritable.getMessage());
-        }
     }
 
     /** Reads the configuration again and uses what can be changed at run time. */
@@ -123,7 +125,7 @@ public final class Daemon {
 
     private String reloadNow() {
         try {
-            return parts.use(reread.call());
+            return modules.reload(reread.call());
         } catch (Exception refused) {
             LOG.warn("the configuration was not reloaded, the old one stays in force: {}", refused.getMessage());
             throw new IllegalArgumentException(
@@ -159,7 +161,7 @@ public final class Daemon {
 
     private void close() {
         try {
-            parts.close();
+            modules.close();
         } finally {
             LOG.info("stopped");
             stopped.countDown();

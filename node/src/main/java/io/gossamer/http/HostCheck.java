@@ -14,11 +14,6 @@ import java.util.TreeSet;
  * (DNS rebinding) still sends its own name as Host; a page of another origin is named in Origin.
  */
 final class HostCheck {
-    /**
-     * Monitoring knows a node by whatever name its people gave it, and takes a refusal for a dead node. A strange page can read figures
-     * there and change nothing.
-     */
-    private static final Set<String> FOR_MACHINES = Set.of("/metrics", "/readyz");
 
     private final Set<String> names = new TreeSet<>();
     private final Set<String> origins = new TreeSet<>();
@@ -38,12 +33,12 @@ final class HostCheck {
     }
 
     /** Empty when the request may go on, else the refusal. */
-    Optional<HttpReply> refusal(HttpCall call) {
-        if (call.host().isEmpty()) {
+    Optional<HttpReply> refusal(HttpCall call, boolean anyHost) {
+        if (call.host().isEmpty() && !anyHost) {
             return Optional.of(HttpReply.error(400, "the request has no Host header", "RFC 9112 §3.2 wants one"));
         }
-        String host = lower(call.host().get().trim());
-        if (!isAllowedHost(hostOf(host)) && !FOR_MACHINES.contains(call.path())) {
+        String host = lower(call.host().orElse("").trim());
+        if (!isAllowedHost(hostOf(host)) && !anyHost) {
             return Optional.of(HttpReply.error(
                     403,
                     "this node is not called '" + hostOf(host) + "'",

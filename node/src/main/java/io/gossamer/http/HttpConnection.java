@@ -1,117 +1,198 @@
 package io.gossamer.http;
 
+import io.gossamer.api.AccessPolicy;
+import io.gossamer.api.Caller;
+import io.gossamer.api.WorkerPool;
 import io.gossamer.http.message.HttpCall;
 import io.gossamer.http.message.HttpReply;
 import io.gossamer.http.message.SecurityHeaders;
-import io.gossamer.http.stream.HttpStream;
 import io.gossamer.model.Tally;
-import io.gossamer.query.WorkerPool;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: takes one request at a time from the loop to a worker and its reply back. Reading rests while a
- * request is being worked on, so a client that pipelines waits instead of filling memory.
+ * One client connection. A request is routed, authorised and admitted on its head, before its body is buffered. Reading pauses while
+ * it is handled, so a pipelining client waits instead of filling memory.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing
-final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
-    private final Routes routes;
+    private final HttpRoutes routes;
     private final HostCheck hosts;
-    private final Map<String, HttpStream> streams;
+    private final AccessPolicy policy;
     private final WorkerPool workers;
     private final ReplyBudget budget;
     private final Tally tally;
+    private @Nullable PendingRequest pending;
 
-    /** @param streams by path */
+    /** The reply to a rejected request. The rest of its body is discarded, because closing early would reset the connection. */
+    private @Nullable ChannelFuture rejection;
+
     HttpConnection(
-            Routes routes,
+            HttpRoutes routes,
             HostCheck hosts,
-            Map<String, HttpStream> streams,
+            AccessPolicy policy,
             WorkerPool workers,
             ReplyBudget budget,
             Tally tally) {
         this.routes = routes;
         this.hosts = hosts;
-        this.streams = streams;
+        this.policy = policy;
         this.workers = workers;
         this.budget = budget;
         this.tally = tally;
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        tally.count("requests");
-        if (request.decoderResult().isFailure()) {
-            writeAndClose(context, unreadable(request.decoderResult().cause()));
-            return;
+    protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+        if (rejection == null) {
+            read(context, message);
         }
-        context.channel().config().setAutoRead(false);
-        boolean keepAlive = HttpUtil.isKeepAlive(request);
+        if (rejection != null
+                && (message instanceof LastHttpContent
+                        || message.decoderResult().isFailure())) {
+            rejection.addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    private void read(ChannelHandlerContext context, HttpObject message) {
+        if (message instanceof HttpRequest) {
+            tally.count("requests");
+        }
+        if (message.decoderResult().isFailure()) {
+            rejectUnreadable(context, unreadable(message.decoderResult().cause()));
+        } else if (message instanceof HttpRequest head) {
+            readHead(context, head);
+        } else if (message instanceof HttpContent content && pending != null) {
+            readBody(context, pending, content);
+        }
+    }
+
+    private void readHead(ChannelHandlerContext context, HttpRequest head) {
         HttpCall call;
         try {
-            call = HttpCall.of(
-                    request,
-                    context.channel().remoteAddress(),
-                    context.channel().localAddress());
-        } catch (IllegalArgumentException malformed) {
+            call = HttpCall.of(head, context.channel());
+        } catch (IllegalArgumentException e) {
             tally.count("requests_refused", "malformed");
-            writeAndClose(
+            rejectUnreadable(
                     context,
                     HttpReply.error(400, "the request's target cannot be decoded", "percent-encode it in UTF-8"));
             return;
         }
-        answer(context, call, keepAlive);
+        try {
+            HttpRoutes.Match match = routes.find(call);
+            checkHost(call, match.route());
+            Caller caller = policy.authorize(call.caller(), match.route().permission());
+            pending = new PendingRequest(
+                    match.route(), call.routed(match.variables(), caller), HttpUtil.isKeepAlive(head));
+            pending.reserve(HttpUtil.getContentLength(head, 0L));
+            if (HttpUtil.is100ContinueExpected(head)) {
+                context.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+            }
+        } catch (RuntimeException e) {
+            reject(context, call, e);
+        }
     }
 
-    private void answer(ChannelHandlerContext context, HttpCall call, boolean keepAlive) {
-        if (call.path().equals("/livez")) {
-            // the process serves: that is all that this asks, so it needs no worker
-            write(context, call, HttpReply.text("ok\n"), keepAlive);
-            return;
-        }
-        Optional<HttpReply> refusal = hosts.refusal(call);
+    private void checkHost(HttpCall call, HttpRoute route) {
+        Optional<HttpReply> refusal = hosts.refusal(call, route.acceptsAnyHost());
         if (refusal.isPresent()) {
             tally.count("requests_refused", "host_or_origin");
-            write(context, call, refusal.get(), false);
+            throw new BodyAdmission.Rejection(refusal.get());
+        }
+    }
+
+    private void readBody(ChannelHandlerContext context, PendingRequest request, HttpContent content) {
+        try {
+            request.append(content.content());
+        } catch (RuntimeException e) {
+            reject(context, request.head(), e);
             return;
         }
-        boolean taken = !budget.isSpent()
-                && workers.tryExecute(() -> {
-                    HttpStream stream = streams.get(call.path());
-                    if (stream != null) {
-                        stream.open(context, call).ifPresent(reply -> later(context, call, reply, keepAlive));
-                        return;
-                    }
-                    routes.handle(call)
-                            .whenComplete((reply, bug) ->
-                                    later(context, call, bug == null ? reply : Routes.failed(call, bug), keepAlive));
-                });
-        if (!taken) {
-            tally.count("requests_refused", "busy");
-            write(context, call, busy(), keepAlive);
+        if (content instanceof LastHttpContent) {
+            pending = null;
+            context.channel().config().setAutoRead(false);
+            dispatch(context, request);
         }
+    }
+
+    private void dispatch(ChannelHandlerContext context, PendingRequest request) {
+        HttpCall call = request.complete();
+        Runnable handle = () -> CompletableFuture.completedFuture(call)
+                .thenCompose(whole -> request.route().handler().handle(context, whole))
+                .exceptionally(failure -> Optional.of(call.failed(failure)))
+                .thenAccept(reply -> finish(context, request, reply));
+        if (request.route().runsOnEventLoop()) {
+            handle.run();
+        } else if (budget.isSpent() || !workers.tryExecute(handle)) {
+            tally.count("requests_refused", "busy");
+            finish(context, request, Optional.of(busy()));
+        }
+    }
+
+    /** Any thread. */
+    private void finish(ChannelHandlerContext context, PendingRequest request, Optional<HttpReply> reply) {
+        request.permit().release();
+        HttpCall head = request.head();
+        boolean keepAlive = request.keepAlive();
+        ChannelFutureListener next =
+                keepAlive ? written -> context.channel().config().setAutoRead(true) : ChannelFutureListener.CLOSE;
+        reply.ifPresent(whole -> context.executor()
+                .execute(() -> write(context, head, whole, keepAlive).addListener(next)));
+    }
+
+    private void reject(ChannelHandlerContext context, HttpCall call, RuntimeException cause) {
+        abandon();
+        HttpReply reply = cause instanceof BodyAdmission.Rejection rejected ? rejected.reply() : call.failed(cause);
+        if (reply.status() == 413) {
+            tally.count("requests_refused", "body_too_large");
+        }
+        rejection = write(context, call, reply, false);
+    }
+
+    private void rejectUnreadable(ChannelHandlerContext context, HttpReply reply) {
+        abandon();
+        FullHttpResponse response = response(reply, false);
+        HttpUtil.setKeepAlive(response, false);
+        rejection = context.writeAndFlush(response);
+    }
+
+    private void abandon() {
+        if (pending != null) {
+            pending.permit().release();
+            pending = null;
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        abandon();
+        context.fireChannelInactive();
     }
 
     static HttpReply busy() {
@@ -126,22 +207,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         if (cause instanceof TooLongHttpLineException) {
             tally.count("requests_refused", "uri_too_long");
             return HttpReply.error(
-                    414, "the request's first line is longer than " + HttpFace.LINE_BYTES_MAX + " bytes", "");
+                    414, "the request's first line is longer than " + HttpServer.LINE_BYTES_MAX + " bytes", "");
         }
         if (cause instanceof TooLongHttpHeaderException) {
             tally.count("requests_refused", "header_too_large");
             return HttpReply.error(
-                    431, "the request's header is larger than " + HttpFace.HEADER_BYTES_MAX + " bytes", "");
+                    431, "the request's header is larger than " + HttpServer.HEADER_BYTES_MAX + " bytes", "");
         }
         tally.count("requests_refused", "malformed");
         return HttpReply.error(400, "this is not an HTTP/1.1 request", "");
     }
 
-    private void later(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean keepAlive) {
-        context.executor().execute(() -> write(context, call, reply, keepAlive));
-    }
-
-    private void write(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean keepAlive) {
+    private ChannelFuture write(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean keepAlive) {
         tally.count("replies", Integer.toString(reply.status() / 100) + "xx");
         FullHttpResponse response = response(reply, HttpMethod.HEAD.equals(call.method()));
         call.origin().filter(hosts::isListed).ifPresent(origin -> response.headers()
@@ -152,18 +229,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         budget.take(size);
         ChannelFuture written = context.writeAndFlush(response);
         written.addListener(done -> budget.giveBack(size));
-        if (keepAlive) {
-            written.addListener(done -> context.channel().config().setAutoRead(true));
-        } else {
-            written.addListener(ChannelFutureListener.CLOSE);
-        }
-    }
-
-    /** For what cannot be tied to a readable request. */
-    static void writeAndClose(ChannelHandlerContext context, HttpReply reply) {
-        FullHttpResponse response = response(reply, false);
-        HttpUtil.setKeepAlive(response, false);
-        context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+        return written;
     }
 
     private static FullHttpResponse response(HttpReply reply, boolean headOnly) {

@@ -35,7 +35,7 @@ public final class BandwidthWords {
     public BandwidthWords(Instruments with) {
         this.with = with;
         with.view().get().members().stream()
-                .filter(member -> !member.id().equals(with.mesh().self()))
+                .filter(member -> !member.id().equals(with.members().self()))
                 .forEach(member ->
                         Instruments.addressOf(member).ifPresent(host -> membersAt.merge(host, 1, Integer::sum)));
     }
@@ -45,7 +45,7 @@ public final class BandwidthWords {
         BandwidthReply.Builder reply =
                 BandwidthReply.newBuilder().setNode(with.resolve("")).setTrafficUnavailable(unavailable());
         with.view().get().members().stream()
-                .filter(member -> !member.id().equals(with.mesh().self()))
+                .filter(member -> !member.id().equals(with.members().self()))
                 .sorted(Comparator.comparing(Member::name).thenComparing(Member::id))
                 .forEach(member -> of(member.id())
                         .ifPresent(known -> reply.addPeers(PeerBandwidth.newBuilder()

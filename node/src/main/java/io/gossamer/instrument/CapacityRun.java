@@ -1,6 +1,7 @@
 package io.gossamer.instrument;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.CallFailure;
 import io.gossamer.bandwidth.CapacityEstimate;
 import io.gossamer.bandwidth.CapacityResult;
 import io.gossamer.bandwidth.Dispersion;
@@ -14,7 +15,6 @@ import io.gossamer.proto.Listening;
 import io.gossamer.proto.MeasureOrder;
 import io.gossamer.proto.Receipt;
 import io.gossamer.proto.TrainReceipt;
-import io.gossamer.query.CallFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class CapacityRun {
         MeasureOrder order = MeasureOrder.newBuilder()
                 .setStep(MeasureOrder.Step.RECEIVE)
                 .setKind(MeasureOrder.Kind.TRAIN)
-                .setFrom(ByteString.copyFrom(with.mesh().self().bytes()))
+                .setFrom(ByteString.copyFrom(with.members().self().bytes()))
                 .setTo(ByteString.copyFrom(to.bytes()))
                 .build();
         try (ReceiptStream receipts =

@@ -1,5 +1,7 @@
 package io.gossamer.instrument;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.membership.ChangeOrders;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.GrantReply;
@@ -8,18 +10,16 @@ import io.gossamer.proto.MeasureOrder;
 import io.gossamer.proto.MeasureReply;
 import io.gossamer.proto.Receipt;
 import io.gossamer.proto.SignedChange;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.calls.ChangeOrders;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 /** The gRPC service InstrumentPeer: measures, receives and grants what other members ask for under their signature. */
 public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPeerImplBase {
     private final Instruments with;
-    private final InstrumentCalls calls;
+    private final InstrumentService calls;
     private final Reception reception;
 
-    public InstrumentPeerService(Instruments with, InstrumentCalls calls) {
+    public InstrumentPeerService(Instruments with, InstrumentService calls) {
         this.with = with;
         this.calls = calls;
         this.reception = new Reception(with);
@@ -32,7 +32,7 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
             MeasureOrder order = checked(change, MeasureOrder.Step.RUN).order();
             NodeId from = node(order.getFrom().toByteArray());
             NodeId to = node(order.getTo().toByteArray());
-            if (!from.equals(with.mesh().self()) || to.equals(from)) {
+            if (!from.equals(with.members().self()) || to.equals(from)) {
                 throw CallFailure.invalid("the order is about another node", "");
             }
             with.member(to);
@@ -76,7 +76,7 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
 
     /** The leader's word, which this node must be. */
     GrantReply grant(MeasureOrder order) {
-        if (!with.mesh().raft().getSummary().getRole().equals("leader")) {
+        if (!with.raft().get().getSummary().getRole().equals("leader")) {
             throw new CallFailure(
                     CallFailure.Kind.CONFLICT, "this node does not lead", "ask again: the leader changed");
         }

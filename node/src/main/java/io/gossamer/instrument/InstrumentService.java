@@ -1,90 +1,181 @@
 package io.gossamer.instrument;
 
+import com.google.protobuf.ByteString;
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Permission;
+import io.gossamer.api.RpcRegistry;
+import io.gossamer.instrument.Instruments.Ends;
+import io.gossamer.model.NodeId;
+import io.gossamer.passive.HostNetwork;
+import io.gossamer.proto.BandwidthReply;
+import io.gossamer.proto.BandwidthRequest;
+import io.gossamer.proto.CapacityReply;
+import io.gossamer.proto.CapacityRequest;
+import io.gossamer.proto.InstrumentPeerGrpc;
 import io.gossamer.proto.InstrumentsGrpc;
-import io.gossamer.proto.ProbeReport;
-import io.gossamer.proto.ProbeRequest;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.StreamReader;
-import io.gossamer.query.face.MeshService;
-import io.grpc.BindableService;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.ServerCalls;
+import io.gossamer.proto.InterfacesReply;
+import io.gossamer.proto.InterfacesRequest;
+import io.gossamer.proto.MeasureOrder;
+import io.gossamer.proto.MeasureReply;
+import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.ThroughputReply;
+import io.gossamer.proto.ThroughputRequest;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/** The gRPC service Instruments: the unary methods are verbs, Probe is a stream that lives as long as its caller. */
-public final class InstrumentService implements BindableService {
-    private final LiveProbes live;
-    private final MeshService mesh;
-    private final Executor executor;
+/** The unary calls of the Instruments service, for both faces: at this node, or at the node that they are about. */
+public final class InstrumentService {
+    private static final long MEASURE_SECONDS = 40;
 
-    /**
-     * @param mesh runs the unary calls, which are among its verbs
-     * @param executor must not refuse
-     */
-    public InstrumentService(LiveProbes live, MeshService mesh, Executor executor) {
-        this.live = live;
-        this.mesh = mesh;
-        this.executor = executor;
+    private final Instruments with;
+    private final InterfaceReading interfaces;
+    private final ThroughputRun.Tokens ownTokens;
+
+    public InstrumentService(Instruments with) {
+        this.with = with;
+        this.interfaces = new InterfaceReading(with.clock(), new HostNetwork());
+        this.ownTokens = order -> new InstrumentPeerService(with, this).grant(order);
     }
 
-    @Override
-    public ServerServiceDefinition bindService() {
-        ServerServiceDefinition.Builder service =
-                ServerServiceDefinition.builder(InstrumentsGrpc.getServiceDescriptor());
-        for (MethodDescriptor<?, ?> method :
-                InstrumentsGrpc.getServiceDescriptor().getMethods()) {
-            if (method.getType() == MethodDescriptor.MethodType.UNARY) {
-                mesh.addUnary(service, method);
-            }
+    void register(RpcRegistry rpcs) {
+        rpcs.async(InstrumentsGrpc.getBandwidthMethod(), Permission.READ, (request, caller) -> bandwidth(request));
+        rpcs.async(InstrumentsGrpc.getInterfacesMethod(), Permission.READ, (request, caller) -> interfaces(request));
+        rpcs.async(InstrumentsGrpc.getCapacityMethod(), Permission.OPERATE, (request, caller) -> capacity(request));
+        rpcs.async(InstrumentsGrpc.getThroughputMethod(), Permission.OPERATE, (request, caller) -> throughput(request));
+        LiveProbes live = new LiveProbes(with);
+        rpcs.streaming(
+                InstrumentsGrpc.getProbeMethod(),
+                Permission.READ,
+                (request, caller, reader, executor) -> live.open(request, reader, executor));
+        rpcs.grpcOnly(new InstrumentPeerService(with, this), Permission.PEER);
+    }
+
+    private CompletableFuture<BandwidthReply> bandwidth(BandwidthRequest request) {
+        NodeRef node = with.resolve(request.getNode());
+        if (isSelf(node)) {
+            return CompletableFuture.completedFuture(new BandwidthWords(with).all());
         }
-        return service.addMethod(InstrumentsGrpc.getProbeMethod(), ServerCalls.asyncServerStreamingCall(this::probe))
+        return ask(node, readTimeoutMillis(), answer -> InstrumentsGrpc.newStub(with.channel(id(node)))
+                .withDeadlineAfter(readTimeoutMillis(), TimeUnit.MILLISECONDS)
+                .bandwidth(BandwidthRequest.getDefaultInstance(), answer));
+    }
+
+    private CompletableFuture<InterfacesReply> interfaces(InterfacesRequest request) {
+        NodeRef node = with.resolve(request.getNode());
+        if (isSelf(node)) {
+            return CompletableFuture.completedFuture(
+                    interfaces.read().setNode(node).build());
+        }
+        return ask(node, readTimeoutMillis(), answer -> InstrumentsGrpc.newStub(with.channel(id(node)))
+                .withDeadlineAfter(readTimeoutMillis(), TimeUnit.MILLISECONDS)
+                .interfaces(InterfacesRequest.getDefaultInstance(), answer));
+    }
+
+    /** Rates of interfaces take half a second to measure. */
+    private long readTimeoutMillis() {
+        return 1_000 + with.config().get().api().fanoutTimeout().toMillis();
+    }
+
+    private CompletableFuture<CapacityReply> capacity(CapacityRequest request) {
+        Ends ends = with.ends(request.getFrom(), request.getTo());
+        return measure(ends, MeasureOrder.Kind.TRAIN, 0).thenApply(reply -> CapacityReply.newBuilder()
+                .setFrom(ends.from())
+                .setTo(ends.to())
+                .setCapacity(reply.getCapacity())
+                .build());
+    }
+
+    private CompletableFuture<ThroughputReply> throughput(ThroughputRequest request) {
+        Ends ends = with.ends(request.getFrom(), request.getTo());
+        double seconds = request.getSeconds() == 0 ? ThroughputRun.SECONDS_DEFAULT : request.getSeconds();
+        if (!(seconds >= 1) || seconds > ThroughputRun.SECONDS_MAX) { // true for NaN
+            throw CallFailure.invalid("seconds is " + seconds, "1 to 10");
+        }
+        return measure(ends, MeasureOrder.Kind.BULK, seconds).thenApply(reply -> ThroughputReply.newBuilder()
+                .setFrom(ends.from())
+                .setTo(ends.to())
+                .setThroughput(reply.getThroughput())
+                .build());
+    }
+
+    private CompletableFuture<MeasureReply> measure(Ends ends, MeasureOrder.Kind kind, double seconds) {
+        if (isSelf(ends.from())) {
+            return own(kind, ends.toId(), seconds);
+        }
+        MeasureOrder order = MeasureOrder.newBuilder()
+                .setStep(MeasureOrder.Step.RUN)
+                .setKind(kind)
+                .setFrom(ByteString.copyFrom(ends.fromId().bytes()))
+                .setTo(ByteString.copyFrom(ends.toId().bytes()))
+                .setSeconds(seconds)
                 .build();
+        return ask(
+                ends.from(), MEASURE_SECONDS * 1000, answer -> InstrumentPeerGrpc.newStub(with.channel(ends.fromId()))
+                        .withDeadlineAfter(MEASURE_SECONDS, TimeUnit.SECONDS)
+                        .measure(with.orders().measure(ends.fromId(), order), answer));
     }
 
-    private void probe(ProbeRequest request, StreamObserver<ProbeReport> observer) {
-        GrpcReader<ProbeReport> reader = new GrpcReader<>((ServerCallStreamObserver<ProbeReport>) observer);
-        try {
-            live.open(request, reader, executor);
-        } catch (RuntimeException refused) {
-            reader.fail(CallFailure.of(refused));
-        }
-    }
-
-    private record GrpcReader<A>(ServerCallStreamObserver<A> client) implements StreamReader<A> {
-        @Override
-        public boolean isReady() {
-            return client.isReady();
-        }
-
-        @Override
-        public void next(A message) {
-            client.onNext(message);
-        }
-
-        @Override
-        public void complete() {
-            client.onCompleted();
-        }
-
-        @Override
-        public void fail(CallFailure why) {
-            client.onError(why.toStatus().asRuntimeException());
-        }
-
-        @Override
-        public void onReady(Runnable wake) {
-            client.setOnReadyHandler(wake);
-        }
-
-        @Override
-        public void onGone(Runnable gone) {
-            client.setOnCancelHandler(gone);
-            if (client.isCancelled()) {
-                gone.run();
+    /** From this node. */
+    CompletableFuture<MeasureReply> own(MeasureOrder.Kind kind, NodeId to, double seconds) {
+        return switch (kind) {
+            case TRAIN ->
+                CompletableFuture.supplyAsync(
+                        () -> MeasureReply.newBuilder()
+                                .setCapacity(new CapacityRun(with).measure(to))
+                                .build(),
+                        Instruments.OWN_THREAD);
+            case BULK -> {
+                if (!(seconds >= 1) || seconds > ThroughputRun.SECONDS_MAX) {
+                    throw CallFailure.invalid("seconds is " + seconds, "1 to 10");
+                }
+                yield CompletableFuture.supplyAsync(
+                        () -> MeasureReply.newBuilder()
+                                .setThroughput(new ThroughputRun(with, ownTokens).measure(to, seconds))
+                                .build(),
+                        Instruments.OWN_THREAD);
             }
-        }
+            case KIND_UNSPECIFIED, UNRECOGNIZED ->
+                throw CallFailure.invalid("it asks for a measurement that this version does not know", "");
+        };
+    }
+
+    private boolean isSelf(NodeRef node) {
+        return id(node).equals(with.members().self());
+    }
+
+    private static NodeId id(NodeRef node) {
+        return NodeId.parse(node.getId());
+    }
+
+    private interface Asking<A> {
+        void start(StreamObserver<A> answer);
+    }
+
+    private static <A> CompletableFuture<A> ask(NodeRef node, long withinMillis, Asking<A> call) {
+        CompletableFuture<A> future = new CompletableFuture<>();
+        call.start(new StreamObserver<>() {
+            @Override
+            public void onNext(A answer) {
+                future.complete(answer);
+            }
+
+            @Override
+            public void onError(Throwable thrown) {
+                CallFailure why = CallFailure.of(thrown);
+                String text = why.kind() == CallFailure.Kind.TIMEOUT
+                        ? "no answer within " + withinMillis + " ms"
+                        : why.getMessage();
+                future.completeExceptionally(
+                        new CallFailure(why.kind(), node.getName() + " was asked: " + text, why.hint(), thrown));
+            }
+
+            @Override
+            public void onCompleted() {
+                future.completeExceptionally(
+                        new CallFailure(CallFailure.Kind.INTERNAL, node.getName() + " ended without an answer", ""));
+            }
+        });
+        return future;
     }
 }

@@ -1,9 +1,13 @@
 package io.gossamer.instrument;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.PeerChannels;
 import io.gossamer.bandwidth.Allowance;
 import io.gossamer.bandwidth.LatestResults;
 import io.gossamer.bandwidth.ThroughputTokens;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.membership.ChangeOrders;
+import io.gossamer.membership.MemberDirectory;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
@@ -13,10 +17,7 @@ import io.gossamer.passive.HostAddress;
 import io.gossamer.passive.PassiveWatch;
 import io.gossamer.probe.LinkMeter;
 import io.gossamer.proto.NodeRef;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.LocalMesh;
-import io.gossamer.query.PeerChannels;
-import io.gossamer.query.calls.ChangeOrders;
+import io.gossamer.proto.RaftReply;
 import io.gossamer.time.Clock;
 import io.grpc.Channel;
 import io.netty.util.NetUtil;
@@ -36,7 +37,8 @@ import java.util.function.Supplier;
 public record Instruments(
         Clock clock,
         Supplier<GossamerConfig> config,
-        LocalMesh mesh,
+        MemberDirectory members,
+        Supplier<RaftReply> raft,
         Supplier<MembershipView> view,
         PeerChannels channels,
         ChangeOrders orders,
@@ -58,7 +60,8 @@ public record Instruments(
     public static Instruments of(
             Clock clock,
             Supplier<GossamerConfig> config,
-            LocalMesh mesh,
+            MemberDirectory members,
+            Supplier<RaftReply> raft,
             Supplier<MembershipView> view,
             PeerChannels channels,
             ChangeOrders orders,
@@ -68,7 +71,8 @@ public record Instruments(
         return new Instruments(
                 clock,
                 config,
-                mesh,
+                members,
+                raft,
                 view,
                 channels,
                 orders,
@@ -82,8 +86,7 @@ public record Instruments(
     }
 
     NodeRef resolve(String nameOrId) {
-        String wanted = nameOrId.isEmpty() ? mesh.self().toString() : nameOrId;
-        return mesh.resolve(wanted).orElseThrow(() -> CallFailure.noMember(wanted));
+        return members.resolveOrSelf(nameOrId);
     }
 
     /** Two nodes, from and to, that are not one. */

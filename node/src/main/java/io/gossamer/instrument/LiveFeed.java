@@ -1,5 +1,8 @@
 package io.gossamer.instrument;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Drain;
+import io.gossamer.api.StreamReader;
 import io.gossamer.measure.delay.ReceiveStamp;
 import io.gossamer.model.Tally;
 import io.gossamer.probe.live.LiveSample;
@@ -7,9 +10,6 @@ import io.gossamer.proto.ProbeEnded;
 import io.gossamer.proto.ProbeOutcome;
 import io.gossamer.proto.ProbeReport;
 import io.gossamer.proto.ProbeResult;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.Drain;
-import io.gossamer.query.StreamReader;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,5 +1,7 @@
 package io.gossamer.instrument;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.StreamReader;
 import io.gossamer.instrument.Instruments.Ends;
 import io.gossamer.probe.LiveProbe;
 import io.gossamer.proto.InstrumentsGrpc;
@@ -7,9 +9,6 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.ProbeReport;
 import io.gossamer.proto.ProbeRequest;
 import io.gossamer.proto.ProbeStarted;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.StreamReader;
-import io.gossamer.query.StreamVerb;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
@@ -29,15 +28,10 @@ public final class LiveProbes {
         this.with = with;
     }
 
-    /** What the faces offer. */
-    public StreamVerb<ProbeRequest, ProbeReport> verb() {
-        return new StreamVerb<ProbeRequest, ProbeReport>("Probe", ProbeRequest.getDefaultInstance(), this::open);
-    }
-
     void open(ProbeRequest request, StreamReader<? super ProbeReport> reader, Executor executor) {
         Ends ends = with.ends(request.getFrom(), request.getTo());
         ProbeRequest checked = checked(request, ends);
-        if (ends.fromId().equals(with.mesh().self())) {
+        if (ends.fromId().equals(with.members().self())) {
             own(checked, ends, reader, executor);
         } else {
             forward(checked, ends, reader, executor);

@@ -1,10 +1,10 @@
 package io.gossamer.instrument;
 
+import io.gossamer.api.CallFailure;
 import io.gossamer.proto.InstrumentPeerGrpc;
 import io.gossamer.proto.Listening;
 import io.gossamer.proto.Receipt;
 import io.gossamer.proto.SignedChange;
-import io.gossamer.query.CallFailure;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;

@@ -1,6 +1,7 @@
 package io.gossamer.instrument;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.CallFailure;
 import io.gossamer.bandwidth.BulkReceiver;
 import io.gossamer.bandwidth.Dispersion;
 import io.gossamer.bandwidth.Train;
@@ -13,7 +14,6 @@ import io.gossamer.proto.Listening;
 import io.gossamer.proto.MeasureOrder;
 import io.gossamer.proto.Receipt;
 import io.gossamer.proto.TrainReceipt;
-import io.gossamer.query.CallFailure;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.security.SecureRandom;

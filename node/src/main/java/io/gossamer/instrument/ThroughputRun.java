@@ -1,6 +1,7 @@
 package io.gossamer.instrument;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.CallFailure;
 import io.gossamer.bandwidth.BulkSender;
 import io.gossamer.bandwidth.LatestResults;
 import io.gossamer.bandwidth.ThroughputResult;
@@ -17,7 +18,6 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RaftReply;
 import io.gossamer.proto.Receipt;
 import io.gossamer.proto.Throughput;
-import io.gossamer.query.CallFailure;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,14 +92,14 @@ final class ThroughputRun {
         return MeasureOrder.newBuilder()
                 .setStep(MeasureOrder.Step.GRANT)
                 .setKind(MeasureOrder.Kind.BULK)
-                .setFrom(ByteString.copyFrom(with.mesh().self().bytes()))
+                .setFrom(ByteString.copyFrom(with.members().self().bytes()))
                 .setTo(ByteString.copyFrom(to.bytes()))
                 .setSeconds(seconds)
                 .build();
     }
 
     private void askLeader(MeasureOrder order) {
-        RaftReply raft = with.mesh().raft();
+        RaftReply raft = with.raft().get();
         if (!raft.getSummary().hasLeader()) {
             throw new CallFailure(
                     CallFailure.Kind.UNAVAILABLE,
@@ -110,7 +110,7 @@ final class ThroughputRun {
         NodeId id = NodeId.parse(leader.getId());
         GrantReply reply;
         try {
-            reply = id.equals(with.mesh().self())
+            reply = id.equals(with.members().self())
                     ? tokens.ask(order)
                     : InstrumentPeerGrpc.newBlockingStub(with.channel(id))
                             .withDeadlineAfter(5, TimeUnit.SECONDS)

@@ -1,2 +1,2 @@
-/** What this node says of itself to Prometheus: one file of names. */
+/** The registry behind {@code /metrics}. */
 package io.gossamer.metrics;

@@ -2,6 +2,8 @@ package io.gossamer.relay;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.PeerChannels;
 import io.gossamer.model.Arrivals;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
@@ -15,8 +17,6 @@ import io.gossamer.proto.SignedChange;
 import io.gossamer.proto.SummaryAck;
 import io.gossamer.proto.SummaryBatch;
 import io.gossamer.proto.SummaryContent;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.PeerChannels;
 import io.gossamer.time.Clock;
 import io.gossamer.wire.MalformedPacketException;
 import io.gossamer.wire.Verifier;

@@ -1,12 +1,12 @@
 package io.gossamer.relay;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.PeerChannels;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.PeerGrpc;
 import io.gossamer.proto.SummaryAck;
 import io.gossamer.proto.SummaryBatch;
-import io.gossamer.query.PeerChannels;
 import io.gossamer.time.Clock;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;

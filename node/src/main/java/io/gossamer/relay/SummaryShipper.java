@@ -1,6 +1,7 @@
 package io.gossamer.relay;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.PeerChannels;
 import io.gossamer.model.Arrivals;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
@@ -11,7 +12,6 @@ import io.gossamer.proto.PeerCheckRecord;
 import io.gossamer.proto.SummaryBatch;
 import io.gossamer.proto.SummaryContent;
 import io.gossamer.proto.TargetSummaryRecord;
-import io.gossamer.query.PeerChannels;
 import io.gossamer.time.Clock;
 import io.gossamer.wire.Signer;
 import io.gossamer.wire.summary.ArrivalCodec;

@@ -3,13 +3,13 @@ package io.gossamer.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.gossamer.api.MeshJson;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.DebugDumpReply;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.LinksRequest;
 import io.gossamer.proto.NearRequest;
-import io.gossamer.query.MeshJson;
 import java.io.IOException;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;

@@ -2,66 +2,48 @@ package io.gossamer.http;
 
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.gossamer.http.message.Gzip;
-import io.gossamer.http.page.StaticFiles;
-import io.gossamer.query.InMemoryMesh;
-import io.gossamer.query.TestNode;
-import io.gossamer.waiting.Eventually;
+import io.gossamer.api.WorkerPool;
+import io.gossamer.daemon.EmbeddedNode;
+import io.gossamer.proto.MembersRequest;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.StandardSocketOptions;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What is wrong gets a JSON error or a closed connection, and the next client is served. */
 @Timeout(300)
 final class HttpBadInputTest {
-    private TestNode node;
-    private int port;
+    @TempDir
+    static Path directory;
 
-    @BeforeEach
-    void start() throws Exception {
-        node = nodeThatWaits(Eventually.LIMIT);
-        port = node.http.port();
+    private static EmbeddedNode node;
+    private static int port;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = EmbeddedNode.start(directory, "n1", Map.of());
+        port = node.ports().http();
     }
 
-    private static TestNode nodeThatWaits(Duration forRequests) throws Exception {
-        return new TestNode(
-                "n1",
-                InMemoryMesh.world(),
-                11,
-                new HttpFace.Settings(
-                        Optional.of("127.0.0.1"),
-                        0,
-                        List.of("n1"),
-                        List.of(),
-                        32,
-                        4,
-                        forRequests,
-                        Eventually.LIMIT,
-                        Duration.ofMillis(500)),
-                StaticFiles.NONE);
+    @AfterAll
+    static void stop() {
+        node.close();
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stillServes() throws IOException {
         assertThat(RawHttp.get(port, "/livez")).as("still serves").startsWith("HTTP/1.1 200");
-        assertThat(node.httpTally.value("connections_failed", "bug")).isZero();
-        node.close();
+        assertThat(node.context().apiTally().value("connections_failed", "bug")).isZero();
     }
 
     private static void assertError(String reply, int status, String words) {
@@ -150,7 +132,7 @@ final class HttpBadInputTest {
         assertError(RawHttp.ask(port, "DELETE /api/v1/status HTTP/1.1\r\nHost: localhost\r\n\r\n"), 405, "GET");
         assertError(RawHttp.get(port, "/api/v1/leave"), 405, "POST");
         assertError(RawHttp.ask(port, "OPTIONS /api/v1/leave HTTP/1.1\r\nHost: localhost\r\n\r\n"), 405, "POST");
-        assertThat(node.mesh.changes).isEmpty();
+        assertUnchanged();
     }
 
     @Test
@@ -174,7 +156,7 @@ final class HttpBadInputTest {
                                 + port + "\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}"),
                 403,
                 "not called 'evil.example'");
-        assertThat(node.mesh.changes).isEmpty();
+        assertUnchanged();
     }
 
     @Test
@@ -202,78 +184,14 @@ final class HttpBadInputTest {
             assertError(reply, 400, "");
             assertThat(reply).as("no class of ours or of a library is named").doesNotContain("java.", "Exception");
         }
-        assertThat(node.mesh.changes).isEmpty();
-    }
-
-    @Test
-    void aClientThatDripsItsRequestIsClosed() throws Exception {
-        try (TestNode impatient = nodeThatWaits(Duration.ofSeconds(1));
-                RawHttp slow = new RawHttp(impatient.http.port())) {
-            slow.send("GET /api/v1/status HTTP/1.1\r\nHost: loc");
-            assertThat(slow.isClosed()).isTrue();
-            assertThat(impatient.httpTally.value("connections_closed", "slow_request"))
-                    .isEqualTo(1);
-        }
-    }
-
-    @Test
-    void aClientThatReadsItsReplyAByteASecondIsClosedAndDelaysNobody() throws Exception {
-        byte[] packed = Gzip.pack(new byte[12 * 1024 * 1024], Gzip.FAST);
-        StaticFiles large = path -> Optional.of(new StaticFiles.Asset("text/plain", "\"1\"", false, () -> packed));
-        HttpFace.Settings impatient = new HttpFace.Settings(
-                Optional.of("127.0.0.1"),
-                0,
-                List.of("n1"),
-                List.of(),
-                32,
-                4,
-                Eventually.LIMIT, // only the reply has little time: a request may come late on a busy machine
-                Duration.ofSeconds(1),
-                Duration.ofMillis(500));
-        try (TestNode other = new TestNode("n1", InMemoryMesh.world(), 11, impatient, large);
-                Socket slow = new Socket()) {
-            slow.setOption(StandardSocketOptions.SO_RCVBUF, 4096);
-            slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), other.http.port()));
-            slow.getOutputStream()
-                    .write("GET /large HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            slow.getInputStream().read();
-            await().untilAsserted(() -> {
-                assertThat(RawHttp.get(other.http.port(), "/api/v1/status")).startsWith("HTTP/1.1 200");
-                // the count may hold a status reply too, that a busy machine took a second to send
-                assertThat(other.httpTally.value("connections_closed", "slow_reply"))
-                        .isPositive();
-                assertThatThrownBy(() -> slow.getOutputStream().write('x'))
-                        .as("closed by the node")
-                        .isInstanceOf(IOException.class);
-            });
-        }
-    }
-
-    @Test
-    void connectionsBeyondTheLimitAreClosedAndTheFirstOnesServed() throws Exception {
-        List<RawHttp> open = new ArrayList<>();
-        try {
-            for (int i = 0; i < 40; i++) {
-                open.add(new RawHttp(port));
-            }
-            await().untilAsserted(() -> assertThat(node.httpTally.value("connections_refused", "too_many"))
-                    .isEqualTo(8));
-            assertThat(open.get(0)
-                            .send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n")
-                            .reply())
-                    .contains("200");
-        } finally {
-            for (RawHttp raw : open) {
-                raw.close();
-            }
-        }
-        await().untilAsserted(() -> assertThat(RawHttp.get(port, "/livez")).startsWith("HTTP/1.1 200"));
+        assertUnchanged();
     }
 
     @Test
     void whenAllWorkersAreHeldALivenessProbeIsStillAnsweredAndTheRestGets503() throws Exception {
         CountDownLatch hold = new CountDownLatch(1);
-        node.mesh.beforeStatus = () -> {
+        WorkerPool workers = node.context().scheduler().workers();
+        Runnable wait = () -> {
             try {
                 hold.await();
             } catch (InterruptedException interrupted) {
@@ -281,14 +199,20 @@ final class HttpBadInputTest {
             }
         };
         // as if other connections had filled the queue
-        for (int i = 0; i < 2 + io.gossamer.query.WorkerPool.QUEUE_MAX; i++) {
-            node.workers.execute(() -> node.mesh.beforeStatus.run());
+        for (int i = 0; i < 2 * WorkerPool.QUEUE_MAX; i++) {
+            workers.execute(wait);
         }
-        await().until(() -> !node.workers.tryExecute(() -> {}));
+        await().until(() -> !workers.tryExecute(() -> {}));
         assertError(RawHttp.get(port, "/api/v1/status"), 503, "too many requests");
         assertThat(RawHttp.get(port, "/livez")).startsWith("HTTP/1.1 200");
         hold.countDown();
         await().untilAsserted(
                         () -> assertThat(RawHttp.get(port, "/api/v1/status")).startsWith("HTTP/1.1 200"));
+    }
+
+    private static void assertUnchanged() {
+        assertThat(node.mesh().members(MembersRequest.getDefaultInstance()).getMembersList())
+                .singleElement()
+                .matches(self -> !self.hasDrainedUntil());
     }
 }

@@ -2,11 +2,11 @@ package io.gossamer.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.StreamReader;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.ProbeReport;
 import io.gossamer.proto.ProbeResult;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.StreamReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,13 +3,13 @@ package io.gossamer.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.TestSeal;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.StorageRecord;
 import io.gossamer.proto.SummaryAck;
 import io.gossamer.proto.SummaryBatch;
 import io.gossamer.proto.SummaryContent;
-import io.gossamer.query.TestSeal;
 import io.gossamer.time.ManualClock;
 import io.gossamer.wire.Ed25519;
 import io.gossamer.wire.Verifier;

@@ -2,10 +2,10 @@ package io.gossamer.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.api.TestSeal;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.SummaryBatch;
-import io.gossamer.query.TestSeal;
 import io.gossamer.time.ManualClock;
 import java.util.ArrayList;
 import java.util.List;

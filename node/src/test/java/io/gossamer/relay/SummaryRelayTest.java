@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.api.PeerChannels;
+import io.gossamer.api.TestNode;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
@@ -14,9 +16,6 @@ import io.gossamer.proto.PeerGrpc;
 import io.gossamer.proto.SummaryAck;
 import io.gossamer.proto.SummaryBatch;
 import io.gossamer.proto.SummaryContent;
-import io.gossamer.query.InMemoryMesh;
-import io.gossamer.query.PeerChannels;
-import io.gossamer.query.TestNode;
 import io.gossamer.waiting.Eventually;
 import io.gossamer.wire.summary.SignedSummaries;
 import io.gossamer.wire.summary.SummaryCodec;
@@ -25,6 +24,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +40,7 @@ final class SummaryRelayTest {
     /** However long this process may be stopped: what was taken shall not be counted as lost. */
     private static final long PATIENCE = Eventually.LIMIT.toMillis();
 
-    private final Map<NodeId, InMemoryMesh.Entry> world = InMemoryMesh.world();
+    private final Map<NodeId, Endpoint> world = new ConcurrentHashMap<>();
     private final List<NodeId> voters = new CopyOnWriteArrayList<>();
     private final List<SummaryIntake.Delivery> own = new CopyOnWriteArrayList<>();
     private final Tally tally = new Tally("relay");
@@ -54,11 +54,11 @@ final class SummaryRelayTest {
 
     @BeforeEach
     void start() throws Exception {
-        n1 = new TestNode("n1", world, 11);
-        n2 = new TestNode("n2", world, 12);
-        n3 = new TestNode("n3", world, 13);
+        n1 = new TestNode(world);
+        n2 = new TestNode(world);
+        n3 = new TestNode(world);
         paths = new PeerChannels(
-                id -> Optional.ofNullable(routes.get(id)).or(() -> n1.mesh.grpcEndpoint(id)),
+                id -> Optional.ofNullable(routes.get(id)).or(() -> Optional.ofNullable(world.get(id))),
                 n1.loops,
                 n1.workers,
                 tally);
@@ -162,7 +162,7 @@ final class SummaryRelayTest {
         await().until(() -> spool.keys().size() == 1);
         voters.add(n2.id());
         routes.put(n2.id(), NOWHERE);
-        world.computeIfPresent(n2.id(), (id, e) -> new InMemoryMesh.Entry("n2", 12, Optional.of(NOWHERE)));
+        world.computeIfPresent(n2.id(), (id, e) -> NOWHERE);
         for (int i = 1; i <= 3; i++) {
             int expected = i + 1;
             shipper.ship(window(i), List.of());

@@ -1,2 +1,5 @@
-/** What a daemon stands on: its data directory and who it is, clocks, addresses of its own and of its seeds, how the process and the disk are. */
+/** The exception that a failed daemon start throws. */
+@NullMarked
 package io.gossamer.daemon.ground;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package io.gossamer.http.message;
 
-import io.gossamer.query.CallFailure;
+import io.gossamer.api.CallFailure;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

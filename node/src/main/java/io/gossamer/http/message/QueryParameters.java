@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.query.CallFailure;
+import io.gossamer.api.CallFailure;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
@@ -13,23 +13,30 @@ import java.util.stream.Collectors;
 
 /**
  * Reads a request message from the parameters of a URL. Names are those of query.proto, in snake_case or in the
- * lowerCamelCase of the JSON mapping; times are RFC 3339 or Unix seconds; a bool without a value is true.
+ * lowerCamelCase of the JSON mapping; times are RFC 3339 or Unix seconds; a bool without a value is true; a repeated
+ * field is given once per value.
  */
 public final class QueryParameters {
     private QueryParameters() {}
 
     /** Throws {@link CallFailure} (INVALID) that names the parameter and, for an unknown one, those that exist. */
-    public static Message read(Message empty, Map<String, List<String>> parameters) {
+    public static <Q extends Message> Q read(Q empty, Map<String, List<String>> parameters) {
         Message.Builder request = empty.newBuilderForType();
         parameters.forEach((name, values) -> {
             FieldDescriptor field = field(empty.getDescriptorForType(), name);
+            if (field.isRepeated()) {
+                values.forEach(text -> request.addRepeatedField(field, value(field, text)));
+                return;
+            }
             if (values.size() != 1) {
                 throw CallFailure.invalid(
                         "'" + field.getName() + "' is given " + values.size() + " times", "give it once");
             }
             request.setField(field, value(field, values.get(0)));
         });
-        return request.build();
+        @SuppressWarnings("unchecked") // built by the builder of the same type
+        Q built = (Q) request.build();
+        return built;
     }
 
     private static FieldDescriptor field(Descriptor type, String name) {
@@ -48,7 +55,7 @@ public final class QueryParameters {
     }
 
     private static boolean isScalar(FieldDescriptor field) {
-        return !field.isRepeated() && (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE || isTime(field));
+        return field.getJavaType() != FieldDescriptor.JavaType.MESSAGE || isTime(field);
     }
 
     private static boolean isTime(FieldDescriptor field) {
@@ -65,6 +72,11 @@ public final class QueryParameters {
                 case LONG -> Long.parseUnsignedLong(text);
                 case DOUBLE -> finite(Double.parseDouble(text));
                 case MESSAGE -> time(text);
+                case ENUM ->
+                    field.getEnumType().getValues().stream()
+                            .filter(value -> value.getName().equalsIgnoreCase(text))
+                            .findFirst()
+                            .orElseThrow(() -> new IllegalArgumentException(text));
                 default -> throw new IllegalArgumentException("it cannot be given in a URL");
             };
         } catch (IllegalArgumentException | ParseException malformed) {
@@ -98,6 +110,7 @@ public final class QueryParameters {
             case INT, LONG -> "a whole number, 0 or more";
             case DOUBLE -> "a number";
             case MESSAGE -> "a time: RFC 3339 (2030-01-31T23:59:00Z) or Unix seconds";
+            case ENUM -> "one of " + field.getEnumType().getValues();
             default -> "text";
         };
     }

@@ -1,13 +1,13 @@
 package io.gossamer.http.stream;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.events.EventFeed;
+import io.gossamer.events.EventSubscription;
 import io.gossamer.http.message.HttpCall;
 import io.gossamer.http.message.HttpReply;
 import io.gossamer.http.message.QueryParameters;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.EventsRequest;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.EventSubscription;
-import io.gossamer.query.calls.EventFeed;
 import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class EventClients implements HttpStream {
         Map<String, java.util.List<String>> parameters = new TreeMap<>(call.parameters());
         parameters.remove("follow");
         EventsRequest.Builder request =
-                ((EventsRequest) QueryParameters.read(EventsRequest.getDefaultInstance(), parameters)).toBuilder();
+                QueryParameters.read(EventsRequest.getDefaultInstance(), parameters).toBuilder();
         if (call.lastEventId().isPresent()) {
             request.setBacklog(1000);
         }

@@ -1,9 +1,9 @@
 package io.gossamer.http.stream;
 
+import io.gossamer.api.MeshJson;
+import io.gossamer.events.EventSubscription;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.Event;
-import io.gossamer.query.EventSubscription;
-import io.gossamer.query.MeshJson;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.gossamer.http.stream;
 
 import com.google.protobuf.Message;
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.MeshJson;
+import io.gossamer.api.StreamReader;
 import io.gossamer.http.message.HttpReply;
 import io.gossamer.model.Tally;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.MeshJson;
-import io.gossamer.query.StreamReader;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;

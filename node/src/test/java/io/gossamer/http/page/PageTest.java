@@ -2,11 +2,10 @@ package io.gossamer.http.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.http.HttpFace;
+import io.gossamer.api.TestNode;
+import io.gossamer.http.HttpServer;
 import io.gossamer.http.RawHttp;
 import io.gossamer.http.message.Gzip;
-import io.gossamer.query.InMemoryMesh;
-import io.gossamer.query.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -183,11 +182,7 @@ final class PageTest {
     /** With the page as Maven packed it beside these classes. */
     private static TestNode node() throws Exception {
         return new TestNode(
-                "n1",
-                InMemoryMesh.world(),
-                11,
-                HttpFace.Settings.of(Optional.of("127.0.0.1"), 0, List.of("n1"), List.of()),
-                new PageFiles());
+                HttpServer.Settings.of(Optional.of("127.0.0.1"), 0, List.of("n1"), List.of()), new PageFiles());
     }
 
     @Test

@@ -23,11 +23,11 @@ final class EventStreamTest extends StreamingNode {
 
     @Test
     void keptAndNewEventsComeWithTheirSequenceAsId() throws Exception {
-        node.mesh.happen("member.joined", "one");
+        node.happen("member.joined", "one");
         try (RawHttp client = follow("?backlog=5&kind_prefix=member.", "")) {
             assertThat(client.readUntil("\"one\"")).contains("text/event-stream", "id: 1\ndata: {");
-            node.mesh.happen("link.down", "two");
-            node.mesh.happen("member.left", "three");
+            node.happen("link.down", "two");
+            node.happen("member.left", "three");
             assertThat(client.readUntil("\"three\"")).contains("id: 3").doesNotContain("two");
         }
         await().until(() -> node.httpTally.value("event_clients", "") == 1);
@@ -47,7 +47,7 @@ final class EventStreamTest extends StreamingNode {
     @Test
     void aClientThatComesBackGetsWhatItMissed() throws Exception {
         for (String text : List.of("one", "two", "three")) {
-            node.mesh.happen("x", text);
+            node.happen("x", text);
         }
         try (RawHttp client = follow("", "Last-Event-ID: 1\r\n")) {
             assertThat(client.readUntil("\"three\"")).contains("two").doesNotContain("\"one\"");
@@ -61,10 +61,10 @@ final class EventStreamTest extends StreamingNode {
     /** A node whose disk was full, or whose history is new, counts from below what its clients have seen. */
     @Test
     void aClientThatHasSeenMoreThanThereIsMissesNothing() throws Exception {
-        node.mesh.happen("x", "one");
+        node.happen("x", "one");
         try (RawHttp client = follow("", "Last-Event-ID: 150\r\n")) {
             client.readUntil("\"one\"");
-            node.mesh.happen("x", "two");
+            node.happen("x", "two");
             client.readUntil("\"two\"");
         }
     }
@@ -82,8 +82,8 @@ final class EventStreamTest extends StreamingNode {
             assertThat(following).isEqualTo(64);
             assertThat(node.httpTally.value("event_clients_refused", "too_many"))
                     .isEqualTo(136);
-            assertThat(RawHttp.get(port, "/api/v1/status")).startsWith("HTTP/1.1 200");
-            node.mesh.happen("x", "to all");
+            assertThat(RawHttp.get(port, "/api/v1")).startsWith("HTTP/1.1 200");
+            node.happen("x", "to all");
             clients.get(0).readUntil("to all");
         } finally {
             for (RawHttp client : clients) {
@@ -110,12 +110,12 @@ final class EventStreamTest extends StreamingNode {
                 String large = "y".repeat(20_000);
                 await().untilAsserted(() -> {
                     for (int i = 0; i < 300; i++) {
-                        node.mesh.happen("bulk", large);
+                        node.happen("bulk", large);
                     }
                     assertThat(node.httpTally.value("event_clients_closed", "slow_reader"))
                             .isEqualTo(1);
                 });
-                node.mesh.happen("quick", "at once");
+                node.happen("quick", "at once");
                 quick.readUntil("at once");
             }
         }

@@ -3,11 +3,11 @@ package io.gossamer.http.stream;
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.ScriptedReports.Opened;
 import io.gossamer.http.RawHttp;
 import io.gossamer.proto.ProbeReport;
 import io.gossamer.proto.ProbeResult;
-import io.gossamer.query.CallFailure;
-import io.gossamer.query.ScriptedReports.Opened;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -89,7 +89,7 @@ final class ReportStreamTest extends StreamingNode {
             }
             assertThat(node.httpTally.value("probe_clients_refused", "too_many"))
                     .isEqualTo(1);
-            assertThat(RawHttp.get(port, "/api/v1/status")).startsWith("HTTP/1.1 200");
+            assertThat(RawHttp.get(port, "/api/v1")).startsWith("HTTP/1.1 200");
         } finally {
             for (RawHttp client : clients) {
                 client.close();

@@ -1,7 +1,6 @@
 package io.gossamer.http.stream;
 
-import io.gossamer.query.InMemoryMesh;
-import io.gossamer.query.TestNode;
+import io.gossamer.api.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -12,7 +11,7 @@ abstract class StreamingNode {
 
     @BeforeEach
     void start() throws Exception {
-        node = new TestNode("n1", InMemoryMesh.world(), 11);
+        node = new TestNode();
         port = node.http.port();
     }
 

@@ -2,12 +2,12 @@ package io.gossamer.probe.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.api.SocketKind;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.probe.loop.DatagramChannels;
 import io.gossamer.proto.CheckOutcome;
 import io.gossamer.proto.PeerCheck;
-import io.gossamer.query.SocketKind;
 import io.gossamer.time.Clock;
 import io.gossamer.waiting.FreePort;
 import io.grpc.Server;

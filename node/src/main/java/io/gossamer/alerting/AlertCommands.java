@@ -1,0 +1,109 @@
+package io.gossamer.alerting;
+
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Replies;
+import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlView;
+import io.gossamer.proto.AcknowledgeAlert;
+import io.gossamer.proto.AcknowledgeRequest;
+import io.gossamer.proto.AddSilenceReply;
+import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.Command;
+import io.gossamer.proto.ExpireSilenceRequest;
+import io.gossamer.proto.SilenceRecord;
+import io.gossamer.proto.StateStamp;
+import io.gossamer.replication.Decisions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Acknowledgements and silences, as replicated commands. Each reply reflects the state after the command was applied. */
+final class AlertCommands {
+    private final Decisions decisions;
+
+    AlertCommands(Decisions decisions) {
+        this.decisions = decisions;
+    }
+
+    CompletableFuture<ChangeReply> acknowledge(AcknowledgeRequest request) {
+        int length = request.getBy().length() + request.getComment().length();
+        if (length > ControlLimits.ACKNOWLEDGEMENT_MAX) {
+            throw tooLong("comment and name together", length, ControlLimits.ACKNOWLEDGEMENT_MAX);
+        }
+        return decisions
+                .decide(stamp ->
+                        Commands.acknowledge(stamp, request.getAlertId(), request.getBy(), request.getComment()))
+                .thenApply(view -> {
+                    if (!view.open().containsKey(request.getAlertId()) && !isAcknowledged(view, request)) {
+                        throw new CallFailure(
+                                CallFailure.Kind.CONFLICT,
+                                "alert " + request.getAlertId() + " is resolved",
+                                "only pending and firing alerts can be acknowledged");
+                    }
+                    return Replies.changed("acknowledged");
+                });
+    }
+
+    /** It may have resolved right after. */
+    private static boolean isAcknowledged(ControlView view, AcknowledgeRequest request) {
+        AcknowledgeAlert said = view.alert(request.getAlertId())
+                .map(alert -> alert.getAcknowledged())
+                .orElse(AcknowledgeAlert.getDefaultInstance());
+        return said.hasAt()
+                && said.getBy().equals(request.getBy())
+                && said.getComment().equals(request.getComment());
+    }
+
+    CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {
+        byte[] random = new byte[8];
+        new SecureRandom().nextBytes(random);
+        String id = HexFormat.of().formatHex(random);
+        Function<StateStamp, Command> command = stamp -> Commands.addSilence(
+                stamp,
+                id,
+                request.getMatchersMap(),
+                (long) Math.ceil(request.getForSeconds() * 1e9),
+                request.getBy(),
+                request.getComment());
+        check(command.apply(StateStamp.getDefaultInstance()).getAddSilence());
+        return decisions.decide(command).thenApply(view -> {
+            SilenceRecord silence = view.silences().get(id);
+            if (silence == null) {
+                throw Decisions.full(
+                        view.silences().size() + " silences are in force", "`gossamer alerts unsilence ID` ends one");
+            }
+            return AddSilenceReply.newBuilder()
+                    .setSilence(AlertViews.silence(silence))
+                    .build();
+        });
+    }
+
+    private static void check(SilenceRecord silence) {
+        if (silence.getMatchersCount() > ControlLimits.SILENCE_MATCHERS_MAX) {
+            throw CallFailure.invalid(
+                    "a silence with " + silence.getMatchersCount() + " matchers",
+                    "at most " + ControlLimits.SILENCE_MATCHERS_MAX + " are allowed");
+        }
+        if (silence.getComment().length() > ControlLimits.SILENCE_COMMENT_MAX) {
+            throw tooLong("the comment", silence.getComment().length(), ControlLimits.SILENCE_COMMENT_MAX);
+        }
+        if (silence.getSerializedSize() > ControlLimits.WORD_BYTES_MAX) {
+            throw CallFailure.invalid(
+                    "the silence takes " + silence.getSerializedSize() + " bytes",
+                    "matchers, name and comment may take " + ControlLimits.WORD_BYTES_MAX + " together");
+        }
+    }
+
+    CompletableFuture<ChangeReply> expireSilence(ExpireSilenceRequest request) {
+        return decisions
+                .decide(stamp -> Commands.expireSilence(stamp, request.getId()))
+                .thenApply(view -> Replies.changed("silence " + request.getId() + " has ended"));
+    }
+
+    private static CallFailure tooLong(String what, int length, int max) {
+        return CallFailure.invalid(what + ": " + length + " characters", "at most " + max + " are allowed");
+    }
+}

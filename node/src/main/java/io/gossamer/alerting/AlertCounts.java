@@ -1,0 +1,4 @@
+package io.gossamer.alerting;
+
+/** Open alerts by state. Inhibited alerts are not counted; {@code silenced} counts firing alerts that are silenced. */
+public record AlertCounts(int firing, int pending, int silenced) {}

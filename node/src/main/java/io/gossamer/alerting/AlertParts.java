@@ -1,0 +1,78 @@
+package io.gossamer.alerting;
+
+import io.gossamer.alert.Evaluator;
+import io.gossamer.alert.FallbackBook;
+import io.gossamer.alert.Receiver;
+import io.gossamer.alert.rule.AlertRules;
+import io.gossamer.alert.rule.DetectorRegistry;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.ControlState;
+import io.gossamer.control.StateTime;
+import io.gossamer.model.Tally;
+import io.gossamer.notify.Backoff;
+import io.gossamer.notify.LogNotifier;
+import io.gossamer.notify.Notifier;
+import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.WebhookNotifier;
+import io.gossamer.time.Clock;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Rules, book and receivers, as one configuration wants them; made anew by a reload. */
+public record AlertParts(
+        AlertRules rules, List<String> receivers, Evaluator evaluator, FallbackBook fallback, NotifyDriver notifier) {
+
+    /** In words for a person, where the leader sends to others than this node would; empty while that is not known. */
+    public Optional<String> differenceTo(List<String> leaders) {
+        if (leaders.isEmpty() || new TreeSet<>(leaders).equals(new TreeSet<>(receivers))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the leader sends alerts to %s, this node would send them to %s: make alerting.webhooks the same on all nodes"
+                        .formatted(String.join(", ", leaders), String.join(", ", receivers)));
+    }
+
+    /** All anew as {@code config} wants it; what was decided already stays in the replicated state. */
+    public static AlertParts of(
+            GossamerConfig config,
+            DetectorRegistry detectors,
+            ControlState control,
+            StateTime stateTime,
+            Function<byte[], CompletableFuture<Long>> propose,
+            Clock clock,
+            Tally tally) {
+        AlertRules rules = AlertRules.of(config.alerting(), config.membership().stopGrace())
+                .with(detectors);
+        List<Notifier> notifiers = new ArrayList<>();
+        notifiers.add(new LogNotifier());
+        config.alerting().webhooks().forEach(webhook -> notifiers.add(new WebhookNotifier(webhook)));
+        List<Receiver> receivers = notifiers.stream()
+                .map(notifier -> new Receiver(notifier.name(), notifier.sendsResolved()))
+                .toList();
+        FallbackBook fallback = new FallbackBook(rules, receivers, stateTime);
+        NotifyDriver driver = new NotifyDriver(
+                control::view,
+                propose,
+                () -> stateTime.stamp(clock.monotonicNanos(), clock.wallMillis()),
+                fallback,
+                notifiers,
+                clock::monotonicNanos,
+                new Random(new SecureRandom().nextLong()),
+                Backoff.SHIPPED,
+                new NotifyDriver.Sender(
+                        config.network().cluster(), config.node().name()),
+                tally);
+        return new AlertParts(
+                rules,
+                receivers.stream().map(Receiver::name).toList(),
+                new Evaluator(rules, receivers, config.alerting().repeatAfter(), stateTime),
+                fallback,
+                driver);
+    }
+}

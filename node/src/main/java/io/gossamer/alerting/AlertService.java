@@ -1,0 +1,169 @@
+package io.gossamer.alerting;
+
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Fanout;
+import io.gossamer.api.Permission;
+import io.gossamer.api.RpcRegistry;
+import io.gossamer.membership.MemberDirectory;
+import io.gossamer.membership.MemberMapper;
+import io.gossamer.model.MembershipView;
+import io.gossamer.proto.AcknowledgeRequest;
+import io.gossamer.proto.AddSilenceReply;
+import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.proto.Alert;
+import io.gossamer.proto.AlertState;
+import io.gossamer.proto.AlertsReply;
+import io.gossamer.proto.AlertsRequest;
+import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.ExpireSilenceRequest;
+import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.RulesReply;
+import io.gossamer.proto.SilencesReply;
+import io.gossamer.proto.SilencesRequest;
+import io.gossamer.replication.Decisions;
+import io.gossamer.replication.ReplicationModule;
+import io.gossamer.time.Clock;
+import java.util.concurrent.CompletableFuture;
+
+/** RPCs about alerts, silences and rules. */
+public final class AlertService {
+    /** A copy of the alert book older than this is worth a question; the leader's stream beats every few seconds. */
+    static final double ALERTS_AGE_SECONDS_MAX = 15;
+
+    private final Clock clock;
+    private final MemberDirectory members;
+    private final Fanout fanout;
+    private final ReplicationModule replication;
+    private final AlertLoop loop;
+    private final AlertCommands commands;
+
+    AlertService(Clock clock, MemberDirectory members, Fanout fanout, ReplicationModule replication, AlertLoop loop) {
+        this.clock = clock;
+        this.members = members;
+        this.fanout = fanout;
+        this.replication = replication;
+        this.loop = loop;
+        this.commands = new AlertCommands(replication.decisions());
+    }
+
+    void register(RpcRegistry rpcs) {
+        rpcs.async(MeshGrpc.getAlertsMethod(), Permission.READ, (request, caller) -> alerts(request));
+        rpcs.unary(MeshGrpc.getSilencesMethod(), Permission.READ, (request, caller) -> silences(request));
+        rpcs.unary(MeshGrpc.getRulesMethod(), Permission.READ, (request, caller) -> rules());
+        rpcs.async(MeshGrpc.getAcknowledgeMethod(), Permission.OPERATE, (request, caller) -> acknowledge(request));
+        rpcs.async(MeshGrpc.getAddSilenceMethod(), Permission.OPERATE, (request, caller) -> addSilence(request));
+        rpcs.async(MeshGrpc.getExpireSilenceMethod(), Permission.OPERATE, (request, caller) -> expireSilence(request));
+    }
+
+    public CompletableFuture<AlertsReply> alerts(AlertsRequest request) {
+        AlertsReply local = localAlerts(request);
+        boolean old = local.hasAgeSeconds() && local.getAgeSeconds() > ALERTS_AGE_SECONDS_MAX;
+        if (request.getLocalOnly() || !old) {
+            return CompletableFuture.completedFuture(local);
+        }
+        AlertsRequest there = request.toBuilder().setLocalOnly(true).build();
+        return fanout.anyOf(replication.votersToAsk(), Fanout.call(MeshGrpc.getAlertsMethod(), there))
+                .thenApply(asked -> fresher(local, asked));
+    }
+
+    private static AlertsReply fresher(AlertsReply local, Fanout.Asked<AlertsReply> asked) {
+        AlertsReply.Builder reply = local.toBuilder();
+        if (asked.answer().isPresent()) {
+            AlertsReply theirs = asked.answer().get();
+            if (!theirs.hasAgeSeconds() || theirs.getAgeSeconds() < local.getAgeSeconds()) {
+                reply = theirs.toBuilder()
+                        .setSource("asked " + asked.by().orElseThrow().getName() + " (" + theirs.getSource() + ")");
+            }
+        }
+        return reply.addAllUnreached(asked.unreached()).build();
+    }
+
+    public AlertsReply localAlerts(AlertsRequest request) {
+        MembershipView view = members.view();
+        AlertsReply reply = AlertViews.alerts(
+                replication.control().view(), loop.parts().fallback().alerts(), request, node -> MemberMapper.ref(
+                                view, node)
+                        .getName());
+        AlertsReply.Builder sourced = reply.toBuilder()
+                .setSource(MemberMapper.ref(view, members.self()).getName());
+        replication
+                .consensus()
+                .view()
+                .leaderContactNanos()
+                .ifPresent(contact -> sourced.setAgeSeconds(Math.max(0, clock.monotonicNanos() - contact) / 1e9));
+        return sourced.build();
+    }
+
+    public AlertCounts counts() {
+        int firing = 0;
+        int pending = 0;
+        int silenced = 0;
+        AlertsRequest open = AlertsRequest.newBuilder().setBrief(true).build();
+        for (Alert alert : localAlerts(open).getAlertsList()) {
+            boolean isFiring = alert.getState() == AlertState.FIRING;
+            if (alert.getInhibited()) {
+                continue;
+            }
+            if (alert.getSilenced()) {
+                silenced += isFiring ? 1 : 0;
+            } else {
+                firing += isFiring ? 1 : 0;
+                pending += alert.getState() == AlertState.PENDING ? 1 : 0;
+            }
+        }
+        return new AlertCounts(firing, pending, silenced);
+    }
+
+    public SilencesReply silences(SilencesRequest request) {
+        return AlertViews.silences(replication.control().view(), request, replication.stateNanosNow());
+    }
+
+    public RulesReply rules() {
+        return AlertViews.rules(replication.control().view(), loop.parts().rules());
+    }
+
+    public CompletableFuture<ChangeReply> acknowledge(AcknowledgeRequest request) {
+        boolean isLocal = loop.parts().fallback().alerts().stream()
+                .anyMatch(alert -> alert.getId().equals(request.getAlertId()));
+        if (isLocal) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "this alert was decided by nodes without a quorum, and is told once: there is nothing to acknowledge",
+                    "it resolves by itself");
+        }
+        if (replication.control().view().alert(request.getAlertId()).isEmpty()) {
+            throw new CallFailure(
+                    CallFailure.Kind.NOT_FOUND,
+                    "no alert has the id '" + request.getAlertId() + "'",
+                    "`gossamer alerts ls --all` lists them");
+        }
+        return commands.acknowledge(request);
+    }
+
+    public CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {
+        Decisions.checkSeconds(request.getForSeconds(), false);
+        if (request.getMatchersCount() == 0) {
+            throw CallFailure.invalid(
+                    "a silence without matchers would silence everything", "give at least one, e.g. node=n3");
+        }
+        SilenceMatchers.check(
+                request.getMatchersMap(),
+                rules(),
+                replication.members(),
+                localAlerts(AlertsRequest.getDefaultInstance()));
+
+        int alerts = AlertViews.matching(replication.control().view(), request.getMatchersMap());
+        return commands.addSilence(request)
+                .thenApply(reply -> reply.toBuilder().setAlerts(alerts).build());
+    }
+
+    public CompletableFuture<ChangeReply> expireSilence(ExpireSilenceRequest request) {
+        if (!replication.control().view().silences().containsKey(request.getId())) {
+            throw new CallFailure(
+                    CallFailure.Kind.NOT_FOUND,
+                    "no silence has the id '" + request.getId() + "'",
+                    "`gossamer alerts silences` lists them");
+        }
+        return commands.expireSilence(request);
+    }
+}

@@ -1,0 +1,60 @@
+package io.gossamer.alerting;
+
+import io.gossamer.alert.FallbackBook;
+import io.gossamer.identity.DataDirectoryException;
+import io.gossamer.identity.LocalAlertsFile;
+import io.gossamer.proto.LocalAlerts;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries over a restart what this node told people by itself and has not told them the end of. On the desk's thread, which no disk may
+ * hold up.
+ */
+public final class LocalAlertKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalAlertKeeper.class);
+
+    private final LocalAlertsFile file;
+    private final Executor disk;
+    private LocalAlerts kept = LocalAlerts.getDefaultInstance();
+
+    /** {@code disk}: one thread, on which alone the file is written. */
+    public LocalAlertKeeper(LocalAlertsFile file, Executor disk) {
+        this.file = file;
+        this.disk = disk;
+    }
+
+    /** Before the first look. */
+    void resume(FallbackBook book, long nowNanos) {
+        try {
+            kept = file.read();
+            book.resume(kept.getAlertsList(), nowNanos);
+        } catch (DataDirectoryException unreadable) {
+            LOG.warn("what this node told by itself before it started anew is forgotten: {}", unreadable.getMessage());
+        }
+    }
+
+    /** At each look; writes only what changed. */
+    void keep(FallbackBook book) {
+        LocalAlerts now =
+                LocalAlerts.newBuilder().addAllAlerts(book.unfinished()).build();
+        if (!now.equals(kept)) {
+            kept = now;
+            try {
+                disk.execute(() -> write(now));
+            } catch (RejectedExecutionException stopping) {
+                LOG.debug("this node is stopping");
+            }
+        }
+    }
+
+    private void write(LocalAlerts alerts) {
+        try {
+            file.write(alerts);
+        } catch (DataDirectoryException full) {
+            LOG.warn("what this node tells by itself is forgotten if it starts anew: {}", full.getMessage());
+        }
+    }
+}

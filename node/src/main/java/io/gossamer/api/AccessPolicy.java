@@ -1,0 +1,11 @@
+package io.gossamer.api;
+
+/** Decides who may call what. Runs before the request body is read, possibly on an event loop, so it must not block. */
+public interface AccessPolicy {
+    /**
+     * Returns the caller as the handler should see it.
+     *
+     * @throws CallFailure if the caller lacks the permission
+     */
+    Caller authorize(Caller caller, Permission permission);
+}

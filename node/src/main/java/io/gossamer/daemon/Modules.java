@@ -1,0 +1,192 @@
+package io.gossamer.daemon;
+
+import io.gossamer.alerting.AlertingModule;
+import io.gossamer.api.AccessPolicy;
+import io.gossamer.api.LocalAccessPolicy;
+import io.gossamer.api.Permission;
+import io.gossamer.blackbox.TargetsModule;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.PluginsConfig;
+import io.gossamer.environment.FreePorts;
+import io.gossamer.environment.NodeEnvironment;
+import io.gossamer.environment.SelfWatch;
+import io.gossamer.environment.StartupException;
+import io.gossamer.environment.SystemClock;
+import io.gossamer.events.EventFeed;
+import io.gossamer.events.EventLog;
+import io.gossamer.history.HistoryModule;
+import io.gossamer.history.HistoryStore;
+import io.gossamer.instrument.InstrumentModule;
+import io.gossamer.links.LinksModule;
+import io.gossamer.logging.LoggingModule;
+import io.gossamer.membership.MembershipModule;
+import io.gossamer.model.Tally;
+import io.gossamer.module.NodeContext;
+import io.gossamer.module.NodeModule;
+import io.gossamer.module.Plugins;
+import io.gossamer.module.Registry;
+import io.gossamer.paths.PathsModule;
+import io.gossamer.probe.loop.DatagramChannels;
+import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.MeshGrpc;
+import io.gossamer.replication.ReplicationModule;
+import io.gossamer.scheduler.Scheduler;
+import io.gossamer.server.ApiServers;
+import io.gossamer.status.EventsModule;
+import io.gossamer.status.SelfHealthModule;
+import io.gossamer.status.StatusModule;
+import io.gossamer.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The composition root: constructs the modules of a node in dependency order, then starts, reloads and closes them. */
+final class Modules implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Modules.class);
+
+    private final Opened opened = new Opened();
+    private final List<NodeModule> modules = new ArrayList<>();
+    private final Registry registry = new Registry();
+    private final Reload reload;
+    private volatile GossamerConfig config;
+    private NodeContext context;
+
+    /** Operations on the daemon as a whole. */
+    interface Lifecycle {
+        CompletableFuture<ChangeReply> leave();
+
+        CompletableFuture<ChangeReply> reload();
+    }
+
+    private Modules(GossamerConfig config) {
+        this.config = config;
+        this.reload = new Reload(config, this::prepareReload);
+    }
+
+    /** Returns a running node, or closes whatever it had opened and throws. */
+    static Modules start(GossamerConfig config, Lifecycle lifecycle) throws StartupException {
+        Modules node = new Modules(config);
+        try {
+            node.construct(lifecycle);
+            node.register(lifecycle);
+            node.run();
+            return node;
+        } catch (StartupException | RuntimeException e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    private void construct(Lifecycle lifecycle) throws StartupException {
+        FreePorts.requireForFirstStart(config);
+        Plugins plugins =
+                open(Plugins.open(config.section(PluginsConfig.SECTION).directory()));
+        Clock clock = new SystemClock();
+        Tally apiTally = new Tally("api");
+        NodeEnvironment environment = open(NodeEnvironment.take(config, clock));
+        Scheduler scheduler = new Scheduler(opened::push, apiTally);
+        HistoryStore store = open(HistoryStore.open(environment.directory().history(), config.history(), clock));
+        EventLog events = new EventLog(clock);
+        store.follow(events);
+        SelfWatch disk = new SelfWatch(environment.directory(), config.history().diskFreeMinBytes(), store::isFailing);
+        disk.refresh();
+        context = new NodeContext(clock, () -> config, environment, scheduler, events, disk, plugins, apiTally);
+
+        add(new LoggingModule());
+        MembershipModule membership = add(new MembershipModule(context));
+        ReplicationModule replication = add(new ReplicationModule(context, membership, lifecycle::leave));
+
+        LinksModule links = add(new LinksModule(context, membership, replication, store.spool(), store::onDisk));
+        add(new InstrumentModule(context, membership, replication, links));
+        add(new PathsModule(context, membership, links));
+
+        AlertingModule alerting = add(new AlertingModule(context, membership, replication, links));
+
+        TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
+
+        add(new HistoryModule(context, store, membership, replication, links, targets));
+
+        add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
+        add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
+        add(new StatusModule(context, membership, replication, links, alerting));
+    }
+
+    private void register(Lifecycle lifecycle) {
+        open(registry.metrics()).add(context.apiTally());
+        registry.addProblems(() -> config.warnings());
+        registry.addProblems(context.plugins()::problems);
+        registry.rpcs().async(MeshGrpc.getReloadMethod(), Permission.ADMIN, (request, caller) -> lifecycle.reload());
+        modules.forEach(module -> module.register(registry));
+    }
+
+    private void run() throws StartupException {
+        MembershipModule membership = get(MembershipModule.class);
+        ReplicationModule replication = get(ReplicationModule.class);
+        AccessPolicy policy = new LocalAccessPolicy(() -> config.api().allowRemoteChanges());
+        ApiServers servers = open(new ApiServers(context, registry, policy));
+        Listeners.Open bound = new Listeners(config)
+                .open(
+                        membership.node(),
+                        get(LinksModule.class).meter(),
+                        servers,
+                        replication.consensus().raftPort());
+        membership.announce(bound.host(), bound.ports(), replication.storedMesh());
+        for (NodeModule module : modules) {
+            module.start();
+        }
+        LOG.info(
+                "{} ({}) runs as {} over {}, data in {}",
+                config.node().name(),
+                membership.profile().gossip(),
+                context.self(),
+                DatagramChannels.kind(),
+                context.dataDirectory());
+    }
+
+    private <T extends NodeModule> T add(T module) {
+        modules.add(module);
+        return open(module);
+    }
+
+    private <T extends AutoCloseable> T open(T resource) {
+        opened.push(resource);
+        return resource;
+    }
+
+    <T extends NodeModule> T get(Class<T> type) {
+        return modules.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    NodeContext context() {
+        return context;
+    }
+
+    Registry registry() {
+        return registry;
+    }
+
+    /** Applies a new configuration to all modules or to none, and describes the result. */
+    String reload(GossamerConfig wanted) {
+        return reload.use(wanted);
+    }
+
+    private Runnable prepareReload(GossamerConfig wanted) {
+        List<Runnable> changes =
+                modules.stream().map(module -> module.prepareReload(wanted)).toList();
+        return () -> {
+            config = wanted;
+            changes.forEach(Runnable::run);
+        };
+    }
+
+    @Override
+    public void close() {
+        opened.close();
+    }
+}

@@ -1,0 +1,169 @@
+package io.gossamer.history;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.environment.StartupException;
+import io.gossamer.events.EventLog;
+import io.gossamer.host.Niceness;
+import io.gossamer.model.LinkSummary;
+import io.gossamer.model.Tally;
+import io.gossamer.proto.Event;
+import io.gossamer.proto.SummaryBatch;
+import io.gossamer.relay.SummarySpool;
+import io.gossamer.storage.LocalStorage;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.database.StorageLimits;
+import io.gossamer.storage.history.LinkHistoryReader;
+import io.gossamer.time.Clock;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This host's history behind one thread and a bounded queue: a slow or full disk costs history, counted and said, and never
+ * a probe.
+ */
+public final class HistoryStore implements AutoCloseable {
+    /** Windows and events that may wait for the disk. */
+    private static final int WAITING_MAX = 256;
+
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryStore.class);
+
+    private final LocalStorage storage;
+    private final Tally tally = new Tally("history");
+    private final ThreadPoolExecutor disk;
+    private volatile boolean failing;
+
+    private HistoryStore(LocalStorage storage) {
+        this.storage = storage;
+        this.disk = new ThreadPoolExecutor(
+                1,
+                1,
+                1,
+                TimeUnit.MINUTES,
+                new ArrayBlockingQueue<>(WAITING_MAX),
+                Niceness.threads("gossamer-disk"),
+                (work, pool) -> tally.count("writes_dropped", "disk_too_slow"));
+    }
+
+    public static HistoryStore open(Path directory, GossamerConfig.History config, Clock clock)
+            throws StartupException {
+        try {
+            return new HistoryStore(LocalStorage.open(
+                    directory,
+                    new StorageLimits(
+                            config.retention(),
+                            config.flushPeriod(),
+                            config.diskFreeMinBytes(),
+                            config.spoolRetention(),
+                            StorageLimits.SPOOL_BYTES_MAX),
+                    clock));
+        } catch (StorageException unusable) {
+            throw new StartupException("history at " + directory + ": " + unusable.getMessage(), unusable);
+        }
+    }
+
+    /** Takes a closed window of all links; never blocks. */
+    public void keep(List<LinkSummary> window) {
+        disk.execute(() -> {
+            try {
+                storage.history().append(window);
+                tally.add("summaries_kept", "", window.size());
+                if (failing) {
+                    failing = false;
+                    LOG.info("history is kept again");
+                }
+            } catch (StorageException refused) {
+                tally.add("summaries_dropped", "disk", window.size());
+                if (!failing) {
+                    failing = true;
+                    LOG.warn("history is not kept for now: {}", refused.getMessage());
+                }
+            }
+        });
+    }
+
+    /** For what else keeps something in this store: after what waits already, or never when too much does. */
+    public void onDisk(Runnable work) {
+        disk.execute(work);
+    }
+
+    /** Shows again what happened before this start, and keeps what happens from now on. */
+    public void follow(EventLog events) {
+        List<Event> kept = new ArrayList<>();
+        try {
+            for (byte[] bytes : storage.events().newest(EventLog.KEPT_MAX)) {
+                kept.add(Event.parseFrom(bytes));
+            }
+        } catch (StorageException | InvalidProtocolBufferException unreadable) {
+            LOG.warn("events of earlier runs cannot be read: {}", unreadable.getMessage());
+        }
+        events.remember(kept);
+        events.listen(event -> disk.execute(() -> note(event)));
+    }
+
+    private void note(Event event) {
+        try {
+            storage.events().append(event.toByteArray());
+        } catch (StorageException refused) {
+            tally.count("events_dropped", "disk");
+        }
+    }
+
+    /** The last write failed, or the disk does not answer at all. Never blocks. */
+    public boolean isFailing() {
+        return failing || storage.isHanging();
+    }
+
+    public LinkHistoryReader reader() {
+        return storage.history();
+    }
+
+    List<Tally> tallies() {
+        return List.of(tally, storage.tally());
+    }
+
+    /** The spool as the relay wants it. */
+    public SummarySpool spool() {
+        return new SummarySpool() {
+            @Override
+            public Optional<Long> put(SummaryBatch batch) {
+                return storage.spool().put(batch);
+            }
+
+            @Override
+            public Optional<SummaryBatch> get(long key) {
+                return storage.spool().get(key);
+            }
+
+            @Override
+            public void remove(long key) {
+                storage.spool().remove(key);
+            }
+
+            @Override
+            public List<Long> keys() {
+                return storage.spool().keys();
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        disk.shutdown();
+        try {
+            if (!disk.awaitTermination(5, TimeUnit.SECONDS)) {
+                LOG.warn("the last windows did not reach the disk in time");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        storage.close();
+    }
+}

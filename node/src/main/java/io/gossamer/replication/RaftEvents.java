@@ -1,0 +1,45 @@
+package io.gossamer.replication;
+
+import io.gossamer.events.EventLog;
+import io.gossamer.membership.MemberMapper;
+import io.gossamer.membership.MembershipNode;
+import io.gossamer.model.MembershipView;
+import io.gossamer.model.NodeId;
+import io.gossamer.model.RaftView;
+import java.util.Optional;
+
+/** Records changes of the leader, the voters and Raft problems in the event log. */
+final class RaftEvents {
+    private final EventLog events;
+    private final MembershipNode membership;
+    private final VoterChanges voterChanges = new VoterChanges();
+    private Optional<NodeId> leader = Optional.empty();
+    private String raftProblem = "";
+
+    RaftEvents(EventLog events, MembershipNode membership) {
+        this.events = events;
+        this.membership = membership;
+    }
+
+    /** On a thread of consensus. */
+    synchronized void onRaft(RaftView raft) {
+        if (!raft.leader().equals(leader)) {
+            leader = raft.leader();
+            MembershipView view = membership.view();
+            String name = leader.map(id -> MemberMapper.ref(view, id).getName()).orElse("nobody");
+            events.add("raft.leader", name, leader.isPresent() ? "leads in term " + raft.term() : "no leader is known");
+        }
+        voterChanges
+                .since(raft)
+                .forEach((node, votes) -> events.add(
+                        "raft.voter",
+                        MemberMapper.ref(membership.view(), node).getName(),
+                        votes ? "is a voter now" : "is no voter any more"));
+        if (!raft.problem().equals(raftProblem)) {
+            raftProblem = raft.problem();
+            if (!raftProblem.isEmpty()) {
+                events.add("raft.problem", "raft", raftProblem);
+            }
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.gossamer.alerting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossamer.api.CallFailure;
+import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlState;
+import io.gossamer.model.NodeId;
+import io.gossamer.model.Tally;
+import io.gossamer.proto.AcknowledgeRequest;
+import io.gossamer.proto.AddSilenceReply;
+import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.AlertPhase;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.Command;
+import io.gossamer.proto.StateStamp;
+import io.gossamer.replication.Decisions;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** A log that applies at once, or only when told to, as one does that another node leads. */
+class DecisionsTest {
+    private static final StateStamp NOW =
+            StateStamp.newBuilder().setElapsedNanos(1_000).build();
+    private static final NodeId N3 = NodeId.parse("00000000000000000000000000000003");
+    private static final NodeId N4 = NodeId.parse("00000000000000000000000000000004");
+
+    private final Tally tally = new Tally("control");
+    /** Room for one silence and one drain. */
+    private final ControlState control =
+            new ControlState(new ControlLimits(5, 3, 1_000_000_000, 1, 1, 2, 8, 4, 4, 4_096, 2), tally);
+
+    private final Decisions decisions = new Decisions(this::propose, control);
+    private final AlertCommands commands = new AlertCommands(decisions);
+    private boolean late;
+    private byte[] unapplied;
+    private long index;
+
+    private CompletableFuture<Long> propose(Function<StateStamp, Command> command) {
+        index++;
+        unapplied = command.apply(NOW).toByteArray();
+        if (!late) {
+            control.apply(index, unapplied);
+        }
+        return CompletableFuture.completedFuture(index);
+    }
+
+    private static AddSilenceRequest.Builder silence() {
+        return AddSilenceRequest.newBuilder()
+                .putMatchers("node", "n1")
+                .setForSeconds(7_200)
+                .setBy("me");
+    }
+
+    private void alert(AlertPhase phase, int revision) {
+        AlertRecord alert = AlertRecord.newBuilder()
+                .setId("a1")
+                .setRule("link_down")
+                .setKey("k")
+                .setPhase(phase)
+                .build();
+        AlertChange change = AlertChange.newBuilder()
+                .setExpectedRevision(revision)
+                .setAfter(alert)
+                .build();
+        propose(stamp -> Commands.alerts(stamp, List.of(change)));
+    }
+
+    private static void assertRefused(CompletableFuture<?> answer, CallFailure.Kind kind, String sentence) {
+        assertThat(answer).isCompletedExceptionally();
+        assertThatThrownBy(answer::join).cause().isInstanceOfSatisfying(CallFailure.class, failure -> {
+            assertThat(failure.kind()).isEqualTo(kind);
+            assertThat(failure.sentence()).isEqualTo(sentence);
+        });
+    }
+
+    @Test
+    void aSilenceIsAnsweredAsItIsInForce() {
+        AddSilenceReply reply = commands.addSilence(silence().build()).join();
+        assertThat(control.view().silences())
+                .containsOnlyKeys(reply.getSilence().getId());
+        assertThat(reply.getSilence().getCreatedBy()).isEqualTo("me");
+    }
+
+    @Test
+    void whatNoSilenceMayHaveIsRefusedBeforeItIsProposed() {
+        AddSilenceRequest.Builder manyMatchers = silence();
+        for (int i = 0; i < 16; i++) {
+            manyMatchers.putMatchers("label" + i, "x");
+        }
+        assertThatThrownBy(() -> commands.addSilence(manyMatchers.build()))
+                .hasMessage("a silence with 17 matchers")
+                .hasFieldOrPropertyWithValue("kind", CallFailure.Kind.INVALID)
+                .hasFieldOrPropertyWithValue("hint", "at most 16 are allowed");
+        assertThatThrownBy(() -> commands.addSilence(
+                        silence().setComment("x".repeat(513)).build()))
+                .hasMessage("the comment: 513 characters")
+                .hasFieldOrPropertyWithValue("kind", CallFailure.Kind.INVALID)
+                .hasFieldOrPropertyWithValue("hint", "at most 512 are allowed");
+        assertThatThrownBy(() -> commands.addSilence(
+                        silence().putMatchers("node", "x".repeat(8_192)).build()))
+                .hasMessageStartingWith("the silence takes 8")
+                .hasFieldOrPropertyWithValue("kind", CallFailure.Kind.INVALID);
+        assertThat(index).isZero();
+    }
+
+    @Test
+    void aSilenceThatFoundNoRoomIsNotSaidToBeInForce() {
+        commands.addSilence(silence().build()).join();
+        assertRefused(
+                commands.addSilence(silence().build()),
+                CallFailure.Kind.BUSY,
+                "1 silences are in force, and there is no room for more; `gossamer alerts unsilence ID` ends one");
+        assertThat(tally.value("refused", "silences_full")).isEqualTo(1);
+    }
+
+    @Test
+    void anAlertThatHasResolvedMeanwhileIsNotSaidToBeAcknowledged() {
+        AcknowledgeRequest request = AcknowledgeRequest.newBuilder()
+                .setAlertId("a1")
+                .setBy("me")
+                .setComment("on it")
+                .build();
+        alert(AlertPhase.PHASE_FIRING, 0);
+        assertThat(commands.acknowledge(request).join().getText()).isEqualTo("acknowledged");
+        alert(AlertPhase.PHASE_RESOLVED, 2);
+        assertRefused(
+                commands.acknowledge(request),
+                CallFailure.Kind.CONFLICT,
+                "alert a1 is resolved; only pending and firing alerts can be acknowledged");
+    }
+
+    @Test
+    void anAcknowledgementThatIsTooLongIsRefusedBeforeItIsProposed() {
+        AcknowledgeRequest request = AcknowledgeRequest.newBuilder()
+                .setBy("me")
+                .setComment("x".repeat(1_023))
+                .build();
+        assertThatThrownBy(() -> commands.acknowledge(request))
+                .hasMessage("comment and name together: 1025 characters")
+                .hasFieldOrPropertyWithValue("kind", CallFailure.Kind.INVALID);
+        assertThat(index).isZero();
+    }
+
+    @Test
+    void aDrainThatFoundNoRoomIsNotSaidToBeInForce() {
+        assertThat(decisions.drain(N3, "n3", 60_000_000_000L, "n1").join().getText())
+                .isEqualTo("n3 is watched but not alerted on for 1m");
+        assertRefused(
+                decisions.drain(N4, "n4", 60_000_000_000L, "n1"),
+                CallFailure.Kind.BUSY,
+                "1 nodes are in maintenance, and there is no room for more; `gossamer drain NODE --end` ends that of one");
+        assertThat(decisions.drain(N3, "n3", 0, "n1").join().getText()).isEqualTo("n3 is alerted on again");
+    }
+
+    @Test
+    void aNodeThatFollowsAnswersOnceItHasHeardWhatCameOfIt() {
+        late = true;
+        CompletableFuture<ChangeReply> answer = decisions.drain(N3, "n3", 60_000_000_000L, "n1");
+        assertThat(answer).isNotDone();
+        control.apply(index, unapplied);
+        assertThat(answer).isCompleted();
+    }
+}
