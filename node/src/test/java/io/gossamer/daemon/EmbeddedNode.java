@@ -87,6 +87,10 @@ public final class EmbeddedNode implements AutoCloseable {
         return MeshGrpc.newBlockingStub(channel).withDeadlineAfter(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
+    public void awaitStopped() throws InterruptedException {
+        daemon.awaitStopped();
+    }
+
     /** Closes everything without telling the other members, as a crash would. */
     @Override
     public void close() {
