@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -67,12 +66,9 @@ public final class Main extends Verb {
     /** Only the verb that is asked for is loaded; help, completion and a misspelt verb need them all. */
     private static CommandLine commandLine(Terminal terminal, String first) {
         CommandLine root = command(new Main(), terminal);
-        Optional<Verb> only = Verbs.make(first);
-        if (only.isPresent()) {
-            root.addSubcommand(first, command(only.get(), terminal));
-        } else {
-            Verbs.NAMES.forEach(
-                    name -> Verbs.make(name).ifPresent(verb -> root.addSubcommand(name, command(verb, terminal))));
+        CommandIndex index = new CommandIndex();
+        for (Verb verb : index.find(first).map(List::of).orElseGet(index::all)) {
+            root.addSubcommand(command(verb, terminal));
         }
         return root;
     }

@@ -1,8 +1,10 @@
 package io.gossamer.cli.alerts;
 
+import io.gossamer.cli.command.TopLevel;
 import picocli.CommandLine.Command;
 
 /** {@code alerts}: what fires, and what to do about it. */
+@TopLevel(TopLevel.Group.ALERTING)
 @Command(
         name = "alerts",
         description = "Show alerts (the same as `alerts ls`), acknowledge or silence them.",

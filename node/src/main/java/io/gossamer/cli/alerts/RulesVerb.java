@@ -2,6 +2,7 @@ package io.gossamer.cli.alerts;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
 /** {@code rules}: what is alerted on. */
+@TopLevel(TopLevel.Group.ALERTING)
 @Command(
         name = "rules",
         description = "Show the alert rules in force; `alerting.rules` in the configuration changes them.")

@@ -4,6 +4,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.proto.ChangeReply;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code drain}: maintenance, watched but not alerted on. */
+@TopLevel(TopLevel.Group.ALERTING)
 @Command(name = "drain", description = "Maintenance: watch a node without alerting on it or its links, for a time.")
 public final class DrainVerb extends ChangeVerb<ChangeReply> {
     @Parameters(

@@ -2,6 +2,7 @@ package io.gossamer.cli.change;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetRequest;
 import picocli.CommandLine.Command;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code forget}: a node that will not come back is taken off the list. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "forget",
         description = "Take a node that is unreachable or dead off the list for good; its alert resolves.")

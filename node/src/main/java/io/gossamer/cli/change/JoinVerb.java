@@ -2,6 +2,7 @@ package io.gossamer.cli.change;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.proto.JoinReply;
 import io.gossamer.proto.JoinRequest;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code join}: tells a running node of others. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "join",
         description = {

@@ -2,11 +2,13 @@ package io.gossamer.cli.change;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.LeaveRequest;
 import picocli.CommandLine.Command;
 
 /** {@code leave}: a node goes for good. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "leave",
         description = {

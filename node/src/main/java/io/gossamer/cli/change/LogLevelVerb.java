@@ -2,6 +2,7 @@ package io.gossamer.cli.change;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.SetLogLevelRequest;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code log-level}: what a running node logs. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "log-level",
         description = {

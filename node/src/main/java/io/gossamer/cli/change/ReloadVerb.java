@@ -2,11 +2,13 @@ package io.gossamer.cli.change;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ReloadRequest;
 import picocli.CommandLine.Command;
 
 /** {@code reload}: a running node reads its configuration again. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "reload",
         description = "Let the node asked read its configuration again, as SIGHUP does; it says what needs a restart.")

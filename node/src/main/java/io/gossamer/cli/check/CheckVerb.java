@@ -7,6 +7,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.OutputOptions;
 import io.gossamer.cli.command.Terminal;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code check}: what a newcomer needs to know before asking why it does not work. */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "check",
         description = {

@@ -1,11 +1,13 @@
 package io.gossamer.cli.debug;
 
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import picocli.CommandLine.Command;
 
 /** {@code debug}: what helps those who look for a fault in Gossamer itself. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "debug",
         description = "For those who look for a fault in Gossamer itself.",

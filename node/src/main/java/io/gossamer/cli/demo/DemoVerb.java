@@ -1,6 +1,7 @@
 package io.gossamer.cli.demo;
 
 import io.gossamer.cli.command.Terminal;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code demo}: a real mesh on this host, one death, one leader's death, and what the mesh says about it. */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "demo",
         description = {

@@ -1,5 +1,6 @@
 package io.gossamer.cli.host;
 
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code agent}: the daemon itself, in the foreground. */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "agent",
         description = {

@@ -1,6 +1,7 @@
 package io.gossamer.cli.host;
 
 import io.gossamer.cli.command.NeedsAllVerbs;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.ExitCode;
 import java.util.function.Supplier;
@@ -9,6 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code completion}: what a shell needs to finish words. */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "completion",
         description = {

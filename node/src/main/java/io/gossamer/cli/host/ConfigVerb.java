@@ -5,6 +5,7 @@ import com.google.protobuf.NullValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.gossamer.cli.command.OutputOptions;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code config}: is the configuration right, and what is in force. */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "config",
         description = "Check the configuration of this host, or show what is in force.",

@@ -1,5 +1,6 @@
 package io.gossamer.cli.host;
 
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code identity}: who this host is in the mesh, and the way out after a disk was copied. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "identity",
         description = "Show who this host is in the mesh, or make it somebody new.",

@@ -1,6 +1,7 @@
 package io.gossamer.cli.host;
 
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
  * {@code train-agent}: three daemons of a mesh of their own on loopback, for some seconds, so that the start script's class archive
  * holds what a daemon needs: sockets, signatures, Raft between voters, RocksDB, both faces.
  */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(name = "train-agent", hidden = true, description = "Run three short-lived daemons on loopback.")
 public final class TrainAgentVerb extends Verb {
     private static final int PORTS = 5;

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.gossamer.cli.client.CannedMesh;
 import io.gossamer.cli.client.FilledMessage;
 import io.gossamer.cli.command.NeedsAllVerbs;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.proto.AcknowledgeRequest;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Command;
  * {@code train}: loads the classes that the everyday verbs need, for the start script's class archive. One class that the
  * archive lacks costs a command more than all those that it has: the JVM opens every jar before it on the class path.
  */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(name = "train", hidden = true, description = "Run the everyday verbs against a canned mesh.")
 public final class TrainVerb extends Verb implements NeedsAllVerbs {
     /** Nobody listens there: what is said then is an everyday thing too. */

@@ -1,6 +1,7 @@
 package io.gossamer.cli.host;
 
 import io.gossamer.cli.command.OutputOptions;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Document;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code version}: what this is, and which Java runs it. */
+@TopLevel(TopLevel.Group.SETUP)
 @Command(name = "version", description = "Print the version of this program and of the Java that runs it.")
 public final class VersionVerb extends Verb {
     @Mixin

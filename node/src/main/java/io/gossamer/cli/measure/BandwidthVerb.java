@@ -2,6 +2,7 @@ package io.gossamer.cli.measure;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.BandwidthLines;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code bandwidth}: what a node knows of the way to each other. */
+@TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "bandwidth",
         description = {

@@ -2,6 +2,7 @@ package io.gossamer.cli.measure;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.BandwidthLines;
 import io.gossamer.cli.output.Page;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code capacity}: what the narrowest link on the way could carry. */
+@TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "capacity",
         description = {

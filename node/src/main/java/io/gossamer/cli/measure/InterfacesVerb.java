@@ -2,6 +2,7 @@ package io.gossamer.cli.measure;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code interfaces}: what a host's network interfaces count. */
+@TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "interfaces",
         description = {

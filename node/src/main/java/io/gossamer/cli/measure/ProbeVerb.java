@@ -4,6 +4,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OutputOptions;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code probe}: one link, probed while somebody looks. */
+@TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "probe",
         description = {

@@ -4,6 +4,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.BandwidthLines;
 import io.gossamer.cli.output.Page;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code throughput}: what one TCP connection gets when it takes all that it can. */
+@TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "throughput",
         description = {

@@ -1,8 +1,10 @@
 package io.gossamer.cli.raft;
 
+import io.gossamer.cli.command.TopLevel;
 import picocli.CommandLine.Command;
 
 /** {@code raft}: who leads, who votes, and the two ways to mend a group. */
+@TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "raft",
         description = "Show the Raft group (the same as `raft show`), found it or recover it. Exit code 1: no quorum.",

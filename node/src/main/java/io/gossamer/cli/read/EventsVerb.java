@@ -3,6 +3,7 @@ package io.gossamer.cli.read;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.OutputOptions;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code events}: what happened at the node asked, and with {@code -f} what happens. */
+@TopLevel(TopLevel.Group.NETWORK)
 @Command(
         name = "events",
         description = {

@@ -4,6 +4,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Cell;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code history}: what one link was like, read where it was measured. */
+@TopLevel(TopLevel.Group.HISTORY)
 @Command(
         name = "history",
         description = "Show what the link FROM → TO was like, from the history of the node that measured it.")

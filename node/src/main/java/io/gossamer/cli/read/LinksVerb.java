@@ -2,6 +2,7 @@ package io.gossamer.cli.read;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code links}: every directed link, its state and its last window. */
+@TopLevel(TopLevel.Group.NETWORK)
 @Command(
         name = "links",
         description = {

@@ -2,6 +2,7 @@ package io.gossamer.cli.read;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
 import io.gossamer.proto.MatrixCell;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code matrix}: all links at one look. */
+@TopLevel(TopLevel.Group.NETWORK)
 @Command(name = "matrix", description = "Show all links as a grid: rows are from, columns are to.")
 public final class MatrixVerb extends ReadVerb<MatrixReply> {
     @Option(names = "--local", description = "Only what the node asked knows itself; no other is asked.")

@@ -4,6 +4,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code near}: the nodes within a round trip of one, measured or estimated. */
+@TopLevel(TopLevel.Group.NETWORK)
 @Command(
         name = "near",
         description = {

@@ -2,6 +2,7 @@ package io.gossamer.cli.read;
 
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Cell;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code path}: which routers the packets of one link pass, and behind which of them they are lost. */
+@TopLevel(TopLevel.Group.NETWORK)
 @Command(
         name = "path",
         description = {

@@ -3,6 +3,7 @@ package io.gossamer.cli.read;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Page;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code status}: is all well here, and if not, what to do. */
+@TopLevel(TopLevel.Group.NETWORK)
 @Command(
         name = "status",
         description = {

@@ -1,8 +1,10 @@
 package io.gossamer.cli.targets;
 
+import io.gossamer.cli.command.TopLevel;
 import picocli.CommandLine.Command;
 
 /** {@code target}: lists what is probed outside the mesh, and changes it. */
+@TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "target",
         description = {
