@@ -3,6 +3,7 @@ package io.gossamer.cli;
 import io.gossamer.cli.command.Terminal;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
+import io.gossamer.text.Escape;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -19,14 +20,14 @@ final class Failed implements IExecutionExceptionHandler {
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
         if (failure instanceof CommandException said) {
             terminal.out().flush();
-            terminal.err().println("gossamer: " + said.getMessage());
+            terminal.err().println("gossamer: " + Escape.lines(said.getMessage()));
             return said.code().code();
         }
-        terminal.err().println("gossamer: " + failure);
+        terminal.err().println("gossamer: " + Escape.line(failure.toString()));
         if (!terminal.environment().getOrDefault("GOSSAMER_DEBUG", "").isEmpty()) {
             failure.printStackTrace(terminal.err());
         } else {
-            terminal.err().println("This is a fault of the program; GOSSAMER_DEBUG=1 shows where it happened.");
+            terminal.err().println("This is a bug. Set GOSSAMER_DEBUG=1 to print a stack trace.");
         }
         return ExitCode.FAILED.code();
     }

@@ -10,7 +10,7 @@ import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
-import java.net.URI;
+import io.gossamer.text.Url;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The two kinds of values that have an inside of their own: rule overrides and webhooks. */
 final class AlertingTypes {
@@ -117,18 +119,19 @@ final class AlertingTypes {
             @Override
             public Webhook read(RawValue raw) throws WrongValueException {
                 if (raw instanceof Scalar scalar) {
-                    URI url = url(scalar);
-                    return new Webhook(url.getHost(), url.toString(), Map.of(), WEBHOOK_TIMEOUT, true);
+                    Url url = Scalars.url().read(scalar);
+                    return new Webhook(
+                            defaultName(scalar, url), url.withCredentials(), Map.of(), WEBHOOK_TIMEOUT, true);
                 }
                 Map<String, RawValue> fields = Plurals.fields(raw);
                 Plurals.requireKnown(fields, Set.of("name", "url", "headers", "timeout", "send_resolved"));
                 if (!(fields.get("url") instanceof Scalar given)) {
                     throw new WrongValueException(raw, "has no url");
                 }
-                URI url = url(given);
+                Url url = Scalars.url().read(given);
                 return new Webhook(
-                        optional(fields, "name", NAME).orElse(url.getHost()),
-                        url.toString(),
+                        optional(fields, "name", NAME).orElse(defaultName(given, url)),
+                        url.withCredentials(),
                         optional(fields, "headers", HEADERS).orElse(Map.of()),
                         optional(fields, "timeout", TIMEOUT).orElse(WEBHOOK_TIMEOUT),
                         optional(fields, "send_resolved", Scalars.toggle()).orElse(true));
@@ -141,28 +144,21 @@ final class AlertingTypes {
 
             @Override
             public String showMasked(Webhook webhook) {
-                Map<String, String> stars = new TreeMap<>(webhook.headers());
-                stars.replaceAll((header, value) -> "***");
-                return shown(webhook, Scalars.quote(webhook.maskedUrl()), HEADERS.show(stars));
+                return shown(webhook, Scalars.quote(webhook.maskedUrl()), HEADERS.showMasked(webhook.headers()));
             }
         };
+    }
+
+    /** The host in the letter case it was written in, because delivery state and metrics are keyed by this name. */
+    private static String defaultName(Scalar written, Url url) {
+        String host = url.host().contains(":") ? "[" + url.host() + "]" : url.host();
+        Matcher found = Pattern.compile("(?i)(?<=[/@])" + Pattern.quote(host)).matcher(written.text());
+        return found.find() ? found.group() : host;
     }
 
     private static String shown(Webhook webhook, String url, String headers) {
         return "{name: " + Scalars.quote(webhook.name()) + ", url: " + url + ", headers: " + headers + ", timeout: "
                 + TIMEOUT.show(webhook.timeout()) + ", send_resolved: " + webhook.sendResolved() + "}";
-    }
-
-    private static URI url(Scalar scalar) throws WrongValueException {
-        try {
-            URI url = URI.create(scalar.text().trim());
-            if (url.getHost() != null && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) {
-                return url;
-            }
-        } catch (IllegalArgumentException notAUrl) {
-            // said below; the text is not repeated, a webhook's address is often its password
-        }
-        throw new WrongValueException(scalar, "wants a URL that starts with http:// or https:// and names a host");
     }
 
     private static <T> Optional<T> optional(Map<String, RawValue> fields, String name, ValueType<T> type)

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads every key's value by its type, fills in defaults, checks what hangs together, and builds the record tree. */
 final class ConfigBinding {
@@ -26,12 +27,13 @@ final class ConfigBinding {
         this.values = new ConfigValues(registry.declared(), raw, Place.DEFAULT, problems::add);
     }
 
-    LoadedConfig bind(HostDefaults host) throws ConfigException {
+    /** {@code notices} are printed at startup and by {@code config check}; unlike warnings, they do not appear in {@code status}. */
+    LoadedConfig bind(HostDefaults host, List<String> notices) throws ConfigException {
         values.setIfAbsent(NODE_NAME, host::nodeName);
-        values.setIfAbsent(NODE_DATA_DIR, () -> host.dataDir(get(NODE_NAME), warnings));
+        values.setIfAbsent(NODE_DATA_DIR, () -> host.dataDir(get(NODE_NAME), notices));
         problems.throwIfAny(warnings);
         GossamerConfig core = tree(FeatureSettings.DEFAULTS);
-        new ConfigCoherence(core, values::place, problems, warnings).check();
+        new ConfigCoherence(core, values::place, problems, notices).check();
         Map<ConfigSection<?>, Object> sections = new LinkedHashMap<>();
         for (ConfigSection<?> section : registry.sections()) {
             try {
@@ -44,7 +46,10 @@ final class ConfigBinding {
         List<Setting> settings = registry.writable().stream()
                 .map(key -> new Setting(key.path(), values.show(key, true), LoadedConfig.originText(values.place(key))))
                 .toList();
-        return new LoadedConfig(tree(new FeatureSettings(sections, values, warnings)), warnings, settings);
+        return new LoadedConfig(
+                tree(new FeatureSettings(sections, values, warnings)),
+                Stream.concat(warnings.stream(), notices.stream()).toList(),
+                settings);
     }
 
     private <T> T get(ConfigKey<T> key) {

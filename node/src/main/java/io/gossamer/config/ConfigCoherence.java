@@ -58,7 +58,7 @@ final class ConfigCoherence {
         ports(config.network().ports());
         webhooks();
         if (config.node().name().equals("localhost")) {
-            warnings.add("this node is called 'localhost', as others may be: set node.name");
+            warnings.add("this node is named 'localhost', which is unlikely to be unique; set node.name");
         }
     }
 
@@ -68,20 +68,20 @@ final class ConfigCoherence {
         if (bytes > NodeProfile.WRITTEN_BYTES_MAX) {
             wrong(
                     NODE_TAGS,
-                    "with node.name and node.zone they take " + bytes + " bytes, and " + NodeProfile.WRITTEN_BYTES_MAX
-                            + " are allowed: every packet about this node carries them; shorten them");
+                    "tags, node.name and node.zone take " + bytes + " bytes, but only " + NodeProfile.WRITTEN_BYTES_MAX
+                            + " are allowed because they must fit in one gossip packet");
         }
     }
 
     private void probe() {
         Duration period = config.probe().period();
         if (config.probe().window().toMillis() < 2 * period.toMillis()) {
-            wrong(PROBE_WINDOW, "wants at least two of probe.period, which is " + Quantity.show(period));
+            wrong(PROBE_WINDOW, "must be at least twice probe.period, which is " + Quantity.show(period));
         }
         if (config.probe().timeout().compareTo(config.probe().window()) > 0) {
             wrong(
                     PROBE_TIMEOUT,
-                    "wants at most probe.window, which is "
+                    "must not exceed probe.window, which is "
                             + Quantity.show(config.probe().window()));
         }
         GossamerConfig.Authentication authentication = config.probe().authentication();
@@ -90,7 +90,7 @@ final class ConfigCoherence {
                 && config.network().secret().isEmpty()) {
             wrong(
                     PROBE_AUTHENTICATION,
-                    "'" + authentication.stage() + "' wants probe.authentication.key or network.secret");
+                    "'" + authentication.stage() + "' requires probe.authentication.key or network.secret");
         }
     }
 
@@ -99,8 +99,8 @@ final class ConfigCoherence {
         if (config.raft().electionTimeoutMax().toMillis() * 4 < min.toMillis() * 5) {
             wrong(
                     RAFT_ELECTION_MAX,
-                    "wants a quarter more than raft.election_timeout_min, which is " + Quantity.show(min)
-                            + ": candidates must not rise together");
+                    "must be at least 25% above raft.election_timeout_min, which is " + Quantity.show(min)
+                            + ", to avoid split votes");
         }
     }
 
@@ -111,7 +111,7 @@ final class ConfigCoherence {
         Set<Integer> seen = new HashSet<>();
         for (int i = 0; i < keys.size(); i++) {
             if (numbers.get(i) != 0 && !seen.add(numbers.get(i))) {
-                wrong(keys.get(i), "port " + numbers.get(i) + " is taken by another key of network.ports");
+                wrong(keys.get(i), "port " + numbers.get(i) + " is already used by another key in network.ports");
             }
         }
     }
@@ -121,12 +121,13 @@ final class ConfigCoherence {
         if (count > WEBHOOKS_MAX) {
             wrong(
                     ALERT_WEBHOOKS,
-                    count + " webhooks are more than " + WEBHOOKS_MAX + ": let one receiver pass alerts on");
+                    count + " webhooks exceed the limit of " + WEBHOOKS_MAX
+                            + "; forward alerts from one receiver instead");
         }
         Set<String> names = new HashSet<>();
         for (Webhook webhook : config.alerting().webhooks()) {
             if (!names.add(webhook.name())) {
-                wrong(ALERT_WEBHOOKS, "two webhooks are called '" + webhook.name() + "': give each its name");
+                wrong(ALERT_WEBHOOKS, "two webhooks are named '" + webhook.name() + "'; give each a unique name");
             }
         }
     }

@@ -4,15 +4,16 @@ package io.gossamer.config;
 public final class ConfigDocument {
     static final int COMMENT_COLUMN = 40;
     private static final String HEADING = """
-            # Gossamer's configuration: every key, with its default. A key that is left out keeps its default, also across
-            # upgrades, so set only what should differ. A wrong or unknown key is an error that names its line.
+            # Gossamer configuration reference: every key with its default. Set only the keys you want to change.
+            # An unknown key or invalid value is an error that names its line.
             #
-            #   gossamer config check FILE     is it right?
-            #   gossamer config dump           what is in force, and where each value comes from
+            #   gossamer config check FILE     validate a file
+            #   gossamer config dump           show the effective values and where each comes from
             #
-            # Flags win over the environment, the environment over this file. The variable of network.ports.http is
-            # GOSSAMER_NETWORK__PORTS__HTTP: two underscores between levels; lists are written a,b and mappings k=v,k=v.
-            # Durations: 200ms 10s 5m 72h 30d. Sizes: 512KiB 200MiB 1GiB. Shares: 0.05 or 5%.
+            # Flags override environment variables, which override this file. The variable for network.ports.http is
+            # GOSSAMER_NETWORK__PORTS__HTTP (two underscores between levels). There, write lists as a,b and mappings as
+            # k=v,k=v, or use inline YAML.
+            # Durations: 200ms 10s 1h30m 2w. Sizes: 512KiB 1.5GiB 10GB. Ratios: 0.05 or 5%.
             """;
 
     private ConfigDocument() {}

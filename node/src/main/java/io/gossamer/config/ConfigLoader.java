@@ -69,18 +69,19 @@ public final class ConfigLoader {
             Optional<Path> file, Map<String, String> environment, Map<String, String> flags, HostDefaults host)
             throws ConfigException {
         Problems problems = new Problems();
+        List<String> warnings = new ArrayList<>();
+        List<String> notices = new ArrayList<>();
         Map<String, RawValue> raw = new TreeMap<>();
         file.flatMap(path -> YamlSource.read(path, problems)).ifPresent(root -> flatten("", root, raw, problems));
-        new TreeMap<>(environment).forEach((name, value) -> fromEnvironment(name, value, raw, problems));
+        new TreeMap<>(environment).forEach((name, value) -> fromEnvironment(name, value, raw, problems, notices));
         new TreeMap<>(flags)
                 .forEach((key, value) -> put(key, new Scalar(value, new Place(Origin.FLAG, "flag")), raw, problems));
-        List<String> warnings = new ArrayList<>();
         // An invalid value of this key is reported by the binding, along with all others.
         boolean expand = new ConfigValues(List.of(Placeholders.EXPAND), raw, Place.DEFAULT, wrong -> {})
                 .find(Placeholders.EXPAND)
                 .orElse(false);
         raw.replaceAll(new Placeholders(environment, expand, "set config.expand_env: true", problems, warnings)::apply);
-        return new ConfigBinding(registry, raw, problems, warnings).bind(host);
+        return new ConfigBinding(registry, raw, problems, warnings).bind(host, notices);
     }
 
     /** Where a configuration is looked for when none is named: GOSSAMER_CONFIG, the user's, the host's. */
@@ -108,12 +109,13 @@ public final class ConfigLoader {
             } else if (value instanceof Mapping section) {
                 flatten(key, section, raw, problems);
             } else if (!(value instanceof Nothing)) {
-                problems.add(value.place(), key, "is a section: wants keys below it");
+                problems.add(value.place(), key, "is a section; expected indented 'key: value' lines below it");
             }
         });
     }
 
-    private void fromEnvironment(String name, String value, Map<String, RawValue> raw, Problems problems) {
+    private void fromEnvironment(
+            String name, String value, Map<String, RawValue> raw, Problems problems, List<String> notices) {
         if (!name.startsWith(PREFIX) || isForeign(name)) {
             return;
         }
@@ -125,7 +127,14 @@ public final class ConfigLoader {
         } else if (raw.values().stream().noneMatch(given -> Placeholders.mentions(given, name))) {
             Set<String> variables = new TreeSet<>();
             names().forEach(word -> variables.add(variable(word)));
-            problems.unknownVariable(scalar.place(), name, variables);
+            // A misspelled key must not be ignored, but images often set unrelated names such as GOSSAMER_VERSION.
+            if (name.contains("__")
+                    || variables.stream()
+                            .anyMatch(known -> known.replace("__", "_").equals(name))) {
+                problems.unknownVariable(scalar.place(), name, variables);
+            } else {
+                notices.add(name + " is not a configuration variable and is ignored");
+            }
         }
     }
 

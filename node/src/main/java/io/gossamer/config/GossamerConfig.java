@@ -2,6 +2,7 @@ package io.gossamer.config;
 
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.Zone;
+import io.gossamer.text.Url;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -169,9 +170,7 @@ public record GossamerConfig(
             String name, String url, Map<String, String> headers, Duration timeout, boolean sendResolved) {
         /** Scheme, host and port: what follows is often a password. */
         public String maskedUrl() {
-            java.net.URI uri = java.net.URI.create(url);
-            String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
-            return uri.getScheme() + "://" + uri.getHost() + port + "/***";
+            return Url.http(url).masked();
         }
 
         @Override

@@ -3,14 +3,19 @@ package io.gossamer.config;
 import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** What is wrong with a configuration so far: collected, so that a person mends everything in one go. */
 final class Problems {
     /** A file of the wrong kind would otherwise fill the terminal. */
     static final int LINES_MAX = 40;
+
+    /** Characters that look like a space or like nothing, typically pasted from a web page. */
+    static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
 
     private final List<String> lines = new ArrayList<>();
     private int dropped;
@@ -45,7 +50,9 @@ final class Problems {
 
     private void add(String line) {
         if (lines.size() < LINES_MAX) {
-            lines.add(line);
+            lines.add(INVISIBLE
+                    .matcher(Escape.line(line))
+                    .replaceAll(found -> String.format("<U+%04X>", found.group().codePointAt(0))));
         } else {
             dropped++;
         }

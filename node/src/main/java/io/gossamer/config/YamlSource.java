@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -24,8 +26,10 @@ import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -41,6 +45,8 @@ final class YamlSource {
 
     /** In brackets or braces, but not IPv6 addresses such as {@code [::1]:7401,[::2]}. */
     private static final Pattern INLINE = Pattern.compile("(?s)\\{.*}|\\[(?![0-9A-Fa-f]*:[0-9A-Fa-f]*:).*]");
+
+    private static final Pattern INVISIBLE_AT_KEY = Pattern.compile("[ -]*[\\w.]*:?(" + Problems.INVISIBLE + ")");
 
     private final Place source;
     private final Problems problems;
@@ -87,12 +93,24 @@ final class YamlSource {
                     : Optional.empty();
         } catch (MarkedYamlEngineException wrong) {
             int line = wrong.getProblemMark().map(Mark::getLine).orElse(0);
-            problems.add(place(line), "", "not YAML: " + plain(wrong.getProblem(), text, line));
+            int start = wrong.getContextMark().map(Mark::getLine).orElse(line);
+            if (!reportInvisible(text.lines().limit(line + 1L).toList(), 0)) {
+                boolean unclosed = wrong.getProblem().matches(".*(end of stream|stream end|could not find expected).*");
+                problems.add(
+                        place(unclosed ? start : line), "", "invalid YAML: " + plain(wrong.getProblem(), text, line));
+            }
+        } catch (ReaderException control) {
+            int line = (int) text.codePoints()
+                    .takeWhile(c -> c != control.getCodePoint())
+                    .filter(c -> c == '\n')
+                    .count();
+            problems.add(
+                    place(line), "", String.format("invalid YAML: control character U+%04X", control.getCodePoint()));
         } catch (YamlEngineException wrong) {
             problems.add(
                     place(0),
                     "",
-                    "not YAML: " + wrong.getMessage().lines().findFirst().orElse(""));
+                    "invalid YAML: " + wrong.getMessage().lines().findFirst().orElse(""));
         }
         return Optional.empty();
     }
@@ -103,7 +121,13 @@ final class YamlSource {
         for (Event event : new Parse(settings(text)).parseString(text)) {
             int line = event.getStartMark().map(Mark::getLine).orElse(0);
             if (event instanceof AliasEvent) {
-                problems.add(place(line), "", "anchors and aliases are not taken here");
+                problems.add(
+                        place(line),
+                        "",
+                        "anchors and aliases are not supported; quote a value that starts with * or &");
+                return false;
+            }
+            if (event instanceof ScalarEvent scalar && !isLiteral(scalar, line)) {
                 return false;
             }
             depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
@@ -115,10 +139,41 @@ final class YamlSource {
         return true;
     }
 
+    /** Catches unquoted text that YAML reads differently from how it looks, such as the password {@code !abc}. */
+    private boolean isLiteral(ScalarEvent scalar, int line) {
+        boolean customTag = scalar.getTag().filter(tag -> tag.startsWith("!")).isPresent();
+        if (customTag || (scalar.getAnchor().isPresent() && scalar.getValue().isEmpty())) {
+            problems.add(place(line), "", "tags and anchors are not supported; quote a value that starts with ! or &");
+            return false;
+        }
+        return !(scalar.isPlain()
+                && scalar.getValue().matches("[\\w.]+:.*")
+                && reportInvisible(List.of(scalar.getValue()), line));
+    }
+
+    /** Reports the first line whose indentation or key has an invisible character. Returns whether there is one. */
+    private boolean reportInvisible(List<String> lines, int firstLine) {
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher found = INVISIBLE_AT_KEY.matcher(lines.get(i));
+            if (found.lookingAt()) {
+                String name = Character.getName(found.group(1).codePointAt(0)).toLowerCase(Locale.ROOT);
+                problems.add(
+                        place(firstLine + i),
+                        "",
+                        name + " " + found.group(1) + " next to a key; use an ordinary space");
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static String plain(String problem, String text, int line) {
         List<String> lines = text.lines().toList();
         boolean tab = line < lines.size() && lines.get(line).matches("\\s*\\t.*");
-        return tab ? "a tab indents this line: use spaces" : problem;
+        if (problem.contains("escape") || problem.contains("hexadecimal")) {
+            return "invalid backslash escape in double quotes; use single quotes";
+        }
+        return tab ? "this line is indented with a tab; use spaces" : problem;
     }
 
     private Optional<Mapping> rootMapping(RawValue raw) {
@@ -126,7 +181,7 @@ final class YamlSource {
             return Optional.of(mapping);
         }
         if (!(raw instanceof Nothing)) {
-            problems.add(raw.place(), "", "wants sections like 'network:' with keys below them");
+            problems.add(raw.place(), "", "expected sections ('name:') at the top level");
         }
         return Optional.empty();
     }
@@ -134,7 +189,10 @@ final class YamlSource {
     private RawValue convert(Node node) {
         Place place = place(node.getStartMark().map(Mark::getLine).orElse(0));
         if (node instanceof ScalarNode scalar) {
-            return Tag.NULL.equals(scalar.getTag()) ? new Nothing(place) : new Scalar(scalar.getValue(), place);
+            return Tag.NULL.equals(scalar.getTag())
+                            || (scalar.isPlain() && scalar.getValue().equals("~"))
+                    ? new Nothing(place)
+                    : new Scalar(scalar.getValue(), place);
         }
         if (node instanceof SequenceNode sequence) {
             List<RawValue> items = new ArrayList<>();
@@ -152,7 +210,12 @@ final class YamlSource {
             Place keyPlace =
                     place(tuple.getKeyNode().getStartMark().map(Mark::getLine).orElse(0));
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                problems.add(keyPlace, "", "a key is a word, not a list or a mapping");
+                problems.add(keyPlace, "", "a key must be text; quote a value that starts with {{");
+                continue;
+            }
+            if (reportInvisible(
+                    List.of(key.getValue()),
+                    key.getStartMark().map(Mark::getLine).orElse(0))) {
                 continue;
             }
             RawValue value = convert(tuple.getValueNode());

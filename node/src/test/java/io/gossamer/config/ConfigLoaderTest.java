@@ -68,7 +68,7 @@ class ConfigLoaderTest {
         Path file = write(urls.toString());
         ConfigException refused = catchThrowableOfType(
                 ConfigException.class, () -> ConfigLoader.load(Optional.of(file), Map.of(), Map.of()));
-        assertThat(refused).hasMessageContaining("17 webhooks are more than 16");
+        assertThat(refused).hasMessageContaining("17 webhooks exceed the limit of 16");
     }
 
     /** Each is allowed by itself, and the node could tell nobody of itself. */
@@ -123,8 +123,10 @@ class ConfigLoaderTest {
         assertThat(problems(file))
                 .containsExactlyInAnyOrder(
                         file + ":2: network.joni: unknown key (did you mean 'network.join'?)",
-                        file + ":4: network.ports.http: '99999' is out of range; wants a whole number from 0 to 65535",
-                        file + ":6: probe.period: '10' has no unit (ms, s, m, h, d); wants a duration from 100ms to 5s",
+                        file
+                                + ":4: network.ports.http: '99999' is out of range; expected a whole number from 0 to 65535",
+                        file
+                                + ":6: probe.period: '10' has no unit (ms, s, m, h, d, w); expected a duration from 100ms to 5s",
                         file + ":7: probes: unknown key (did you mean 'probe'?)");
     }
 
@@ -137,37 +139,37 @@ class ConfigLoaderTest {
                 "probe:%n%tperiod: 1s|2|tab",
                 "probe: 3|1|is a section",
                 "node: [a]|1|is a section",
-                "network:%n  join: {a: b}|2|wants a list",
+                "network:%n  join: {a: b}|2|expected a list",
                 "network:%n  bind: 'a:80'|2|has a port",
                 "network:%n  join: ['a:0']|2|a port is a number from 1 to 65535",
-                "node:%n  name: 'a b'|2|wants a name",
+                "node:%n  name: 'a b'|2|expected a name",
                 "node:%n  name: ''|0|",
-                "node:%n  zone: a/b/c/d|2|wants region/site/rack",
-                "probe:%n  period: -5s|2|is no duration",
-                "probe:%n  period: 9999999999s|2|is no duration",
+                "node:%n  zone: a/b/c/d|2|expected region/site/rack",
+                "probe:%n  period: -5s|2|is not a duration",
+                "probe:%n  period: 9999999999s|2|longer than ten years",
                 "probe:%n  period: [1s]|2|not a list",
                 "probe:%n  window: 30s|2|is out of range",
                 "probe:%n  degree_max: 129|2|is out of range",
                 "probe:%n  full_mesh_max: 129|2|is out of range",
-                "history:%n  disk_free_min: 10MB|2|is no size like 200MiB",
+                "history:%n  disk_free_min: 10M|2|write 10MiB (binary) or 10MB (decimal)",
                 "history:%n  disk_free_min: 99999999TiB|2|is out of range",
                 "probe:%n  degraded_loss_ratio: 150%%|2|is out of range",
                 "probe:%n  degraded_loss_ratio: NaN|2|is out of range",
-                "api:%n  allow_remote_changes: maybe|2|wants true or false",
+                "api:%n  allow_remote_changes: maybe|2|expected true or false",
                 "log:%n  level: inf|2|did you mean 'info'?",
                 "alerting:%n  rules:%n    link_lost: {}|3|did you mean 'link_loss'?",
                 "alerting:%n  rules:%n    link_loss:%n      hold: 3s|4|did you mean 'hold_for'?",
                 "alerting:%n  rules:%n    alone: {parameters: {x: 3}}|3|unknown key",
-                "alerting:%n  webhooks: ['ftp://x/y']|2|wants a URL",
+                "alerting:%n  webhooks: ['ftp://x/y']|2|expected a URL",
                 "alerting:%n  webhooks: [{name: a}]|2|has no url",
                 "membership:%n  suspicion_min: 20s|2|",
-                "raft:%n  election_timeout_max: 1s|2|a quarter more",
-                "network:%n  ports:%n    http: 7401|3|is taken",
+                "raft:%n  election_timeout_max: 1s|2|25% above",
+                "network:%n  ports:%n    http: 7401|3|is already used",
                 "a: &a [*a]|1|anchors and aliases",
-                "- a|1|wants sections",
-                "{|1|not YAML",
+                "- a|1|expected sections",
+                "{|1|invalid YAML",
                 "'probe: {period: 1s'|1|",
-                "%1$c|1|not YAML"
+                "%1$c|1|invalid YAML"
             })
     void wrongFileIsRefusedAtItsLine(String text, int line, String said) throws Exception {
         Path file = write(String.format(text.replace("%t", "\t"), 7));

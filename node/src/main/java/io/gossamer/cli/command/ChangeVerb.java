@@ -7,6 +7,7 @@ import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Json;
 import io.gossamer.cli.output.OutputFormat;
 import io.gossamer.cli.output.Yaml;
+import io.gossamer.text.Escape;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -48,7 +49,7 @@ public abstract class ChangeVerb<R extends Message> extends Verb {
                 case json -> terminal().out().println(Json.print(reply));
                 case csv -> terminal().out().print(Csv.of(reply).print());
                 case yaml -> terminal().out().print(Yaml.print(reply));
-                default -> terminal().out().println(sentence(reply));
+                default -> terminal().out().println(Escape.lines(sentence(reply)));
             }
             terminal().out().flush();
             return verdict(reply);

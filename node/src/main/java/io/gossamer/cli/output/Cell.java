@@ -1,7 +1,13 @@
 package io.gossamer.cli.output;
 
+import io.gossamer.text.Escape;
+
 /** One piece of a table: its text and what the text means. */
 public record Cell(String text, Style.Tone tone) {
+    public Cell {
+        text = Escape.line(text);
+    }
+
     public static Cell of(String text) {
         return new Cell(text, Style.Tone.NONE);
     }

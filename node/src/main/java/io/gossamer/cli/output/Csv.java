@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
+import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,11 +143,6 @@ public final class Csv {
     }
 
     private static void line(List<String> fields, StringBuilder out) {
-        out.append(String.join(",", fields.stream().map(Csv::escaped).toList())).append("\r\n");
-    }
-
-    private static String escaped(String field) {
-        boolean plain = field.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-        return plain ? field : '"' + field.replace("\"", "\"\"") + '"';
+        out.append(String.join(",", fields.stream().map(Escape::csv).toList())).append("\r\n");
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
+import io.gossamer.text.Escape;
 
 /** A message in protobuf's JSON mapping, as the HTTP face prints it: zeros are printed, unknown values are absent. */
 public final class Json {
@@ -27,7 +28,7 @@ public final class Json {
 
     private static String print(JsonFormat.Printer printer, Message message) {
         try {
-            return printer.print(message);
+            return Escape.jsonDocument(printer.print(message));
         } catch (InvalidProtocolBufferException impossible) {
             // only for an Any of an unknown type, and no message of ours holds an Any
             throw new IllegalStateException(impossible);

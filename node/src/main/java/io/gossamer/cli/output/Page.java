@@ -1,11 +1,19 @@
 package io.gossamer.cli.output;
 
+import io.gossamer.text.Escape;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What a verb shows a person: lines and tables in order, at one moment, for one width and style. */
 public final class Page {
+    private static final Pattern COLOURED = Pattern.compile("\\e\\[[0-9;]+m[^\\e]*\\e\\[0m");
+
+    private final Set<String> painted = new HashSet<>();
     private final StringBuilder text = new StringBuilder();
     private final Style style;
     private final Instant now;
@@ -35,13 +43,22 @@ public final class Page {
         return columnsKnown;
     }
 
+    /** Adds one line. Control characters are escaped, except for the colours that {@link #paint} produced. */
     public Page line(String line) {
-        text.append(line).append('\n');
+        int done = 0;
+        Matcher piece = COLOURED.matcher(line);
+        while (piece.find()) {
+            if (painted.contains(piece.group())) {
+                text.append(Escape.line(line.substring(done, piece.start()))).append(piece.group());
+                done = piece.end();
+            }
+        }
+        text.append(Escape.line(line.substring(done))).append('\n');
         return this;
     }
 
     public Page line(Style.Tone tone, String line) {
-        return line(style.paint(tone, line));
+        return line(paint(tone, line));
     }
 
     public Page blank() {
@@ -59,7 +76,9 @@ public final class Page {
     }
 
     public String paint(Style.Tone tone, String piece) {
-        return style.paint(tone, piece);
+        String coloured = style.paint(tone, Escape.line(piece));
+        painted.add(coloured);
+        return coloured;
     }
 
     public String text() {

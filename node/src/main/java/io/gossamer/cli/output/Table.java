@@ -1,5 +1,6 @@
 package io.gossamer.cli.output;
 
+import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -20,14 +21,14 @@ public final class Table {
 
     public Table left(String... headings) {
         for (String heading : headings) {
-            columns.add(new Column(heading, false));
+            columns.add(new Column(Escape.line(heading), false));
         }
         return this;
     }
 
     public Table right(String... headings) {
         for (String heading : headings) {
-            columns.add(new Column(heading, true));
+            columns.add(new Column(Escape.line(heading), true));
         }
         return this;
     }

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
+import io.gossamer.text.Escape;
 import java.util.List;
 import java.util.Map;
 
@@ -89,7 +90,7 @@ public final class Yaml {
                     out.append(Character.isISOControl(c) ? String.format("\\u%04x", (int) c) : String.valueOf(c));
             }
         }
-        return out.append('"').toString();
+        return Escape.jsonDocument(out.append('"').toString());
     }
 
     static String number(double value) {

@@ -34,7 +34,7 @@ public final class Plurals {
                     }
                 }
                 if (values.size() > itemsMax) {
-                    throw new WrongValueException(raw, "at most " + itemsMax + " items");
+                    throw new WrongValueException(raw, "at most " + itemsMax + " items are allowed");
                 }
                 return List.copyOf(values);
             }
@@ -77,10 +77,10 @@ public final class Plurals {
                 }
             }
         } else {
-            throw new WrongValueException(raw, "wants a list");
+            throw new WrongValueException(raw, "expected a list");
         }
         if (items.size() > ITEMS_MAX) {
-            throw new WrongValueException(raw, "at most " + ITEMS_MAX + " items");
+            throw new WrongValueException(raw, "at most " + ITEMS_MAX + " items are allowed");
         }
         return items;
     }
@@ -91,15 +91,23 @@ public final class Plurals {
             public Map<String, T> read(RawValue raw) throws WrongValueException {
                 Map<String, RawValue> fields = fields(raw);
                 if (fields.size() > entriesMax) {
-                    throw new WrongValueException(raw, "at most " + entriesMax + " entries");
+                    throw new WrongValueException(raw, "at most " + entriesMax + " entries are allowed");
                 }
                 Map<String, T> values = new TreeMap<>();
                 for (Map.Entry<String, RawValue> field : fields.entrySet()) {
                     if (!field.getKey().matches(keyPattern)) {
                         throw new WrongValueException(
-                                field.getValue().place(), "", "'" + field.getKey() + "' cannot be a key here");
+                                field.getValue().place(),
+                                "",
+                                "'" + field.getKey() + "' is not a valid key; it must match " + keyPattern);
                     }
-                    values.put(field.getKey(), readPart(type, field.getKey(), field.getValue()));
+                    RawValue value = field.getValue();
+                    values.put(
+                            field.getKey(),
+                            readPart(
+                                    type,
+                                    field.getKey(),
+                                    value instanceof RawValue.Nothing ? new Scalar("", value.place()) : value));
                 }
                 return java.util.Collections.unmodifiableMap(values);
             }
@@ -136,8 +144,11 @@ public final class Plurals {
         if (raw instanceof Mapping mapping) {
             return mapping.fields();
         }
+        if (raw instanceof RawValue.Nothing) {
+            return Map.of();
+        }
         if (!(raw instanceof Scalar scalar)) {
-            throw new WrongValueException(raw, "wants a mapping");
+            throw new WrongValueException(raw, "expected a mapping");
         }
         Map<String, RawValue> fields = new LinkedHashMap<>();
         for (String part : scalar.text().split(",", -1)) {
@@ -170,7 +181,7 @@ public final class Plurals {
                 throw new WrongValueException(
                         field.getValue().place(),
                         field.getKey(),
-                        what.endsWith(")") ? what : what + "; known: " + String.join(", ", ordered));
+                        what.endsWith(")") ? what : what + "; valid keys: " + String.join(", ", ordered));
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.gossamer.config.value;
 
+import io.gossamer.text.Durations;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
@@ -8,8 +10,7 @@ import java.util.regex.Pattern;
 
 /** The kinds of values that carry a unit: {@code 10s}, {@code 200MiB}, {@code 5%}. A bare number of them is refused. */
 public final class Quantity {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)\\s*(ms|s|m|h|d)");
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,12})\\s*(B|KiB|MiB|GiB|TiB)");
+    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,18}(?:\\.\\d{1,6})?)\\h*(?:B|([KMGT])(iB?|B)?)");
 
     private Quantity() {}
 
@@ -38,7 +39,7 @@ public final class Quantity {
     public static ValueType<Double> ratio(double min, double max) {
         Function<Double, String> shown = Quantity::show;
         return Scalars.of(
-                "a share from " + show(min) + " to " + show(max) + ", also written as " + show(max * 100) + "%",
+                "a ratio from " + show(min) + " to " + show(max) + ", or a percentage",
                 text -> {
                     boolean percent = text.endsWith("%");
                     double number = parseNumber(percent ? text.substring(0, text.length() - 1) : text);
@@ -65,48 +66,40 @@ public final class Quantity {
         try {
             return Double.parseDouble(text);
         } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException("'" + text + "' is no number", notANumber);
+            throw new IllegalArgumentException("'" + text + "' is not a number", notANumber);
         }
     }
 
     public static Duration parseDuration(String text) {
-        Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches()) {
-            String missing = text.matches("\\d+") ? "has no unit (ms, s, m, h, d)" : "is no duration like 10s, 5m, 72h";
-            throw new IllegalArgumentException("'" + text + "' " + missing);
-        }
-        long unitMillis =
-                switch (matcher.group(2)) {
-                    case "ms" -> 1;
-                    case "s" -> 1000;
-                    case "m" -> 60_000;
-                    case "h" -> 3_600_000;
-                    default -> 86_400_000;
-                };
-        return Duration.ofMillis(Math.round(Double.parseDouble(matcher.group(1)) * unitMillis));
+        return Durations.parse(text);
     }
 
+    /** Reads binary ({@code 200MiB}, {@code 1.5Gi}) and decimal ({@code 10MB}) sizes. */
     public static long parseSize(String text) {
-        Matcher matcher = SIZE.matcher(text);
+        Matcher matcher = SIZE.matcher(text.equals("0") ? "0B" : text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no size like 200MiB (B, KiB, MiB, GiB, TiB)");
+            throw new IllegalArgumentException("'" + text + "' is not a size such as 200MiB or 10GB");
         }
-        int shift =
-                switch (matcher.group(2)) {
-                    case "B" -> 0;
-                    case "KiB" -> 10;
-                    case "MiB" -> 20;
-                    case "GiB" -> 30;
-                    default -> 40;
-                };
-        long number = Long.parseLong(matcher.group(1));
-        if (number > Long.MAX_VALUE >> shift) {
+        BigDecimal bytes = new BigDecimal(matcher.group(1));
+        if (matcher.group(2) != null) {
+            if (matcher.group(3) == null) {
+                throw new IllegalArgumentException(
+                        "'" + text + "' is ambiguous: write " + text + "iB (binary) or " + text + "B (decimal)");
+            }
+            int power = 1 + "KMGT".indexOf(matcher.group(2).toUpperCase(Locale.ROOT));
+            bytes = bytes.multiply(BigDecimal.valueOf(matcher.group(3).equalsIgnoreCase("B") ? 1000 : 1024)
+                    .pow(power));
+        }
+        if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
             throw new IllegalArgumentException("'" + text + "' is out of range");
         }
-        return number << shift;
+        return bytes.longValue();
     }
 
     public static String show(Duration value) {
+        if (value.toNanosPart() % 1_000_000 != 0) {
+            return Durations.format(value);
+        }
         long millis = value.toMillis();
         long[] unitMillis = {86_400_000, 3_600_000, 60_000, 1000};
         String[] units = {"d", "h", "m", "s"};

@@ -32,7 +32,7 @@ public final class Scalars {
                             raw, "has no value; expected " + description + " (empty text is written \"\")");
                 }
                 if (!(raw instanceof RawValue.Scalar scalar)) {
-                    throw new WrongValueException(raw, "wants " + description + ", not a list or a mapping");
+                    throw new WrongValueException(raw, "expected " + description + ", not a list or a mapping");
                 }
                 if (scalar.text().length() > TEXT_MAX) {
                     throw new WrongValueException(raw, "longer than " + TEXT_MAX + " characters");
@@ -40,7 +40,7 @@ public final class Scalars {
                 try {
                     return reader.apply(scalar.text().trim());
                 } catch (IllegalArgumentException wrong) {
-                    throw new WrongValueException(raw, wrong.getMessage() + "; wants " + description);
+                    throw new WrongValueException(raw, wrong.getMessage() + "; expected " + description);
                 }
             }
 
@@ -63,7 +63,7 @@ public final class Scalars {
                 text -> {
                     if (!compiled.matcher(text).matches()) {
                         // It may be a secret, and is not repeated.
-                        throw new IllegalArgumentException("not possible here");
+                        throw new IllegalArgumentException("invalid value");
                     }
                     return text;
                 },
@@ -77,7 +77,7 @@ public final class Scalars {
                 text -> {
                     String lower = text.toLowerCase(Locale.ROOT);
                     if (!words.contains(lower)) {
-                        throw new IllegalArgumentException("'" + text + "'" + Nearest.hint(lower, words));
+                        throw new IllegalArgumentException("'" + text + "' is not valid" + Nearest.hint(lower, words));
                     }
                     return lower;
                 },
@@ -90,7 +90,7 @@ public final class Scalars {
                 text -> switch (text.toLowerCase(Locale.ROOT)) {
                     case "true", "yes", "on" -> true;
                     case "false", "no", "off" -> false;
-                    default -> throw new IllegalArgumentException("'" + text + "' is neither");
+                    default -> throw new IllegalArgumentException("'" + text + "' is not valid");
                 },
                 String::valueOf);
     }
@@ -102,14 +102,14 @@ public final class Scalars {
                     try {
                         return (int) Quantity.inRange(text, Integer.parseInt(text), min, max);
                     } catch (NumberFormatException notANumber) {
-                        throw new IllegalArgumentException("'" + text + "' is no whole number", notANumber);
+                        throw new IllegalArgumentException("'" + text + "' is not a whole number", notANumber);
                     }
                 },
                 String::valueOf);
     }
 
     public static ValueType<Zone> zone() {
-        return of("region/site/rack, one to three levels, or nothing", Zone::new, zone -> quote(zone.path()));
+        return of("region/site/rack, one to three levels, or empty", Zone::new, zone -> quote(zone.path()));
     }
 
     public static ValueType<Optional<String>> host() {
@@ -125,7 +125,7 @@ public final class Scalars {
             throw new IllegalArgumentException("'" + text + "' has a port: ports are set under network.ports");
         }
         if (!endpoint.host().matches("[A-Za-z0-9._:%-]+")) {
-            throw new IllegalArgumentException("'" + text + "' is no address");
+            throw new IllegalArgumentException("'" + text + "' is not a host name or IP address");
         }
         return endpoint.host();
     }
@@ -136,7 +136,7 @@ public final class Scalars {
                 text -> {
                     Endpoint endpoint = Endpoint.parse(text, defaultPort);
                     if (!endpoint.host().matches("[A-Za-z0-9._:%-]+")) {
-                        throw new IllegalArgumentException("'" + text + "' is no address");
+                        throw new IllegalArgumentException("'" + text + "' is not a host name or IP address");
                     }
                     return endpoint;
                 },
@@ -150,7 +150,7 @@ public final class Scalars {
                     try {
                         return Path.of(text);
                     } catch (InvalidPathException wrong) {
-                        throw new IllegalArgumentException("'" + text + "' is no path", wrong);
+                        throw new IllegalArgumentException("'" + text + "' is not a valid path", wrong);
                     }
                 },
                 path -> quote(path.toString()));
