@@ -29,7 +29,7 @@ public final class DelayHistogram {
     private static final int SUB_BITS = 6;
     private static final int SUB = 1 << SUB_BITS;
     /** Of the longest delay that a long can hold. */
-    private static final int BUCKETS_MAX = SUB * (Long.SIZE - 1 - SUB_BITS) + SUB;
+    public static final int BUCKETS_MAX = SUB * (Long.SIZE - 1 - SUB_BITS) + SUB;
 
     private final int[] buckets;
     private final int[] counts;
@@ -38,7 +38,11 @@ public final class DelayHistogram {
     private DelayHistogram(int[] buckets, int[] counts) {
         this.buckets = buckets;
         this.counts = counts;
-        this.count = Arrays.stream(counts).reduce(0, Math::addExact);
+        int total = 0;
+        for (int each : counts) {
+            total = Math.addExact(total, each);
+        }
+        this.count = total;
     }
 
     /** Of the first {@code length} delays; one below zero counts as zero. */
@@ -61,7 +65,8 @@ public final class DelayHistogram {
         return new DelayHistogram(buckets, counts);
     }
 
-    private static int bucket(long nanos) {
+    /** The bucket of a delay that is not negative. */
+    public static int bucket(long nanos) {
         if (nanos < SUB) {
             return (int) nanos;
         }
@@ -69,7 +74,8 @@ public final class DelayHistogram {
         return shift * SUB + (int) (nanos >>> shift);
     }
 
-    private static long middle(int bucket) {
+    /** The delay, in nanoseconds, that stands for a bucket. */
+    public static long middle(int bucket) {
         if (bucket < 2 * SUB) {
             return bucket;
         }
@@ -80,13 +86,36 @@ public final class DelayHistogram {
 
     /** All delays of all of them. */
     public static DelayHistogram sum(Iterable<DelayHistogram> parts) {
-        TreeMap<Integer, Integer> sums = new TreeMap<>();
+        DelayHistogram sum = EMPTY;
         for (DelayHistogram each : parts) {
-            for (int at = 0; at < each.buckets.length; at++) {
-                sums.merge(each.buckets[at], each.counts[at], Math::addExact);
-            }
+            sum = sum.count == 0 ? each : sum.plus(each);
         }
-        return of(sums);
+        return sum;
+    }
+
+    private DelayHistogram plus(DelayHistogram other) {
+        int[] merged = new int[buckets.length + other.buckets.length];
+        int[] sums = new int[merged.length];
+        int size = 0;
+        for (int i = 0, j = 0; i < buckets.length || j < other.buckets.length; size++) {
+            int left = i < buckets.length ? buckets[i] : BUCKETS_MAX;
+            int right = j < other.buckets.length ? other.buckets[j] : BUCKETS_MAX;
+            merged[size] = Math.min(left, right);
+            sums[size] = Math.addExact(left <= right ? counts[i++] : 0, right <= left ? other.counts[j++] : 0);
+        }
+        return new DelayHistogram(Arrays.copyOf(merged, size), Arrays.copyOf(sums, size));
+    }
+
+    /** Receives the buckets of a histogram. */
+    public interface BucketVisitor {
+        void visit(int bucket, int count);
+    }
+
+    /** Visits the buckets that are not empty, lowest first. */
+    public void forEachBucket(BucketVisitor visitor) {
+        for (int at = 0; at < buckets.length; at++) {
+            visitor.visit(buckets[at], counts[at]);
+        }
     }
 
     public int count() {
@@ -139,22 +168,25 @@ public final class DelayHistogram {
 
     /** Empty where no histogram is written so. */
     public static Optional<DelayHistogram> read(ByteBuffer packed, int countMax) {
-        TreeMap<Integer, Integer> sums = new TreeMap<>();
+        int[] buckets = new int[Math.min(BUCKETS_MAX, packed.remaining())];
+        int[] counts = new int[buckets.length];
+        int size = 0;
         long sum = 0;
         int before = 0;
         while (packed.hasRemaining()) {
             long word = varint(packed);
             long count = (word & 1) == 1 ? varint(packed) : 1;
             long bucket = before + (word >>> 1);
-            boolean rises = sums.isEmpty() || bucket > before;
+            boolean rises = size == 0 || bucket > before;
             sum += count;
             if (word < 0 || count < 1 || !rises || bucket >= BUCKETS_MAX || sum > countMax) {
                 return Optional.empty();
             }
             before = (int) bucket;
-            sums.put(before, (int) count);
+            buckets[size] = before;
+            counts[size++] = (int) count;
         }
-        return Optional.of(of(sums));
+        return Optional.of(new DelayHistogram(Arrays.copyOf(buckets, size), Arrays.copyOf(counts, size)));
     }
 
     /** Below zero where it ends too early or is too long. */

@@ -38,6 +38,7 @@ public final class LocalStorage implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread upkeep = new Thread(this::lookAfter, "storage-upkeep");
     private volatile OptionalLong upkeepSinceNanos = OptionalLong.empty();
+    private volatile boolean expiresItself = true;
     private long retentionNextNanos;
 
     private LocalStorage(RocksStore store, StorageLimits limits, Clock clock, Tally tally) {
@@ -62,6 +63,16 @@ public final class LocalStorage implements AutoCloseable {
 
     public RocksLinkHistory history() {
         return history;
+    }
+
+    /** Stops expiring link rows here and returns the database, for an archive that rolls rows up before it expires them. */
+    public RocksStore handOverRetention() {
+        expiresItself = false;
+        return store;
+    }
+
+    public StorageLimits limits() {
+        return store.limits();
     }
 
     public SummarySpool spool() {
@@ -107,7 +118,7 @@ public final class LocalStorage implements AutoCloseable {
         upkeepSinceNanos = OptionalLong.of(clock.monotonicNanos());
         try {
             store.upkeep();
-            if (clock.monotonicNanos() - retentionNextNanos >= 0) {
+            if (expiresItself && clock.monotonicNanos() - retentionNextNanos >= 0) {
                 retentionNextNanos = clock.monotonicNanos() + RETENTION_PERIOD_NANOS;
                 expire();
             }

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  *
  * <p>Pure; one caller at a time.
  */
-final class Retention {
+public final class Retention {
     static final long TRUST_NANOS = 3_600_000_000_000L;
     static final long STEP_NANOS = 60_000_000_000L;
     private static final long MILLI_NANOS = 1_000_000L;
@@ -18,12 +18,12 @@ final class Retention {
     private long offsetNanos;
     private long evenSinceNanos;
 
-    Retention(long retentionMillis) {
+    public Retention(long retentionMillis) {
         this.retentionMillis = retentionMillis;
     }
 
     /** What is older than this (Unix milliseconds) may go; empty: nothing, for now. To be asked every few minutes. */
-    OptionalLong limitUnixMillis(long monotonicNanos, long wallNanos) {
+    public OptionalLong limitUnixMillis(long monotonicNanos, long wallNanos) {
         long offset = wallNanos - monotonicNanos;
         if (!started || Math.abs(offset - offsetNanos) > STEP_NANOS) {
             started = true;

@@ -48,7 +48,7 @@ public final class RocksHandle implements AutoCloseable {
     private static final long INFO_LOG_BYTES_MAX = 1L << 20;
     private static final long MANIFEST_BYTES_MAX = 4L << 20;
 
-    /** The column families; {@code default} has to exist and stays empty. */
+    /** The column families; {@code default} has to exist. */
     public enum Family {
         DEFAULT,
         /** Summaries of links; files end where the first {@value #LINKS_PREFIX_BYTES} bytes of keys change. */
@@ -56,7 +56,24 @@ public final class RocksHandle implements AutoCloseable {
         /** from, to → the newest bucket that has a row. */
         LINK_NAMES,
         SPOOL,
-        EVENTS;
+        EVENTS,
+        // The remaining families exist only in the archive database.
+        MINUTES,
+        HOURS,
+        REPLICA_MINUTES,
+        REPLICA_HOURS,
+        INCIDENTS,
+        CATALOG;
+
+        /** The families of the history database. Do not add any: version 0.1 quarantines a database that has others. */
+        static final List<Family> HISTORY = List.of(DEFAULT, LINKS, LINK_NAMES, SPOOL, EVENTS);
+
+        private boolean isBucketed() {
+            return switch (this) {
+                case LINKS, MINUTES, HOURS, REPLICA_MINUTES, REPLICA_HOURS -> true;
+                default -> false;
+            };
+        }
 
         byte[] bytes() {
             return name().toLowerCase(java.util.Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
@@ -72,12 +89,12 @@ public final class RocksHandle implements AutoCloseable {
     private final ReadOptions readOptions;
     private final RocksDB db;
 
-    RocksHandle(Path directory) throws RocksDBException {
+    RocksHandle(Path directory, List<Family> schema) throws RocksDBException {
         Cache cache = own(new LRUCache(CACHE_BYTES));
         WriteBufferManager buffers = own(new WriteBufferManager(WRITE_BUFFERS_BYTES, cache, false));
         DBOptions options = own(databaseOptions(buffers));
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-        for (Family family : Family.values()) {
+        for (Family family : schema) {
             descriptors.add(new ColumnFamilyDescriptor(family.bytes(), own(familyOptions(family, cache))));
         }
         // In the page cache at once, so that the death of the process loses nothing; synced by syncWal.
@@ -97,7 +114,7 @@ public final class RocksHandle implements AutoCloseable {
             throw wrong;
         }
         Iterator<ColumnFamilyHandle> opened = families.iterator();
-        for (Family family : Family.values()) {
+        for (Family family : schema) {
             byFamily.put(family, opened.next());
         }
     }
@@ -142,7 +159,7 @@ public final class RocksHandle implements AutoCloseable {
                         .setBlockCache(cache)
                         .setBlockSize(BLOCK_BYTES)
                         .setCacheIndexAndFilterBlocks(true));
-        if (family == Family.LINKS) {
+        if (family.isBucketed()) {
             // So that what expires together is whole files.
             options.setSstPartitionerFactory(own(new SstPartitionerFixedPrefixFactory(LINKS_PREFIX_BYTES)));
         }

@@ -1,10 +1,12 @@
 package io.gossamer.storage.database;
 
 import io.gossamer.model.Tally;
+import io.gossamer.storage.database.RocksHandle.Family;
 import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one RocksDB of this host, as long as the daemon lives: it fences every native call, sets damage aside, pauses writing
+ * A RocksDB database, open as long as the daemon lives: it fences every native call, sets damage aside, pauses writing
  * before the disk is full, and reopens what does not recover by itself.
  *
  * <p>Any thread may call. {@link #upkeep} does what time brings; whoever opens the store calls it, on a thread of its own.
@@ -29,6 +31,7 @@ public final class RocksStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
 
     private final Path directory;
+    private final List<Family> schema;
     private final StorageLimits limits;
     private final Clock clock;
     private final Tally tally;
@@ -65,8 +68,9 @@ public final class RocksStore implements AutoCloseable {
         void fill(RocksHandle handle, WriteBatch batch) throws RocksDBException;
     }
 
-    private RocksStore(Path directory, StorageLimits limits, Clock clock, Tally tally) {
+    private RocksStore(Path directory, List<Family> schema, StorageLimits limits, Clock clock, Tally tally) {
         this.directory = directory;
+        this.schema = schema;
         this.limits = limits;
         this.clock = clock;
         this.tally = tally;
@@ -79,8 +83,14 @@ public final class RocksStore implements AutoCloseable {
      */
     public static RocksStore open(Path directory, StorageLimits limits, Clock clock, Tally tally)
             throws StorageException {
+        return open(directory, Family.HISTORY, limits, clock, tally);
+    }
+
+    /** Opens a database that has the given column families. */
+    public static RocksStore open(Path directory, List<Family> schema, StorageLimits limits, Clock clock, Tally tally)
+            throws StorageException {
         loadLibrary();
-        RocksStore store = new RocksStore(directory, limits, clock, tally);
+        RocksStore store = new RocksStore(directory, List.copyOf(schema), limits, clock, tally);
         store.openHandle();
         store.freeSpace.measure();
         return store;
@@ -265,13 +275,13 @@ public final class RocksStore implements AutoCloseable {
 
     private RocksHandle openOrSetAside() throws RocksDBException, StorageException {
         try {
-            return new RocksHandle(directory);
+            return new RocksHandle(directory, schema);
         } catch (RocksDBException wrong) {
             if (RocksFault.of(wrong) != RocksFault.DAMAGE) {
                 throw wrong;
             }
             setAside(wrong.getMessage());
-            return new RocksHandle(directory);
+            return new RocksHandle(directory, schema);
         }
     }
 

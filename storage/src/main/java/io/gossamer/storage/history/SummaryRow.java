@@ -2,6 +2,7 @@ package io.gossamer.storage.history;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.proto.LinkSummaryRecord;
 import io.gossamer.wire.MalformedPacketException;
@@ -18,12 +19,12 @@ import java.util.Optional;
  *  +---------+----------------------------+
  * </pre>
  */
-final class SummaryRow {
+public final class SummaryRow {
     static final byte VERSION = 1;
 
     private SummaryRow() {}
 
-    static byte[] encode(LinkSummary summary) {
+    public static byte[] encode(LinkSummary summary) {
         byte[] record = SummaryCodec.encode(summary).toBuilder()
                 .clearFrom()
                 .clearTo()
@@ -39,16 +40,21 @@ final class SummaryRow {
 
     /** Empty for a row of a version that this program does not know, or one that makes no sense: skipped, not fatal. */
     static Optional<LinkSummary> decode(SeriesKey key, byte[] row) {
-        if (row.length == 0 || row[0] != VERSION) {
+        return decode(key.link(), key.startUnixMillis(), key.epoch(), row, 0);
+    }
+
+    /** Decodes a row that begins at {@code offset}. */
+    public static Optional<LinkSummary> decode(LinkId link, long startUnixMillis, long epoch, byte[] row, int offset) {
+        if (row.length <= offset || row[offset] != VERSION) {
             return Optional.empty();
         }
         try {
-            LinkSummaryRecord record = LinkSummaryRecord.parser().parseFrom(row, 1, row.length - 1);
+            LinkSummaryRecord record = LinkSummaryRecord.parser().parseFrom(row, offset + 1, row.length - offset - 1);
             return Optional.of(SummaryCodec.decode(record.toBuilder()
-                    .setFrom(ByteString.copyFrom(key.link().from().bytes()))
-                    .setTo(ByteString.copyFrom(key.link().to().bytes()))
-                    .setEpoch(key.epoch())
-                    .setWindowStartUnixMillis(key.startUnixMillis())
+                    .setFrom(ByteString.copyFrom(link.from().bytes()))
+                    .setTo(ByteString.copyFrom(link.to().bytes()))
+                    .setEpoch(epoch)
+                    .setWindowStartUnixMillis(startUnixMillis)
                     .build()));
         } catch (InvalidProtocolBufferException | MalformedPacketException damaged) {
             return Optional.empty();
