@@ -186,12 +186,17 @@ public final class AppliedState {
         return state.snapshot();
     }
 
+    /** Whether a reader that has everything up to {@code have} is too far behind for the recent commands. */
+    public synchronized boolean needsSnapshot(long have) {
+        return have < recentSince || have < 0;
+    }
+
     /** What a reader that has everything up to {@code have} lacks; at most {@code entriesMax} commands at a time. */
     public synchronized Missing since(NodeId of, long have, int entriesMax) {
         if (have >= index || group.isEmpty() || !group.get().equals(of) || seed.isPartial()) {
             return new Missing(have, Optional.empty(), List.of());
         }
-        if (have < recentSince || have < 0) {
+        if (needsSnapshot(have)) {
             return new Missing(index, Optional.of(state.snapshot()), List.of());
         }
         List<Applied> commands = new ArrayList<>();

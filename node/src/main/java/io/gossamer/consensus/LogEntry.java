@@ -13,7 +13,7 @@ public final class LogEntry {
     public static final byte COMMAND = 1;
     public static final byte SEED = 2;
     private static final int SEED_CHUNK_BYTES = CommandLog.COMMAND_BYTES_MAX;
-    private static final int SEED_CHUNKS_MAX = 256;
+    private static final int SEED_CHUNKS_MAX = 512;
     private static final int SEED_HEADER_BYTES = 5;
 
     private LogEntry() {}

@@ -5,8 +5,8 @@ import java.util.List;
 
 /** What a leader of hundreds must keep to; each miss in words. */
 public final class LeaderBar {
-    /** Live objects may fill this much of the shipped heap: the rest is room for what comes and goes. */
-    private static final double LIVE_SHARE_MAX = 0.8;
+    /** Live objects: 80% of a heap of 128 MB. The rest of the shipped heap is for replicated state and optional features. */
+    private static final int LIVE_MEGABYTES_MAX = 102;
 
     private static final double GC_SHARE_MAX = 0.20;
     private static final long LINKS_EACH = 64;
@@ -23,8 +23,8 @@ public final class LeaderBar {
         check(misses, links >= (size - 1) * LINKS_EACH, "only " + links + " links are known");
         long batches = seen.swarm().acknowledged();
         check(misses, batches >= size, "only " + batches + " batches of summaries were taken");
-        double live = seen.gc().liveMegabytesMax() / (seen.heapMaxBytes() / (1 << 20));
-        check(misses, live <= LIVE_SHARE_MAX, "%.0f %% of the heap is live".formatted(live * 100));
+        int live = seen.gc().liveMegabytesMax();
+        check(misses, live <= LIVE_MEGABYTES_MAX, live + " MB of the heap are live");
         return misses;
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.consensus.observer;
 
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.ByteString;
 import io.gossamer.consensus.AppliedState;
 import io.gossamer.consensus.GroupHeader;
@@ -26,6 +27,10 @@ public final class ControlFeed {
     private static final int READERS_MAX = 1024;
     private static final int BATCH_MAX = 64;
 
+    /** Each reader's snapshot is a copy in memory until it is sent. Above this total, further readers wait for a later beat. */
+    private static final long UNSENT_SNAPSHOT_BYTES_MAX = 32 << 20;
+
+    private final Object snapshotLock = new Object();
     private final AppliedState applied;
     private final Supplier<Optional<GroupHeader>> header;
     private final Tally tally;
@@ -146,12 +151,23 @@ public final class ControlFeed {
     }
 
     private boolean send(Reader reader, GroupHeader now) {
+        reader.unsentSnapshotBytes = 0; // the stream is ready, so its queue has drained
+        if (!applied.needsSnapshot(reader.has)) {
+            return sendMissing(reader, now);
+        }
+        synchronized (snapshotLock) {
+            long unsent = readers.keySet().stream().mapToLong(other -> other.unsentSnapshotBytes).sum();
+            return unsent < UNSENT_SNAPSHOT_BYTES_MAX && sendMissing(reader, now);
+        }
+    }
+
+    private boolean sendMissing(Reader reader, GroupHeader now) {
         AppliedState.Missing missing = applied.since(reader.group, reader.has, BATCH_MAX);
         ControlUpdate.Builder update = now.toUpdate();
-        missing.snapshot()
-                .ifPresent(state -> reader.out.onNext(update.setIndex(missing.index())
-                        .setSnapshot(ByteString.copyFrom(state))
-                        .build()));
+        missing.snapshot().ifPresent(state -> {
+            reader.unsentSnapshotBytes = state.length;
+            reader.out.onNext(update.setIndex(missing.index()).setSnapshot(UnsafeByteOperations.unsafeWrap(state)).build());
+        });
         for (AppliedState.Applied command : missing.commands()) {
             reader.out.onNext(update.setIndex(command.index())
                     .setCommand(command.command())
@@ -167,6 +183,7 @@ public final class ControlFeed {
         private final ServerCallStreamObserver<ControlUpdate> out;
         private final NodeId group;
         private long has;
+private volatile int unsentSnapshotBytes;
 
         Reader(ServerCallStreamObserver<ControlUpdate> out, NodeId group, long has) {
             this.out = out;

@@ -176,7 +176,7 @@ public final class ControlFollower {
                 () -> stub.get().withMaxInboundMessageSize(SNAPSHOT_BYTES_MAX).watchControl(request.build(), opened));
     }
 
-    private static final int SNAPSHOT_BYTES_MAX = 64 << 20;
+    private static final int SNAPSHOT_BYTES_MAX = 128 << 20;
 
     private final class Stream implements StreamObserver<ControlUpdate> {
         private final NodeId meshId;

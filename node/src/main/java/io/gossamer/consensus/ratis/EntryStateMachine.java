@@ -1,5 +1,7 @@
 package io.gossamer.consensus.ratis;
 
+import org.apache.ratis.util.FileUtils;
+import java.nio.file.DirectoryStream;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -77,6 +79,7 @@ final class EntryStateMachine extends BaseStateMachine {
                         () -> {
                             super.initialize(server, group, raftStorage);
                             storage.init(raftStorage);
+removeIncompleteSnapshots(raftStorage);
                             load();
                         },
                         IOException.class);
@@ -160,12 +163,7 @@ final class EntryStateMachine extends BaseStateMachine {
             return RaftLog.INVALID_LOG_INDEX;
         }
         File file = storage.getSnapshotFile(applied.getTerm(), applied.getIndex());
-        File partial = new File(file.getPath() + ".part");
-        try (FileOutputStream out = new FileOutputStream(partial)) {
-            out.write(bytes.get());
-            out.getFD().sync();
-        }
-        Files.move(partial.toPath(), file.toPath(), StandardCopyOption.ATOMIC_MOVE);
+        writeAtomically(file, bytes.get());
         MD5Hash digest = saveChecksum(file);
         SingleFileSnapshotInfo taken =
                 new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), applied.getTerm(), applied.getIndex());
@@ -173,6 +171,29 @@ final class EntryStateMachine extends BaseStateMachine {
         latest = taken;
         bytesSinceSnapshot.set(0);
         return applied.getIndex();
+    }
+
+    private static void writeAtomically(File file, byte[] bytes) throws IOException {
+        File partial = new File(file.getPath() + ".part");
+        try (FileOutputStream out = new FileOutputStream(partial)) {
+            out.write(bytes);
+            out.getFD().sync();
+            Files.move(partial.toPath(), file.toPath(), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial.toPath());
+        }
+    }
+
+    /** Deletes snapshots that were being written or received when the process last ended. */
+    private void removeIncompleteSnapshots(RaftStorage raftStorage) {
+        try (DirectoryStream<Path> parts = Files.newDirectoryStream(directory(), "*.part")) {
+            for (Path part : parts) {
+                Files.delete(part);
+            }
+            FileUtils.deleteFully(raftStorage.getStorageDir().getTmpDir());
+        } catch (IOException e) {
+            LOG.warn("Failed to remove incomplete Raft snapshots: {}", e.toString());
+        }
     }
 
     /** Ratis's own method for both throws what would close the division, and leaves an empty checksum on a full disk. */

@@ -47,6 +47,23 @@ class ControlFeedTest {
         assertThat(feed.readers()).isZero();
     }
 
+    @Test
+    void slowReadersGetALargeSnapshotAFewAtATime() {
+        AppliedState state = new AppliedState(new RecordingState(), tally);
+        state.enter(GROUP);
+        state.applyStreamed(GROUP, 1, new byte[12 << 20]);
+        ControlFeed large = new ControlFeed(state, () -> header, tally);
+        List<Stream> readers = List.of(new Stream(), new Stream(), new Stream(), new Stream(), new Stream());
+        readers.forEach(reader -> large.watch(WatchControlRequest.getDefaultInstance(), reader));
+        assertThat(readers).filteredOn(reader -> reader.snapshotQueued).hasSize(3);
+
+        readers.forEach(reader -> reader.snapshotQueued = false);
+        large.beatAll();
+        large.beatAll();
+
+        assertThat(readers).allMatch(reader -> reader.updates.stream().anyMatch(ControlUpdate::hasSnapshot));
+    }
+
     private Stream watch() {
         Stream stream = new Stream();
         feed.watch(WatchControlRequest.newBuilder().setFromIndex(Long.MAX_VALUE).build(), stream);
@@ -58,6 +75,7 @@ class ControlFeedTest {
         private final List<ControlUpdate> updates = new ArrayList<>();
         private boolean isBroken;
         private boolean failed;
+private boolean snapshotQueued;
 
         @Override
         public void onNext(ControlUpdate update) {
@@ -65,6 +83,7 @@ class ControlFeedTest {
                 throw new IllegalStateException("call is closed");
             }
             updates.add(update);
+snapshotQueued |= update.hasSnapshot();
         }
 
         @Override
@@ -79,7 +98,7 @@ class ControlFeedTest {
 
         @Override
         public boolean isReady() {
-            return true;
+            return !snapshotQueued;
         }
 
         @Override
