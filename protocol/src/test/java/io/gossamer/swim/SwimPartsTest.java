@@ -1,5 +1,6 @@
 package io.gossamer.swim;
 
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -73,20 +74,24 @@ class SwimPartsTest {
         assertThat(answers).isBetween(5, 50);
     }
 
-    /** memberlist's own table: confirmations, of how many, elapsed, min, max, remaining. */
+    /**
+     * Lifeguard's timeout is max(min, max - (max - min) * log(C + 1) / log(K + 1)) for C of K confirmations. With K = 7 the quotient
+     * is 1/3 at C = 1 and 2/3 at C = 3; with K = 8 it is 1/2 at C = 2; with the shipped K = 2 it is 0.63093 at C = 1.
+     */
     @ParameterizedTest
     @CsvSource({
-        "0, 3, 0, 2, 30, 30",
-        "1, 3, 2, 2, 30, 14",
-        "2, 3, 3, 2, 30, 4.81",
-        "3, 3, 4, 2, 30, -2",
-        "4, 3, 5, 2, 30, -3",
-        "5, 3, 10, 2, 30, -8",
-        "0, 0, 0, 2, 30, 2"
+        "0, 7, 3, 21, 21",
+        "1, 7, 3, 21, 15",
+        "3, 7, 3, 21, 9",
+        "7, 7, 3, 21, 3",
+        "9, 7, 3, 21, 3",
+        "2, 8, 1, 11, 6",
+        "1, 2, 2, 12, 5.6907",
+        "0, 0, 5, 12, 5"
     })
-    void suspicionFollowsTheLogarithmicCurve(int n, int k, double elapsed, int min, int max, double remaining) {
-        assertThat(Suspicion.timeoutNanos(n, k, min * SECOND, max * SECOND) / 1e9 - elapsed)
-                .isCloseTo(remaining, org.assertj.core.data.Offset.offset(0.01));
+    void suspicionFollowsTheLogarithmicCurve(int confirmations, int needed, int min, int max, double seconds) {
+        assertThat(Suspicion.timeoutNanos(confirmations, needed, min * SECOND, max * SECOND) / 1e9)
+                .isCloseTo(seconds, within(0.0001));
     }
 
     /** Who does not reach it may have said so long ago, without its hearing of it. */

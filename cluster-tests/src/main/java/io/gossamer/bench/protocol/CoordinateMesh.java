@@ -10,101 +10,79 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.random.RandomGenerator;
+import java.util.stream.DoubleStream;
 
 /**
- * Nodes that find their places in a generated network: in each cycle each of them measures one other at random and reads
- * where that one says it stands.
+ * Runs coordinates as a large mesh does: each node measures a fixed set of neighbours once per window, and reads their coordinates as
+ * they were encoded for gossip at the start of the window. Accuracy is judged on the pairs that nobody measures.
  */
 final class CoordinateMesh {
-    private final Topology topology;
-    private final boolean overTheWire;
-    private final List<Placed> nodes = new ArrayList<>();
-    private final RandomGenerator order;
+    private final double[][] rtts;
+    private final boolean[][] measured;
+    private final List<Vivaldi> nodes = new ArrayList<>();
 
-    /** How far estimates are from the truth, over all pairs: ratios. */
-    record Accuracy(double errorMean, double errorMax) {}
-
-    /** @param overTheWire places are read as they travel, in {@link CoordinateCodec}'s steps */
-    CoordinateMesh(Topology topology, VivaldiConfig config, boolean overTheWire, long seed) {
-        this(topology, config, overTheWire, new Random(seed));
-    }
-
-    private CoordinateMesh(Topology topology, VivaldiConfig config, boolean overTheWire, Random both) {
-        this(topology, config, overTheWire, both, both);
-    }
-
-    /**
-     * @param random of the nodes' own
-     * @param order who measures whom
-     */
-    CoordinateMesh(
-            Topology topology,
-            VivaldiConfig config,
-            boolean overTheWire,
-            RandomGenerator random,
-            RandomGenerator order) {
-        this(topology, overTheWire, order);
-        for (int i = 0; i < topology.nodes(); i++) {
-            Random own = new Random(random.nextLong());
-            nodes.add(new Placed.Shipped(new Vivaldi(config, own, new Tally("coordinate"))));
+    /** Half of all pairs are measured. */
+    CoordinateMesh(double[][] rtts, Random random) {
+        this.rtts = rtts;
+        this.measured = new boolean[rtts.length][rtts.length];
+        for (int a = 0; a < rtts.length; a++) {
+            nodes.add(new Vivaldi(VivaldiConfig.defaults(), new Random(random.nextLong()), new Tally("coordinate")));
+            for (int b = 0; b < a; b++) {
+                measured[a][b] = random.nextBoolean();
+                measured[b][a] = measured[a][b];
+            }
         }
     }
 
-    private CoordinateMesh(Topology topology, boolean overTheWire, RandomGenerator order) {
-        this.topology = topology;
-        this.overTheWire = overTheWire;
-        this.order = order;
+    static CoordinateMesh of(NetworkModel model, long seed) {
+        Random random = new Random(seed);
+        return new CoordinateMesh(model.generate(random), random);
     }
 
-    /** The same mesh by serf's rules; who measures whom and what else is left to chance is drawn from one source, as in serf's tests. */
-    static CoordinateMesh ofSerf(Topology topology, int dimensions, RandomGenerator random) {
-        CoordinateMesh mesh = new CoordinateMesh(topology, false, random);
-        for (int i = 0; i < topology.nodes(); i++) {
-            mesh.nodes.add(new SerfPlaced(dimensions, random));
-        }
-        return mesh;
+    List<Vivaldi> nodes() {
+        return nodes;
     }
 
-    Placed node(int index) {
-        return nodes.get(index);
-    }
-
-    CoordinateMesh run(int cycles) {
-        for (int cycle = 0; cycle < cycles; cycle++) {
-            for (int i = 0; i < nodes.size(); i++) {
-                int other = order.nextInt(nodes.size());
-                if (other != i) {
-                    nodes.get(i).observe(new NodeId(0, other), said(other), topology.seconds(i, other));
+    CoordinateMesh run(int windows) {
+        for (int window = 0; window < windows; window++) {
+            List<Coordinate> published = published();
+            for (int a = 0; a < rtts.length; a++) {
+                for (int b = 0; b < rtts.length; b++) {
+                    if (measured[a][b]) {
+                        nodes.get(a).observe(new NodeId(0, b), published.get(b), rtts[a][b]);
+                    }
                 }
             }
         }
         return this;
     }
 
-    private Coordinate said(int node) {
-        Coordinate place = nodes.get(node).place();
-        if (!overTheWire || place.dimensions() != Coordinate.DIMENSIONS_MAX) {
-            return place;
-        }
-        ByteBuffer wire = ByteBuffer.allocate(CoordinateCodec.BYTES);
-        CoordinateCodec.encode(place, wire);
-        return CoordinateCodec.decode(wire.flip()).orElseThrow();
-    }
-
-    Accuracy accuracy() {
-        double sum = 0;
-        double max = 0;
-        int pairs = 0;
-        for (int a = 0; a < nodes.size(); a++) {
-            for (int b = a + 1; b < nodes.size(); b++) {
-                double truth = topology.seconds(a, b);
-                double error = Math.abs(said(a).secondsTo(said(b)) - truth) / truth;
-                sum += error;
-                max = Math.max(max, error);
-                pairs++;
+    /** The relative error of the estimate for each unmeasured pair, ascending. */
+    double[] errors() {
+        List<Coordinate> published = published();
+        DoubleStream.Builder errors = DoubleStream.builder();
+        for (int a = 0; a < rtts.length; a++) {
+            for (int b = 0; b < a; b++) {
+                if (!measured[a][b]) {
+                    errors.add(Math.abs(published.get(a).secondsTo(published.get(b)) / rtts[a][b] - 1));
+                }
             }
         }
-        return new Accuracy(sum / pairs, max);
+        return errors.build().sorted().toArray();
+    }
+
+    double medianError() {
+        double[] errors = errors();
+return errors[errors.length / 2];
+    }
+
+    private List<Coordinate> published() {
+        return nodes.stream().map(node -> encodeAndDecode(node.place())).toList();
+    }
+
+    private static Coordinate encodeAndDecode(Coordinate coordinate) {
+        ByteBuffer wire = ByteBuffer.allocate(CoordinateCodec.BYTES);
+        CoordinateCodec.encode(coordinate, wire);
+        return CoordinateCodec.decode(wire.flip()).orElseThrow();
     }
 }
