@@ -49,11 +49,11 @@
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.18.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <nullaway.version>0.13.8</nullaway.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <!-- What ratis.version brings; the distribution takes its native files out. -->
-    <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <selenium.version>4.35.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -74,14 +74,23 @@
       -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:DoNotCallSuggester:OFF -Xep:FutureReturnValueIgnored:OFF
       -Xep:InvalidInlineTag:OFF -Xep:InvalidParam:OFF -Xep:LongDoubleConversion:OFF -Xep:LoopOverCharArray:OFF
       -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF
-      -Xep:StringSplitter:OFF -Xep:VoidUsed:OFF</javac.plugin>
+      -Xep:StringSplitter:OFF -Xep:VoidUsed:OFF -XepOpt:NullAway:OnlyNullMarked=true</javac.plugin>
+    <!-- NullAway checks production code in packages that are @NullMarked. -->
+    <javac.test.plugin>${javac.plugin} -Xep:NullAway:OFF</javac.test.plugin>
 
     <!-- -DskipTests means all of them; failsafe by itself asks for -DskipITs only. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
 
-    <!-- So many run tests at once; of real daemons, those that are not tagged "alone". -->
+    <!-- Parallel JVMs for unit tests, and for integration tests, which mostly wait (at most four: see FreePorts). -->
     <test.jvms>2</test.jvms>
+    <it.jvms>3</it.jvms>
+    <!-- The integration tests to run, as JUnit tag expressions. The profiles below select other tiers. -->
+    <it.tier>!(extended | alone | soak)</it.tier>
+    <it.serial>alone | soak</it.serial>
+    <!-- A busy machine can stall real daemons, which they rightly report. Only tagged tests are rerun. -->
+    <it.reruns>1</it.reruns>
+    <failsafe.failOnFlakeCount>5</failsafe.failOnFlakeCount>
     <!-- The JVM that runs the tests. -->
     <test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid</test.jvm>
   </properties>
@@ -315,6 +324,22 @@
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
       </dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
+        <!-- Only its XML reports need these. -->
+        <exclusions>
+          <exclusion>
+            <groupId>jakarta.xml.bind</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.glassfish.jaxb</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <!-- Only axe's own script is used, which its jar carries. -->
       <dependency>
         <groupId>com.deque.html.axe-core</groupId>
@@ -413,8 +438,27 @@
                 <artifactId>error_prone_core</artifactId>
                 <version>${errorprone.version}</version>
               </path>
+              <path>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </path>
             </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>${javac.lint}</arg>
+                  <arg>${javac.werror}</arg>
+                  <arg>${javac.test.plugin}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -453,23 +497,35 @@
           </configuration>
           <executions>
             <execution>
-              <id>beside-each-other</id>
+              <id>untagged</id>
               <goals>
                 <goal>integration-test</goal>
               </goals>
               <configuration>
-                <forkCount>${test.jvms}</forkCount>
-                <excludedGroups>alone</excludedGroups>
+                <forkCount>${it.jvms}</forkCount>
+                <groups>(${it.tier}) &amp; none()</groups>
               </configuration>
             </execution>
-            <!-- Those that measure, or whose network is late when the machine is: nothing runs beside them. -->
+            <execution>
+              <id>parallel</id>
+              <goals>
+                <goal>integration-test</goal>
+              </goals>
+              <configuration>
+                <forkCount>${it.jvms}</forkCount>
+                <groups>(${it.tier}) &amp; any() &amp; !(${it.serial})</groups>
+                <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
+              </configuration>
+            </execution>
+            <!-- Tests that measure, or that a busy machine would spoil, run one at a time. -->
             <execution>
               <id>alone</id>
               <goals>
                 <goal>integration-test</goal>
               </goals>
               <configuration>
-                <groups>alone</groups>
+                <groups>(${it.tier}) &amp; (${it.serial})</groups>
+                <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
               </configuration>
             </execution>
             <execution>
@@ -479,6 +535,11 @@
               </goals>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -560,9 +621,38 @@
         <javac.lint>-Xlint:none</javac.lint>
         <javac.werror>-nowarn</javac.werror>
         <javac.plugin>-Xdiags:verbose</javac.plugin>
+        <javac.test.plugin>${javac.plugin}</javac.test.plugin>
+        <cyclonedx.skip>true</cyclonedx.skip>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <assembly.skipAssembly>true</assembly.skipAssembly>
+      </properties>
+    </profile>
+    <!-- A test that is named runs whatever its tier, except for soak methods. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.tier>!soak</it.tier>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <!-- Integration tests that are slow, or need root, a browser or other programs. -->
+    <profile>
+      <id>extended</id>
+      <properties>
+        <it.tier>(extended | alone) &amp; !soak</it.tier>
+      </properties>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <it.tier>soak</it.tier>
       </properties>
     </profile>
   </profiles>

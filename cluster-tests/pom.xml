@@ -32,6 +32,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -52,6 +57,29 @@
     <!-- A name without the version, which the start script of the checkout can know. -->
     <finalName>gossamer-cluster-tests</finalName>
     <plugins>
+      <!-- Writes the daemon's class archive before the tests, so that the first of them does not wait for it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>class-archive</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <target>
+                <exec executable="${project.basedir}/../node/target/gossamer/bin/gossamer">
+                  <env key="GOSSAMER_CDS" value="train"/>
+                  <arg value="agent"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

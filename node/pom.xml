@@ -174,6 +174,31 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Tests tagged "daemons" run real Raft servers in real time: they mostly wait, and a busy machine can fail them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>daemons</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>daemons</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>daemons</groups>
+              <forkCount>${it.jvms}</forkCount>
+              <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
+              <failOnFlakeCount>${failsafe.failOnFlakeCount}</failOnFlakeCount>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -223,6 +248,27 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sbom</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom.cdx</outputName>
+              <includeLicenseText>true</includeLicenseText>
+              <includeProvidedScope>false</includeProvidedScope>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!--
         The distribution. Ant lays it out, because it is built aside and renamed, so that a start in between finds

@@ -2,23 +2,16 @@
 <!--
   Lays the distribution out under target/distribution/gossamer and then renames it to target/gossamer.
 
-  Three libraries carry native code for many systems and unpack theirs into the temporary directory at each start: 17 MB
-  for RocksDB alone, left there by every kill, and impossible where /tmp is small or noexec. So the Linux files go to
-  lib/native, where java.library.path finds them, and the jars go without any.
+  Third-party jars are copied unchanged, so tests and production run the same code and the SBOM's hashes match. Their native
+  libraries for glibc Linux are also extracted to lib/native. Otherwise each start would unpack them into the temporary directory:
+  17 MB for RocksDB alone, left there by every kill, and impossible where /tmp is small or noexec.
 -->
-<project name="distribution" default="layout">
+<project name="distribution" default="layout" xmlns:if="ant:if" xmlns:unless="ant:unless">
   <property name="work" location="${project.build.directory}/distribution"/>
   <property name="jars" location="${work}/jars-${build.began}"/>
   <property name="new" location="${work}/gossamer"/>
   <property name="final" location="${project.build.directory}/gossamer"/>
-
-  <!--
-    An open jar's directory lies in each daemon's heap, some 150 bytes a class. These parts of Ratis' private copies nothing
-    outside them refers to.
-  -->
-  <property name="ratis.private" value="org/apache/ratis/thirdparty"/>
-  <property name="ratis.http" value="${ratis.private}/io/netty/handler/codec/http"/>
-  <property name="ratis.unused" value="${ratis.private}/io/netty/resolver/dns/** ${ratis.private}/io/netty/handler/codec/dns/** ${ratis.private}/io/netty/handler/codec/spdy/** ${ratis.private}/io/netty/handler/codec/rtsp/** ${ratis.private}/io/netty/handler/codec/marshalling/** ${ratis.private}/io/netty/handler/codec/serialization/** ${ratis.http}/websocketx/** ${ratis.http}/multipart/** ${ratis.http}/cors/** ${ratis.private}/io/netty/channel/kqueue/** ${ratis.private}/io/netty/channel/pool/** ${ratis.private}/io/netty/handler/traffic/** ${ratis.private}/com/google/common/eventbus/** ${ratis.private}/com/google/protobuf/compiler/** META-INF/maven/**"/>
+  <property name="sbom" location="${project.build.directory}/sbom.cdx.json"/>
 
   <!-- A jar of this build without the umask of whoever built it, which Maven writes into each entry. -->
   <macrodef name="settle">
@@ -31,41 +24,29 @@
     </sequential>
   </macrodef>
 
-  <!-- A library without native code, and its Linux files in a directory for each architecture. -->
-  <macrodef name="strip">
-    <attribute name="jar"/>
-    <attribute name="intel"/>
-    <attribute name="arm"/>
-    <attribute name="without" default=""/>
+  <macrodef name="natives">
+    <attribute name="platform"/>
+    <attribute name="includes"/>
     <sequential>
-      <zip destfile="${new}/lib/@{jar}" keepcompression="true">
-        <zipfileset src="${jars}/@{jar}" excludes="**/*.so **/*.jnilib **/*.dll **/*.a @{without}"/>
-      </zip>
-      <unzip src="${jars}/@{jar}" dest="${new}/lib/native/linux-x86_64">
-        <patternset includes="@{intel}"/>
-        <flattenmapper/>
-      </unzip>
-      <unzip src="${jars}/@{jar}" dest="${new}/lib/native/linux-aarch_64">
-        <patternset includes="@{arm}"/>
+      <unzip dest="${new}/lib/native/@{platform}">
+        <fileset dir="${jars}" includes="rocksdbjni-* jna-* ratis-thirdparty-misc-* netty-transport-native-epoll-*"/>
+        <patternset includes="@{includes}"/>
         <flattenmapper/>
       </unzip>
     </sequential>
   </macrodef>
 
-  <!-- The names of some jars, one a line, in an order that is the same on every system. -->
-  <macrodef name="list">
-    <attribute name="to"/>
-    <element name="jars"/>
+  <!-- Runs a single-file program from tools/ against the new distribution. -->
+  <macrodef name="generate">
+    <attribute name="tool"/>
+    <element name="arguments" implicit="true"/>
     <sequential>
-      <pathconvert property="list.@{to}" pathsep="${line.separator}">
-        <path>
-          <sort>
-            <jars/>
-          </sort>
-        </path>
-        <flattenmapper/>
-      </pathconvert>
-      <echo file="${new}/lib/@{to}" message="${list.@{to}}${line.separator}"/>
+      <exec executable="${java.home}/bin/java" failonerror="true">
+        <arg line="-XX:TieredStopAtLevel=1 -cp"/>
+        <arg value="${new}/lib/*"/>
+        <arg file="${module}/src/main/distribution/tools/@{tool}.java"/>
+        <arguments/>
+      </exec>
     </sequential>
   </macrodef>
 
@@ -76,56 +57,29 @@
       <fileset dir="${project.build.directory}" includes="gossamer-*.tar.gz"/>
     </delete>
     <mkdir dir="${new}/lib/native"/>
-    <!-- Metrics are told as text: Prometheus' format of protobuf, with a copy of protobuf in it, stays out. -->
     <copy todir="${new}/lib">
-      <fileset dir="${jars}" includes="*.jar" excludes="gossamer-*.jar rocksdbjni-*.jar ratis-thirdparty-misc-*.jar bcprov-*.jar jna-*.jar netty-transport-native-epoll-*.jar proto-google-common-protos-*.jar prometheus-metrics-exposition-formats-*.jar"/>
+      <fileset dir="${jars}" includes="*.jar" excludes="gossamer-*.jar"/>
     </copy>
     <settle from="${own.jar}" to="gossamer-node.jar"/>
     <settle from="${jars}/gossamer-protocol-${version}.jar" to="gossamer-protocol-${version}.jar"/>
     <settle from="${jars}/gossamer-storage-${version}.jar" to="gossamer-storage-${version}.jar"/>
 
-    <strip jar="rocksdbjni-${rocksdb.version}.jar" intel="librocksdbjni-linux64.so" arm="librocksdbjni-linux-aarch64.so"/>
-    <strip jar="jna-${jna.version}.jar" intel="com/sun/jna/linux-x86-64/*.so" arm="com/sun/jna/linux-aarch64/*.so"/>
-    <strip jar="ratis-thirdparty-misc-${ratis-thirdparty.version}.jar" intel="META-INF/native/*linux_x86_64.so META-INF/native/*epoll_x86_64.so" arm="META-INF/native/*linux_aarch_64.so META-INF/native/*epoll_aarch_64.so" without="${ratis.unused}"/>
-    <unzip src="${jars}/netty-transport-native-epoll-${netty.version}-linux-x86_64.jar" dest="${new}/lib/native/linux-x86_64">
-      <patternset includes="META-INF/native/*.so"/>
-      <flattenmapper/>
-    </unzip>
-    <unzip src="${jars}/netty-transport-native-epoll-${netty.version}-linux-aarch_64.jar" dest="${new}/lib/native/linux-aarch_64">
-      <patternset includes="META-INF/native/*.so"/>
-      <flattenmapper/>
-    </unzip>
+    <natives platform="linux-x86_64" includes="librocksdbjni-linux64.so com/sun/jna/linux-x86-64/*.so META-INF/native/*x86_64.so"/>
+    <natives platform="linux-aarch_64" includes="librocksdbjni-linux-aarch64.so com/sun/jna/linux-aarch64/*.so META-INF/native/*aarch_64.so"/>
 
-    <!--
-      Of Bouncy Castle only the mathematics is used. An open jar's directory lies in each daemon's heap, so its JCA provider and
-      the post-quantum half stay out; with them goes the signature over the whole.
-    -->
-    <zip destfile="${new}/lib/bcprov-jdk18on-${bouncycastle.version}.jar" keepcompression="true">
-      <zipfileset src="${jars}/bcprov-jdk18on-${bouncycastle.version}.jar" includes="org/bouncycastle/LICENSE.class org/bouncycastle/math/ec/rfc8032/** org/bouncycastle/math/ec/rfc7748/** org/bouncycastle/math/raw/** org/bouncycastle/util/*.class org/bouncycastle/util/encoders/** org/bouncycastle/crypto/*.class org/bouncycastle/crypto/digests/** org/bouncycastle/crypto/params/D*.class org/bouncycastle/asn1/*.class org/bouncycastle/asn1/x9/**"/>
-    </zip>
-
-    <!-- Of Google's common messages gRPC refers to those of google.rpc; cards, shops and audits stay out. -->
-    <pathconvert property="common.protos">
-      <fileset dir="${jars}" includes="proto-google-common-protos-*.jar"/>
+    <!-- The class path, one jar a line. The class archive needs the same order at every start. -->
+    <pathconvert property="class.path" pathsep="${line.separator}">
+      <path>
+        <sort>
+          <fileset dir="${new}/lib" includes="gossamer-*.jar"/>
+        </sort>
+        <sort>
+          <fileset dir="${new}/lib" includes="*.jar" excludes="gossamer-*.jar"/>
+        </sort>
+      </path>
+      <flattenmapper/>
     </pathconvert>
-    <zip destfile="${new}/lib/proto-google-common-protos.jar" keepcompression="true">
-      <zipfileset src="${common.protos}" includes="com/google/rpc/*.class"/>
-    </zip>
-
-    <!--
-      What the start script puts on the class path. A short verb gets a few jars only: protobuf asks for a class that is
-      nowhere, and the JVM opens every jar to find that out.
-    -->
-    <list to="agent.path">
-      <jars>
-        <fileset dir="${new}/lib" includes="*.jar"/>
-      </jars>
-    </list>
-    <list to="verbs.path">
-      <jars>
-        <fileset dir="${new}/lib" includes="gossamer-node.jar gossamer-protocol-*.jar picocli-*.jar protobuf-java-*.jar grpc-api-*.jar grpc-context-*.jar grpc-stub-*.jar grpc-protobuf-*.jar guava-*.jar failureaccess-*.jar gson-*.jar snakeyaml-engine-*.jar slf4j-api-*.jar logback-*.jar"/>
-      </jars>
-    </list>
+    <echo file="${new}/lib/agent.path" message="${class.path}${line.separator}"/>
 
     <copy todir="${new}/bin">
       <fileset dir="${module}/src/main/distribution/bin"/>
@@ -133,7 +87,27 @@
     <copy todir="${new}/config">
       <fileset dir="${module}/../config"/>
     </copy>
-    <copy file="${module}/../LICENSE" todir="${new}"/>
+    <copy todir="${new}/proto">
+      <fileset dir="${module}/../protocol/src/main/proto"/>
+    </copy>
+    <copy todir="${new}">
+      <fileset dir="${module}/.." includes="LICENSE *.md docs/** examples/**" excludes="**/target/**"/>
+    </copy>
+
+    <!-- What only packages need; the profile "fast" leaves it out. An offline build has no SBOM. -->
+    <sequential unless:true="${assembly.skipAssembly}">
+      <generate tool="CommandDocs">
+        <arg file="${new}/share"/>
+        <arg value="${version}"/>
+      </generate>
+      <available property="has.sbom" file="${sbom}"/>
+      <echo level="warning" unless:set="has.sbom">No SBOM and no third-party notices: build online before you distribute this.</echo>
+      <copy file="${sbom}" todir="${new}" if:set="has.sbom"/>
+      <generate tool="Notices" if:set="has.sbom">
+        <arg file="${new}"/>
+        <arg file="${module}/src/main/page/vendor/licences.txt"/>
+      </generate>
+    </sequential>
 
     <!-- The start script keys its class archive by this: reading every jar at each start would cost more than it saves. -->
     <checksum algorithm="SHA-256" totalproperty="digest">

@@ -29,9 +29,7 @@ class ArchitectureTest {
     @Test
     void noPackageUsesAHigherLayer() {
         assertNoDependency(
-                (from, to) -> Layers.isWithin(to, Layers.ROOT)
-                        && !from.equals("io.gossamer.query.calls")
-                        && layerOf(to).compareTo(layerOf(from)) > 0,
+                (from, to) -> Layers.isWithin(to, Layers.ROOT) && layerOf(to).compareTo(layerOf(from)) > 0,
                 "that is a higher layer: pass the value in, publish an event, or change the package's layer in Layers");
     }
 

@@ -3,6 +3,7 @@ package io.gossamer.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Needs;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -13,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The distribution starts in the places where people put it. */
+@Tag("extended")
 class DistributionIT {
     private static final SourceTree TREE = SourceTree.ofCheckout();
     private static final Path HOME = TREE.resolve("node/target/gossamer");
@@ -205,16 +206,25 @@ class DistributionIT {
     }
 
     @Test
-    void carriesNativeCodeBesideTheJarsAndNotInThem() throws Exception {
+    void thirdPartyJarsAreTheOnesThatTestsRun() throws Exception {
+        Map<Path, Path> tested = new TreeMap<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            tested.put(Path.of(entry).getFileName(), Path.of(entry));
+        }
         try (var jars = Files.newDirectoryStream(HOME.resolve("lib"), "*.jar")) {
             for (Path jar : jars) {
-                try (ZipFile zip = new ZipFile(jar.toFile())) {
-                    assertThat(zip.stream().map(ZipEntry::getName))
-                            .as("%s", jar.getFileName())
-                            .noneMatch(name -> name.matches(".*\\.(so|dll|jnilib)"));
+                if (!jar.getFileName().toString().startsWith("gossamer-")) {
+                    assertThat(tested).containsKey(jar.getFileName());
+                    assertThat(Files.mismatch(jar, tested.get(jar.getFileName())))
+                            .as("%s", jar)
+                            .isEqualTo(-1);
                 }
             }
         }
+    }
+
+    @Test
+    void loadsNativeCodeWithoutUnpackingIt() throws Exception {
         String natives = HOME.resolve(
                         "lib/native/linux-" + ("aarch64".equals(System.getProperty("os.arch")) ? "aarch_64" : "x86_64"))
                 .toString();

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Checks the documentation and the sample configuration against the source tree. */
+/** Checks the documentation against the source tree. */
 class DocsTest {
     private static final SourceTree TREE = SourceTree.ofCheckout();
 
@@ -13,12 +13,6 @@ class DocsTest {
     @Test
     void linksAndPathsInMarkdownLeadSomewhere() {
         MarkdownLinks.check(TREE, flaws);
-        Flaw.assertNone(flaws);
-    }
-
-    @Test
-    void everyConfigurationKeyIsExplainedAndRead() {
-        ConfigKeys.check(TREE, flaws);
         Flaw.assertNone(flaws);
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /** What every test of real daemons starts from: a fresh mesh in a directory of its own, killed and removed afterwards. */
 @ExtendWith(ClusterTest.TailsOnFailure.class)
+@Tag("daemons")
 public abstract class ClusterTest {
     protected MeshProcesses mesh;
 

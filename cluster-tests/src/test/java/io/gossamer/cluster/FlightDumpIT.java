@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A recording of a real daemon, run again. */
+@Tag("extended")
 class FlightDumpIT extends ClusterTest {
     private static final String SECRET = "known to this mesh only";
 

@@ -14,9 +14,11 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bytes from strangers on both UDP ports of a live daemon: counted and dropped, no state changes, no reply grows. */
+@Tag("extended")
 class HostileDatagramsIT extends ClusterTest {
     private static final int DATAGRAMS = 3_000;
 

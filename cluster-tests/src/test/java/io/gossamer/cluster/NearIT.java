@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Estimates where nobody measures. */
+@Tag("extended")
 class NearIT extends ClusterTest {
     /** So few links a node that some pairs of seven are measured by nobody. */
     private static final Map<String, String> FEW_LINKS = Map.of(

@@ -20,7 +20,8 @@ public final class CoordinateBench {
         System.out.printf("%-16s %8s %8s %8s %8s%n", "network", "median", "p90", "mean", "limit");
         for (NetworkModel model : NetworkModel.values()) {
             double[] errors = LongStream.range(seed0, (long) seed0 + seeds)
-                    .mapToObj(seed -> CoordinateMesh.of(model, seed).run(windows).errors())
+                    .mapToObj(
+                            seed -> CoordinateMesh.of(model, seed).run(windows).errors())
                     .flatMapToDouble(Arrays::stream)
                     .sorted()
                     .toArray();

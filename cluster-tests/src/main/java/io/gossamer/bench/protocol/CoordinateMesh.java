@@ -73,7 +73,7 @@ final class CoordinateMesh {
 
     double medianError() {
         double[] errors = errors();
-return errors[errors.length / 2];
+        return errors[errors.length / 2];
     }
 
     private List<Coordinate> published() {

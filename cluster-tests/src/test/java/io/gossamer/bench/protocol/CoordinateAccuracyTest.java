@@ -18,8 +18,12 @@ class CoordinateAccuracyTest {
     @EnumSource(NetworkModel.class)
     void estimatesConvergeAndStayAccurate(NetworkModel model) {
         CoordinateMesh mesh = CoordinateMesh.of(model, 1);
-        assertThat(mesh.run(HALF_HOUR_WINDOWS).medianError()).as("after half an hour").isLessThan(model.medianErrorMax());
-        assertThat(mesh.run(3 * HALF_HOUR_WINDOWS).medianError()).as("after two hours").isLessThan(model.medianErrorMax());
+        assertThat(mesh.run(HALF_HOUR_WINDOWS).medianError())
+                .as("after half an hour")
+                .isLessThan(model.medianErrorMax());
+        assertThat(mesh.run(3 * HALF_HOUR_WINDOWS).medianError())
+                .as("after two hours")
+                .isLessThan(model.medianErrorMax());
     }
 
     @Test
@@ -35,7 +39,8 @@ class CoordinateAccuracyTest {
         Coordinate remote = mesh.nodes().get(0).place();
         assertThat(remote.height()).isGreaterThan(0.3);
         for (int peer = 1; peer < rtts.length; peer++) {
-            assertThat(remote.secondsTo(mesh.nodes().get(peer).place()) / rtts[0][peer]).isBetween(0.9, 1.1);
+            assertThat(remote.secondsTo(mesh.nodes().get(peer).place()) / rtts[0][peer])
+                    .isBetween(0.9, 1.1);
         }
     }
 
@@ -51,7 +56,8 @@ class CoordinateAccuracyTest {
 
         mesh.run(4 * HALF_HOUR_WINDOWS);
 
-        assertThat(mesh.nodes()).allSatisfy(node -> assertThat(node.place().vector()[0]).isLessThan(2.7));
+        assertThat(mesh.nodes())
+                .allSatisfy(node -> assertThat(node.place().vector()[0]).isLessThan(2.7));
     }
 
     @Test

@@ -6,10 +6,12 @@ import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Command;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A mesh on hosts that have only one of the two address families. */
 @NeedsRoot
+@Tag("extended")
 class AddressFamilyIT {
     @Test
     void aMeshFormsWhereThereIsNoIpv4() throws Exception {

@@ -3,10 +3,12 @@ package io.gossamer.cluster.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Command;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code gossamer demo} from its first step to its last, where all that may be missing is missing at once. */
 @NeedsRoot
+@Tag("extended")
 class BareDemoIT {
     private static final String SETUP = """
             ip addr del 127.0.0.1/8 dev lo

@@ -7,10 +7,12 @@ import io.gossamer.cluster.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code gossamer agent} without a word more, on hosts where little is as one is used to. */
 @NeedsRoot
+@Tag("extended")
 class BareHostIT {
     /** Where a daemon without any setting would keep its state is not the host's own. */
     private static final String NO_STATE = """

@@ -21,12 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories on disks of their own that have no byte left: at the start, and in the middle of the work. */
 @NeedsRoot
+@Tag("extended")
 class FullDiskIT extends ClusterTest {
     private static final Map<String, String> SETTINGS = Map.of(
             "history.disk_free_min",

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ctrl-C in the middle of the demo leaves neither a process nor a file. */
+@Tag("extended")
 class InterruptedDemoIT {
     private Path directory;
     private Path output;

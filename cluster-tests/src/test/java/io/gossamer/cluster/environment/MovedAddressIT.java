@@ -7,11 +7,13 @@ import io.gossamer.cluster.Command;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A host that gets another address while its daemon runs, as by DHCP: two hosts, and a cable between them. */
 @NeedsRoot
+@Tag("extended")
 class MovedAddressIT {
     enum Family {
         IPV4("10.77.0.", "/24", ""),

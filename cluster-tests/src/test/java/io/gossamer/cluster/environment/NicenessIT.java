@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** What a daemon's threads ask of the scheduler, as the system sees it. */
 @EnabledOnOs(OS.LINUX)
+@Tag("extended")
 class NicenessIT extends ClusterTest {
     /** Bit of CAP_SYS_NICE in capabilities(7). */
     private static final int SYS_NICE = 23;

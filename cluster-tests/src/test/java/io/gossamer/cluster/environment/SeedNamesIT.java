@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeds given as names: several addresses behind one, some of them dead; and a name that comes later than the daemon. */
 @NeedsRoot
+@Tag("extended")
 class SeedNamesIT {
     private static final Path HOSTS = Path.of("/mnt/etc/hosts");
 

@@ -13,9 +13,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A disk image that was cloned: two daemons of one identity in one mesh. */
+@Tag("extended")
 class CopiedIdentityIT extends ClusterTest {
     private static final String WAY_OUT = "gossamer identity reset";
 

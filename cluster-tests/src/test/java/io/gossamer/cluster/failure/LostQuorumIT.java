@@ -10,9 +10,11 @@ import io.gossamer.cluster.Witness;
 import io.gossamer.proto.Alert;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two of three voters lost for good: what a person is told, and the way back. */
+@Tag("extended")
 class LostQuorumIT extends ClusterTest {
     @Test
     void recoverGivesTheSurvivorItsAlertsBackAndTheWipedOnesReturnAsNewPeers() throws Exception {

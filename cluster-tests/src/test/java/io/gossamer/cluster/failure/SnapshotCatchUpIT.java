@@ -45,7 +45,8 @@ class SnapshotCatchUpIT extends ClusterTest {
         filler.overflowLog();
 
         surviveOutageAndCatchUp(voter, 75_000_000);
-        awaitCatchUp(mesh.add("observer", List.of(voter.gossipAddress()), Map.of()).start());
+        awaitCatchUp(
+                mesh.add("observer", List.of(voter.gossipAddress()), Map.of()).start());
     }
 
     private DaemonProcess startMeshAndKillAVoter(String javaOptions) throws IOException {

@@ -48,11 +48,15 @@ final class StateFiller {
     void fillOtherTables() {
         for (int i = 0; i < LIMITS.departuresMax(); i++) {
             propose(Command.newBuilder()
-                    .setDeparture(DepartureRecord.newBuilder().setNode(nodeId(i)).setBy(PADDING)));
+                    .setDeparture(
+                            DepartureRecord.newBuilder().setNode(nodeId(i)).setBy(PADDING)));
         }
         for (int i = 0; i < LIMITS.drainsMax(); i++) {
             propose(Command.newBuilder()
-                    .setDrain(DrainRecord.newBuilder().setNode(nodeId(i)).setBy(PADDING).setForNanos(DAY_NANOS)));
+                    .setDrain(DrainRecord.newBuilder()
+                            .setNode(nodeId(i))
+                            .setBy(PADDING)
+                            .setForNanos(DAY_NANOS)));
         }
         for (int i = 0; i < LIMITS.targetsMax(); i++) {
             propose(Command.newBuilder()
@@ -76,10 +80,12 @@ final class StateFiller {
                 .setKey("%032x".formatted(number))
                 .setPhase(AlertPhase.PHASE_FIRING)
                 .addEvidence(EvidenceRecord.newBuilder().setStatement("x".repeat(LIMITS.recordBytesMax() - 600)));
-        AlertChanges.Builder changes = AlertChanges.newBuilder().addChanges(AlertChange.newBuilder().setAfter(alert));
+        AlertChanges.Builder changes =
+                AlertChanges.newBuilder().addChanges(AlertChange.newBuilder().setAfter(alert));
         if (resolved) {
-            changes.addChanges(
-                    AlertChange.newBuilder().setExpectedRevision(1).setAfter(alert.setPhase(AlertPhase.PHASE_RESOLVED)));
+            changes.addChanges(AlertChange.newBuilder()
+                    .setExpectedRevision(1)
+                    .setAfter(alert.setPhase(AlertPhase.PHASE_RESOLVED)));
         }
         propose(Command.newBuilder().setAlerts(changes));
     }
@@ -87,7 +93,8 @@ final class StateFiller {
     /** Appends 18 MB that change nothing, which is enough to trigger a snapshot and purge the log before it. */
     void overflowLog() {
         for (int i = 0; i < 450; i++) {
-            propose(Command.newBuilder().setExpireSilence(ExpireSilenceAction.newBuilder().setId("x".repeat(40_000))));
+            propose(Command.newBuilder()
+                    .setExpireSilence(ExpireSilenceAction.newBuilder().setId("x".repeat(40_000))));
         }
     }
 
@@ -100,7 +107,8 @@ final class StateFiller {
                 .setCommand(command.setVersion(ControlState.VERSION).build().toByteString())
                 .build();
         Await.until("a command is committed", 60, () -> {
-            boolean accepted = ConsensusGrpc.newBlockingStub(voters.get(leaderGuess).api().getChannel())
+            boolean accepted = ConsensusGrpc.newBlockingStub(
+                            voters.get(leaderGuess).api().getChannel())
                     .withDeadlineAfter(10, TimeUnit.SECONDS)
                     .propose(request)
                     .getAccepted();

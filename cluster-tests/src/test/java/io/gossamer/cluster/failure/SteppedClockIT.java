@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The wall clock of one host steps: whatever of the daemon asks the C library for it, the JVM and Ratis too, gets the stepped
  * one, while the monotonic clock goes on. libfaketime cannot do that: it stands in every timed wait of the JVM, too.
  */
+@Tag("extended")
 class SteppedClockIT extends ClusterTest {
     private static final Duration STEP = Duration.ofHours(1);
     private static final Map<String, String> SETTINGS = Map.of("probe.window", "2s", "probe.period", "200ms");

@@ -11,9 +11,11 @@ import io.gossamer.proto.AlertState;
 import io.gossamer.proto.MemberState;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that said it stops pages nobody, unless it stays away. */
+@Tag("extended")
 class StopGraceIT extends ClusterTest {
     private static final double GRACE_SECONDS = 10;
     private static final Map<String, String> SETTINGS = Map.of("membership.stop_grace", (int) GRACE_SECONDS + "s");

@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** STAMP with an implementation that knows nothing of this one, both ways. */
 @NeedsScapy
+@Tag("extended")
 class ScapyStampIT extends ClusterTest {
     private static final Path SCRIPT =
             Path.of("src/test/resources/stamp/scapy_stamp.py").toAbsolutePath();

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page of one of five real daemons, in a real browser: what somebody on call sees and does. */
 @NeedsBrowser
+@Tag("extended")
 class PageIT extends ClusterTest {
     /** A verdict of the page is due so long after the kill. */
     private static final double VERDICT_SECONDS_MAX = 6;

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the page says of squares that have something in common: its own function, in the browser that it is written for. */
 @NeedsBrowser
+@Tag("extended")
 class PatternsIT extends ClusterTest {
     /** Six nodes in two zones that all measure each other; then what is said of some links: [from, to, state, values]. */
     private static final String SENTENCES = """

@@ -8,10 +8,12 @@ import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.proto.StatusRequest;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One of the page's questions is refused, as it may be when a mesh is in trouble, and the others are answered. */
 @NeedsBrowser
+@Tag("extended")
 class RefusedPartIT extends ClusterTest {
     private static final String REFUSE_ALERTS = """
             const ask = window.fetch;

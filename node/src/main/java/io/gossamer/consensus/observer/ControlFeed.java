@@ -1,7 +1,7 @@
 package io.gossamer.consensus.observer;
 
-import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.gossamer.consensus.AppliedState;
 import io.gossamer.consensus.GroupHeader;
 import io.gossamer.model.NodeId;
@@ -156,7 +156,9 @@ public final class ControlFeed {
             return sendMissing(reader, now);
         }
         synchronized (snapshotLock) {
-            long unsent = readers.keySet().stream().mapToLong(other -> other.unsentSnapshotBytes).sum();
+            long unsent = readers.keySet().stream()
+                    .mapToLong(other -> other.unsentSnapshotBytes)
+                    .sum();
             return unsent < UNSENT_SNAPSHOT_BYTES_MAX && sendMissing(reader, now);
         }
     }
@@ -166,7 +168,9 @@ public final class ControlFeed {
         ControlUpdate.Builder update = now.toUpdate();
         missing.snapshot().ifPresent(state -> {
             reader.unsentSnapshotBytes = state.length;
-            reader.out.onNext(update.setIndex(missing.index()).setSnapshot(UnsafeByteOperations.unsafeWrap(state)).build());
+            reader.out.onNext(update.setIndex(missing.index())
+                    .setSnapshot(UnsafeByteOperations.unsafeWrap(state))
+                    .build());
         });
         for (AppliedState.Applied command : missing.commands()) {
             reader.out.onNext(update.setIndex(command.index())
@@ -183,7 +187,7 @@ public final class ControlFeed {
         private final ServerCallStreamObserver<ControlUpdate> out;
         private final NodeId group;
         private long has;
-private volatile int unsentSnapshotBytes;
+        private volatile int unsentSnapshotBytes;
 
         Reader(ServerCallStreamObserver<ControlUpdate> out, NodeId group, long has) {
             this.out = out;

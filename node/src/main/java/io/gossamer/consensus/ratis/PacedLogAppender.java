@@ -38,7 +38,8 @@ final class PacedLogAppender extends GrpcLogAppender {
         if (snapshot == null || snapshotDeferred) {
             return null;
         }
-        long bytes = snapshot.getFiles().stream().mapToLong(FileInfo::getFileSize).sum();
+        long bytes =
+                snapshot.getFiles().stream().mapToLong(FileInfo::getFileSize).sum();
         nextTransferNanos = nowNanos + Math.min(CHUNK_RETENTION_NANOS, bytes * PAUSE_NANOS_PER_BYTE);
         return snapshot;
     }

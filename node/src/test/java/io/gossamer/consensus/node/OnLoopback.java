@@ -1,9 +1,9 @@
 package io.gossamer.consensus.node;
 
-import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test with a mesh of its own on loopback, whose hosts end with it. */

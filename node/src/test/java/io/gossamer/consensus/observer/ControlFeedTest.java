@@ -75,7 +75,7 @@ class ControlFeedTest {
         private final List<ControlUpdate> updates = new ArrayList<>();
         private boolean isBroken;
         private boolean failed;
-private boolean snapshotQueued;
+        private boolean snapshotQueued;
 
         @Override
         public void onNext(ControlUpdate update) {
@@ -83,7 +83,7 @@ private boolean snapshotQueued;
                 throw new IllegalStateException("call is closed");
             }
             updates.add(update);
-snapshotQueued |= update.hasSnapshot();
+            snapshotQueued |= update.hasSnapshot();
         }
 
         @Override
