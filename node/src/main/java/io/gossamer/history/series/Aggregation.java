@@ -1,0 +1,105 @@
+package io.gossamer.history.series;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.AggregateGroup;
+import io.gossamer.proto.AggregateReply;
+import io.gossamer.proto.AggregateRequest;
+import io.gossamer.proto.SeriesEnd;
+import io.gossamer.storage.archive.TieredHistory;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers one {@link AggregateRequest}. */
+public final class Aggregation {
+    private static final int STEPS_MAX = 2000;
+    private static final long HEAP_BYTES_MAX = 10 << 20;
+    private static final String NONE = "(none)";
+
+    private record Key(String from, String to) {}
+
+    private Aggregation() {}
+
+    /** Blocks. Throws IllegalArgumentException for an invalid request or a result that is too large. */
+    public static AggregateReply run(ArchiveNodes nodes, AggregateRequest request, long nowMillis) {
+        TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(1), nowMillis)
+                .wholeWindows();
+        boolean keepsSteps = !request.getStep().isEmpty();
+        long step = keepsSteps
+                ? TimeRange.parseStep(request.getStep())
+                : Math.max(TieredHistory.HOUR_MILLIS, range.chartStepMillis());
+        if (range.steps(step) > STEPS_MAX) {
+            throw new IllegalArgumentException(
+                    "the range has more than " + STEPS_MAX + " steps: use a longer step, or `gossamer export`");
+        }
+        Function<SeriesEnd, String> label = grouping(request.getBy());
+        MeshScan scan = new MeshScan(
+                nodes,
+                new MeshScan.Query(
+                        range,
+                        step,
+                        EndSelector.parse(request.getFrom()),
+                        EndSelector.parse(request.getTo()),
+                        !request.getTargets(),
+                        request.getTargets()));
+        Map<Key, SeriesGroup> groups =
+                new TreeMap<>(Comparator.comparing(Key::from).thenComparing(Key::to));
+        AtomicLong heapBytes = new AtomicLong();
+        scan.run((from, slice) -> {
+            SeriesEnd to = slice.getTo();
+            SeriesGroup group = groups.computeIfAbsent(
+                    new Key(label.apply(from), to.getTarget() ? to.getName() : label.apply(to)),
+                    key -> new SeriesGroup(range, step, keepsSteps));
+            long before = group.links() == 0 ? 0 : group.heapBytes();
+            group.add(from, slice);
+            if (heapBytes.addAndGet(group.heapBytes() - before) > HEAP_BYTES_MAX) {
+                throw new IllegalArgumentException(
+                        "the result is too large: select fewer nodes, use a longer step, or use `gossamer export`");
+            }
+        });
+        AggregateReply.Builder reply = AggregateReply.newBuilder()
+                .setStart(Timestamps.fromMillis(range.startMillis()))
+                .setEnd(Timestamps.fromMillis(range.endMillis()))
+                .addAllUnreached(scan.unreached());
+        List<String> missing = request.getTargets()
+                ? List.of()
+                : scan.missing().stream().map(label).toList();
+        groups.forEach((key, group) -> {
+            missing.stream().filter(key.from::equals).forEach(node -> group.addMissingNode());
+            reply.addGroups(AggregateGroup.newBuilder()
+                    .setFrom(key.from)
+                    .setTo(key.to)
+                    .setLinks(group.links())
+                    .setTotal(group.total())
+                    .addAllPoints(group.steps(false)));
+        });
+        return reply.build();
+    }
+
+    private static Function<SeriesEnd, String> grouping(String by) {
+        if (by.matches("tag=[^=]+")) {
+            return end -> end.getTagsOrDefault(by.substring("tag=".length()), NONE);
+        }
+        return switch (by) {
+            case "", "zone" -> end -> zone(end, 3);
+            case "site" -> end -> zone(end, 2);
+            case "region" -> end -> zone(end, 1);
+            case "node" -> SeriesEnd::getName;
+            case "all" -> end -> "all";
+            default -> throw new IllegalArgumentException("by must be zone, site, region, node, tag=KEY or all");
+        };
+    }
+
+    /** The first levels of a node's zone. */
+    public static String zone(SeriesEnd end, int levels) {
+        return end.getZone().isEmpty()
+                ? NONE
+                : Stream.of(end.getZone().split("/", -1)).limit(levels).collect(Collectors.joining("/"));
+    }
+}
