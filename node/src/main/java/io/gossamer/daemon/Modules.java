@@ -36,6 +36,7 @@ import io.gossamer.status.EventsModule;
 import io.gossamer.status.SelfHealthModule;
 import io.gossamer.status.StatusModule;
 import io.gossamer.time.Clock;
+import io.gossamer.tracing.TracingModule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +101,7 @@ final class Modules implements AutoCloseable {
 
         LinksModule links = add(new LinksModule(context, membership, replication, store.spool(), store::onDisk));
         add(new InstrumentModule(context, membership, replication, links));
+        add(new TracingModule(context, membership, registry.metrics().meters()));
         add(new PathsModule(context, membership, links));
 
         AlertingModule alerting = add(new AlertingModule(context, membership, replication, links));

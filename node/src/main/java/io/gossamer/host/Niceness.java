@@ -85,6 +85,7 @@ public final class Niceness {
     public static void placeVirtualMachine() {
         set(COLLECTOR, AHEAD);
         set(COMPILERS, BEHIND);
+        set("C2 CompilerThre", BEHIND);
     }
 
     /** By the name that the system knows: not all threads of this process are made by us. */

@@ -63,11 +63,12 @@ public final class HttpRoutes {
         return List.copyOf(routes.values());
     }
 
-    /** A table of only the routes that need this permission. */
+    /** A table of only the routes that need this permission, and CORS preflights. */
     public HttpRoutes only(Permission permission) {
         HttpRoutes subset = new HttpRoutes();
         routes.values().stream()
-                .filter(route -> route.permission() == permission)
+                .filter(route ->
+                        route.permission() == permission || route.method().equals(HttpMethod.OPTIONS))
                 .forEach(subset::put);
         return subset;
     }

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * loops and a small executor, with limits on everything a client can make it hold.
  */
 public final class GrpcServer implements AutoCloseable {
-    static final int MESSAGE_BYTES_MAX = 4 * 1024 * 1024;
+    static final int MESSAGE_BYTES_MAX = 16 * 1024 * 1024;
     static final int METADATA_BYTES_MAX = 8 * 1024;
     static final int CALLS_PER_CONNECTION_MAX = 64;
     static final int FLOW_WINDOW_BYTES = 256 * 1024;

@@ -9,7 +9,15 @@ public final class DecodeBudget {
 
     static final int ELEMENTS_MAX = 1_500_000;
 
-    private int remaining = ELEMENTS_MAX;
+    private int remaining;
+
+    DecodeBudget() {
+        this(ELEMENTS_MAX);
+    }
+
+    DecodeBudget(int elements) {
+        remaining = elements;
+    }
 
     void spend(int elements) throws TooLargeException {
         remaining -= elements;

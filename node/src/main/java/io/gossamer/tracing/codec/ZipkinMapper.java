@@ -25,10 +25,6 @@ import zipkin2.Endpoint;
 public final class ZipkinMapper {
     private static final InstrumentationScope SCOPE =
             InstrumentationScope.newBuilder().setName(Origin.ZIPKIN_SCOPE).build();
-    private static final Status ERROR =
-            Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR).build();
-    private static final KeyValue SHARED = Attributes.of(Attributes.SHARED, true);
-    private static final KeyValue DEBUG = Attributes.of(Attributes.DEBUG, true);
     private static final Endpoint NO_ENDPOINT = Endpoint.newBuilder().build();
 
     private ZipkinMapper() {}
@@ -37,10 +33,10 @@ public final class ZipkinMapper {
         Map<Endpoint, Origin> origins = new HashMap<>();
         List<SpanRecord> records = new ArrayList<>(spans.size());
         for (zipkin2.Span span : spans) {
-            records.add(new SpanRecord(
+            records.add(toOtlp(
+                    span,
                     origins.computeIfAbsent(
-                            Objects.requireNonNullElse(span.localEndpoint(), NO_ENDPOINT), ZipkinMapper::origin),
-                    toOtlp(span)));
+                            Objects.requireNonNullElse(span.localEndpoint(), NO_ENDPOINT), ZipkinMapper::origin)));
         }
         return records;
     }
@@ -167,48 +163,25 @@ public final class ZipkinMapper {
         return attributes;
     }
 
-    private static Span toOtlp(zipkin2.Span span) {
-        long start = nanos(span.timestampAsLong());
-        Span.Builder result = Span.newBuilder()
+    private static SpanRecord toOtlp(zipkin2.Span span, Origin origin) {
+        ZipkinSpanBuilder result = new ZipkinSpanBuilder();
+        result.span
                 .setTraceId(TraceId.parse(span.traceId()).bytes())
                 .setSpanId(id(span.id()))
-                .setParentSpanId(id(span.parentId()))
-                .setName(Objects.requireNonNullElse(span.name(), ""))
-                .setStartTimeUnixNano(start)
-                .setEndTimeUnixNano(start + nanos(span.durationAsLong()));
-        if (span.kind() != null) {
-            result.setKind(
-                    switch (span.kind()) {
-                        case CLIENT -> Span.SpanKind.SPAN_KIND_CLIENT;
-                        case SERVER -> Span.SpanKind.SPAN_KIND_SERVER;
-                        case PRODUCER -> Span.SpanKind.SPAN_KIND_PRODUCER;
-                        case CONSUMER -> Span.SpanKind.SPAN_KIND_CONSUMER;
-                    });
-        }
-        if (span.remoteEndpoint() != null) {
-            result.addAllAttributes(remoteAttributes(span.remoteEndpoint()));
-        }
-        span.tags().forEach((key, value) -> result.addAttributes(Attributes.of(key, value)));
-        if (span.tags().containsKey("error")) {
-            result.setStatus(ERROR);
-        }
-        if (Objects.equals(span.debug(), true)) {
-            result.addAttributes(DEBUG);
-        }
-        if (Objects.equals(span.shared(), true)) {
-            result.addAttributes(SHARED);
-        }
+                .setParentSpanId(id(span.parentId()));
+        result.name(Objects.requireNonNullElse(span.name(), ""));
+        result.kind(Objects.toString(span.kind(), ""));
+        result.origin = origin;
+        result.remote = remoteAttributes(Objects.requireNonNullElse(span.remoteEndpoint(), NO_ENDPOINT));
+        result.timestampMicros = span.timestampAsLong();
+        result.durationMicros = span.durationAsLong();
+        result.shared = Objects.equals(span.shared(), true);
+        result.debug = Objects.equals(span.debug(), true);
+        span.tags().forEach((key, value) -> result.tag(Attributes.of(key, value)));
         for (Annotation annotation : span.annotations()) {
-            result.addEvents(Span.Event.newBuilder()
-                    .setTimeUnixNano(nanos(annotation.timestamp()))
-                    .setName(annotation.value()));
+            result.annotation(annotation.timestamp(), annotation.value());
         }
         return result.build();
-    }
-
-    /** Saturates, so that an absurd time is rejected later instead of wrapping into a plausible one. */
-    static long nanos(long micros) {
-        return Math.max(0, Math.min(micros, Long.MAX_VALUE / 2000)) * 1000;
     }
 
     private static ByteString id(@Nullable String hex) {

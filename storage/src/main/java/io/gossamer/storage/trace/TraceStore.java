@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gossamer.storage.database.Quarantine;
 import io.gossamer.storage.database.StorageException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,7 +99,10 @@ public final class TraceStore implements AutoCloseable {
                 return openOnce(directory, limits, wallMillis);
             }
         } catch (IOException e) {
-            throw new StorageException("Cannot open the trace store in " + directory + ": " + e.getMessage(), e);
+            throw new StorageException(
+                    "Cannot open the trace store in " + directory + ": "
+                            + (e instanceof FileSystemException ? e : e.getMessage()),
+                    e);
         }
     }
 
@@ -192,6 +196,15 @@ public final class TraceStore implements AutoCloseable {
                 }
             }));
         }
+    }
+
+    /** Whether either tier has a span or log entry of the trace. */
+    public boolean contains(TraceId trace) throws StorageException {
+        AtomicBoolean found = new AtomicBoolean();
+        for (Tier tier : Tier.values()) {
+            run(() -> forEachRow(log(tier), Set.of(trace), row -> found.set(true)));
+        }
+        return found.get();
     }
 
     /** Deletes all spans and logs. */
@@ -337,9 +350,13 @@ public final class TraceStore implements AutoCloseable {
                 records, next, position != 0 && segmentOf(position) < log(tier).firstId());
     }
 
-    /** Visits the spans of at most one segment from a position, and returns the next position: the same one at the end. */
-    public long follow(Tier tier, long position, Consumer<SpanSummary> visitor) throws StorageException {
+    /** Visits the spans, and the trace ids of spans and logs, in at most one segment from a position, and returns the next position: the same one at the end. */
+    public long follow(Tier tier, long position, Consumer<TraceId> traces, Consumer<SpanSummary> visitor)
+            throws StorageException {
         return call(() -> follow(log(tier), position, SegmentBuilder.ROWS_MAX, row -> {
+            if (!row.traceId().isZero()) {
+                traces.accept(row.traceId());
+            }
             if (!row.isLog()) {
                 visitor.accept(row);
             }

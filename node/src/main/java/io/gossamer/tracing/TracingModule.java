@@ -1,0 +1,247 @@
+package io.gossamer.tracing;
+
+import io.gossamer.api.Permission;
+import io.gossamer.host.Niceness;
+import io.gossamer.membership.MembershipModule;
+import io.gossamer.module.NodeContext;
+import io.gossamer.module.NodeModule;
+import io.gossamer.module.Registry;
+import io.gossamer.proto.IngestStatusReply;
+import io.gossamer.proto.TraceIngestGrpc;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.StoreLimits;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.clean.SpanProcessor;
+import io.gossamer.tracing.config.TracingConfig;
+import io.gossamer.tracing.ingest.GrpcReceiver;
+import io.gossamer.tracing.ingest.HttpReceiver;
+import io.gossamer.tracing.ingest.IngestCounters;
+import io.gossamer.tracing.ingest.IngestGate;
+import io.gossamer.tracing.ingest.IngestPipeline;
+import io.gossamer.tracing.ingest.IngestQueue;
+import io.gossamer.tracing.ingest.StoreHolder;
+import io.gossamer.tracing.keep.CopyService;
+import io.gossamer.tracing.keep.DirectoryService;
+import io.gossamer.tracing.keep.Forwarder;
+import io.gossamer.tracing.keep.KeepDecisions;
+import io.gossamer.tracing.keep.PinService;
+import io.gossamer.tracing.keep.Sampler;
+import io.gossamer.tracing.keep.TracePeers;
+import io.gossamer.tracing.keep.TraceRouter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Receives, stores, samples and forwards application telemetry. It starts no thread and opens no store until some arrives.
+ *
+ * <p>One low-priority thread decodes and stores all requests. That bounds ingest to one core and to one decoded request in memory.
+ */
+public final class TracingModule implements NodeModule {
+    private static final Logger LOG = LoggerFactory.getLogger(TracingModule.class);
+    private static final long QUEUE_BYTES = 40L << 20;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private interface StoreTask {
+        void run(TraceStore store) throws StorageException;
+    }
+
+    private final NodeContext context;
+    private final MeterRegistry meters;
+    private final ExecutorService ingestThread = Executors.newSingleThreadExecutor(Niceness.threads("gossamer-ingest"));
+    /** Copying and forwarding may each wait for the network without delaying the log sync. */
+    private final ScheduledExecutorService upkeepThreads =
+            Executors.newScheduledThreadPool(4, Niceness.threads("gossamer-tracing"));
+
+    private final CompletableFuture<Void> storeUsed = new CompletableFuture<>();
+    private final AtomicLong diskBytes = new AtomicLong();
+    private final long diskBudgetBytes;
+    private final StoreHolder stores;
+    private final IngestGate gate;
+    private final TracePeers peers;
+    private final TraceRouter router;
+    private final DirectoryService directory;
+    private final Sampler sampler;
+    private final CopyService copies;
+    private final Forwarder forwarder;
+
+    public TracingModule(NodeContext context, MembershipModule membership, MeterRegistry meters) {
+        this.meters = meters;
+        this.context = context;
+        Supplier<TracingConfig> config = () -> context.config().section(TracingConfig.SECTION);
+        KeepDecisions decisions = new KeepDecisions();
+        diskBudgetBytes = config.get().limits().diskBytes();
+        stores = new StoreHolder(
+                context.dataDirectory().resolve("traces"),
+                this::limits,
+                context.clock(),
+                () -> storeUsed.complete(null));
+        gate = new IngestGate(config, stores, new IngestQueue(QUEUE_BYTES, ingestThread), new IngestCounters(meters));
+        peers = new TracePeers(membership);
+        router = new TraceRouter(context.self().toString(), decisions::add);
+        directory = new DirectoryService(context.self().toString(), router, peers, config, context.clock());
+        sampler = new Sampler(router, decisions, config, context.clock(), meters);
+        copies = new CopyService(peers, gate, context.clock());
+        forwarder = new Forwarder(config, context.clock(), meters);
+    }
+
+    /**
+     * Returns the store, or nothing if this node never received telemetry. Ask again for each query, since a failed store is replaced.
+     * May block; throws {@link CallFailure} if there is a store that cannot be opened.
+     */
+    public Optional<TraceStore> store() {
+        return stores.query(store -> store);
+    }
+
+    /** Keeps traces beyond normal retention on all nodes, within the rate limit of the reason. Does not block. */
+    public void keep(Collection<TraceId> traces, String reason) {
+        directory.refresh();
+        sampler.select(traces, reason);
+    }
+
+    /** Returns the names of the nodes that hold a trace, or nothing if all nodes must be asked. Blocks for up to a second. */
+    public Optional<Set<String>> holders(TraceId trace) {
+        return directory.holders(trace);
+    }
+
+    @Override
+    public void register(Registry registry) {
+        IngestPipeline pipeline = new IngestPipeline(
+                gate.config(), stores, gate.counters(), context.plugins().load(SpanProcessor.class), context.clock());
+        new HttpReceiver(gate, pipeline, context.config().api().allowedOrigins()).register(registry.http());
+        new GrpcReceiver(gate, pipeline, context.scheduler().apiLoop()).register(registry.rpcs());
+        new PinService(peers, stores, context.scheduler().readers()).register(registry.rpcs());
+        directory.register(registry.rpcs());
+        copies.register(registry.rpcs());
+        registry.rpcs()
+                .async(
+                        TraceIngestGrpc.getIngestStatusMethod(),
+                        Permission.READ,
+                        (request, caller) -> context.scheduler().readers().submit(this::status));
+        registry.addProblems(this::problems);
+        if (config().standardPorts()) {
+            addPort(registry, Registry.Protocol.GRPC, 4317);
+            addPort(registry, Registry.Protocol.HTTP, 4318);
+            addPort(registry, Registry.Protocol.HTTP, 9411);
+        }
+        Gauge.builder("gossamer.tracing.disk.bytes", diskBytes::get)
+                .description("Size of the trace store")
+                .register(meters);
+        Gauge.builder("gossamer.tracing.queue.bytes", gate.queue()::heldBytes)
+                .description("Memory held by admitted telemetry requests")
+                .register(meters);
+        FunctionCounter.builder("gossamer.tracing.notices.dropped", router, TraceRouter::dropped)
+                .description("Keep and directory notices lost to full queues")
+                .register(meters);
+    }
+
+    /** SDKs send to localhost by default, so a node that is bound to one other address listens on loopback too. */
+    private void addPort(Registry registry, Registry.Protocol protocol, int port) {
+        Optional<String> bind = context.config().network().bind();
+        registry.addPort(new Registry.ExtraPort(protocol, bind, port, Permission.INGEST, "tracing.standard_ports"));
+        if (bind.map(host -> new InetSocketAddress(host, port).getAddress())
+                .filter(address -> !address.isLoopbackAddress() && !address.isAnyLocalAddress())
+                .isPresent()) {
+            registry.addPort(new Registry.ExtraPort(
+                    protocol, Optional.of("127.0.0.1"), port, Permission.INGEST, "tracing.standard_ports"));
+        }
+    }
+
+    @Override
+    public void start() {
+        context.scheduler().every(SECOND, "trace notices", directory::deliver);
+        storeUsed.thenRun(this::startUpkeep);
+        if (stores.isUsed()) {
+            storeUsed.complete(null);
+        }
+    }
+
+    private void startUpkeep() {
+        directory.refresh();
+        repeat(SECOND, "Trace log sync", TraceStore::sync);
+        repeat(SECOND, "Trace sampling", sampler::run);
+        repeat(SECOND, "Copying kept traces", copies::run);
+        repeat(SECOND, "Span forwarding", forwarder::run);
+        repeat(Duration.ofSeconds(3), "Trace retention", store -> {
+            store.maintain(limits());
+            diskBytes.set(store.usage().diskBytes());
+        });
+    }
+
+    private void repeat(Duration period, String name, StoreTask task) {
+        AtomicBoolean failing = new AtomicBoolean();
+        context.scheduler().every(upkeepThreads, period, name, () -> {
+            try {
+                task.run(stores.get());
+                failing.set(false);
+            } catch (StorageException e) {
+                if (!upkeepThreads.isShutdown() && stores.problem().isEmpty() && !failing.getAndSet(true)) {
+                    LOG.warn("{} failed and will be retried: {}", name, e.getMessage());
+                }
+            }
+        });
+    }
+
+    private IngestStatusReply status() {
+        IngestStatusReply.Builder status = IngestStatusReply.newBuilder()
+                .setNode(context.config().node().name())
+                .setDiskBudgetBytes(diskBudgetBytes)
+                .addAllProblems(problems());
+        gate.counters().addTo(status);
+        stores.query(TraceStore::usage).ifPresent(usage -> {
+            status.setDiskBytes(usage.diskBytes())
+                    .setSpans(usage.spans())
+                    .setLogs(usage.logs())
+                    .setKeptSpans(usage.keptSpans());
+            if (usage.oldestMillis() > 0) {
+                status.getOldestReceivedBuilder().setSeconds(usage.oldestMillis() / 1000);
+            }
+        });
+        config().forward()
+                .ifPresent(target -> status.setForwardBacklog(
+                        stores.query(store -> Forwarder.backlog(store, target)).orElse(0L)));
+        return status.build();
+    }
+
+    private List<String> problems() {
+        return Stream.of(stores.problem(), copies.problem(), forwarder.problem())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private TracingConfig config() {
+        return context.config().section(TracingConfig.SECTION);
+    }
+
+    /** The disk budget sizes the store's buffers, so it changes only with a restart. */
+    private StoreLimits limits() {
+        StoreLimits wanted = config().limits();
+        return new StoreLimits(
+                wanted.retention(), wanted.keptRetention(), diskBudgetBytes, wanted.freeBytesMin(), wanted.seriesMax());
+    }
+
+    @Override
+    public void close() {
+        ingestThread.shutdownNow();
+        upkeepThreads.shutdownNow();
+        forwarder.close();
+        stores.close();
+    }
+}

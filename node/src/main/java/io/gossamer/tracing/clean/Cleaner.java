@@ -1,0 +1,157 @@
+package io.gossamer.tracing.clean;
+
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.SpanRecord;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a batch through validation, plug-ins, redaction and truncation, in that order. Confined to the ingest thread. */
+public final class Cleaner {
+    /** The reason of a span that a plug-in dropped on purpose. */
+    public static final String FILTERED = "filtered";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
+    private static final int RECORD_BYTES_MAX = 3 << 20;
+    /** Series are listed from memory, so their descriptions must be small. */
+    private static final int SERIES_BYTES_MAX = 8 << 10;
+
+    /** Is told of every change and every rejected record. */
+    public interface Listener {
+        void repaired(String service, String reason);
+
+        void rejected(String service, String reason);
+    }
+
+    private final Scrubber scrubber;
+    private final List<SpanProcessor> plugins;
+    private final Set<Class<?>> loggedFailures = new HashSet<>();
+
+    public Cleaner(RedactionRules rules, List<SpanProcessor> plugins) {
+        this.scrubber = new Scrubber(rules);
+        this.plugins = plugins;
+    }
+
+    public List<SpanRecord> spans(List<SpanRecord> spans, long nowNanos, Listener listener) {
+        Validator validator = new Validator(nowNanos);
+        Batch batch = new Batch(listener);
+        List<SpanRecord> cleaned = new ArrayList<>(spans.size());
+        for (SpanRecord received : spans) {
+            batch.select(received.origin());
+            SpanRecord span = validator.process(received, batch);
+            for (int i = 0; span != null && i < plugins.size(); i++) {
+                span = runPlugin(plugins.get(i), span, batch);
+                span = span == null ? null : validator.process(span, batch);
+            }
+            if (span == null) {
+                listener.rejected(batch.service, batch.rejection);
+                continue;
+            }
+            span = scrubber.process(new SpanRecord(batch.select(span.origin()), span.span()), batch);
+            if (batch.fits(span.span().getSerializedSize(), RECORD_BYTES_MAX)) {
+                cleaned.add(span);
+            }
+        }
+        return cleaned;
+    }
+
+    public List<LogEntry> logs(List<LogEntry> logs, long nowNanos, Listener listener) {
+        Validator validator = new Validator(nowNanos);
+        Batch batch = new Batch(listener);
+        List<LogEntry> cleaned = new ArrayList<>(logs.size());
+        for (LogEntry received : logs) {
+            LogEntry entry = new LogEntry(
+                    batch.select(received.origin()), scrubber.scrub(validator.repair(received.log(), batch), batch));
+            if (batch.fits(entry.log().getSerializedSize(), RECORD_BYTES_MAX)) {
+                cleaned.add(entry);
+            }
+        }
+        return cleaned;
+    }
+
+    public List<MetricSample> metrics(List<MetricSample> samples, long nowNanos, Listener listener) {
+        Validator validator = new Validator(nowNanos);
+        Batch batch = new Batch(listener);
+        List<MetricSample> cleaned = new ArrayList<>(samples.size());
+        for (MetricSample sample : samples) {
+            Origin origin = batch.select(sample.origin());
+            int seriesBytes = sample.metric().getSerializedSize()
+                    + sample.attributes().stream()
+                            .mapToInt(KeyValue::getSerializedSize)
+                            .sum();
+            if (batch.fits(seriesBytes, SERIES_BYTES_MAX)
+                    && batch.fits(sample.point().getSerializedSize(), 8 * SERIES_BYTES_MAX)) {
+                cleaned.add(scrubber.scrub(validator.repair(sample, batch), origin, batch));
+            }
+        }
+        return cleaned;
+    }
+
+    private @Nullable SpanRecord runPlugin(SpanProcessor plugin, SpanRecord span, Batch batch) {
+        try {
+            return plugin.process(span, batch);
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            if (loggedFailures.add(plugin.getClass())) {
+                LOG.error(
+                        "Span processor {} failed; the spans it fails on are rejected",
+                        plugin.getClass().getName(),
+                        e);
+            }
+            batch.rejecting("processor_failed");
+            return null;
+        }
+    }
+
+    /** Attributes reports to the service of the current record. */
+    private final class Batch implements SpanProcessor.Report {
+        private final IdentityHashMap<Origin, Origin> origins = new IdentityHashMap<>();
+        private final Listener listener;
+        String service = "";
+        String rejection = FILTERED;
+
+        Batch(Listener listener) {
+            this.listener = listener;
+        }
+
+        /** Starts a record and returns its scrubbed origin. */
+        Origin select(Origin raw) {
+            Origin origin = origins.get(raw);
+            if (origin == null) {
+                List<String> repairs = new ArrayList<>();
+                origin = scrubber.scrub(raw, repairs::add);
+                origins.put(raw, origin);
+                for (String reason : repairs) {
+                    listener.repaired(origin.service(), reason);
+                }
+            }
+            service = origin.service();
+            rejection = FILTERED;
+            return origin;
+        }
+
+        boolean fits(int bytes, int bytesMax) {
+            if (bytes > bytesMax) {
+                listener.rejected(service, "too_large");
+            }
+            return bytes <= bytesMax;
+        }
+
+        @Override
+        public void repaired(String reason) {
+            listener.repaired(service, reason);
+        }
+
+        @Override
+        public void rejecting(String reason) {
+            rejection = reason;
+        }
+    }
+}

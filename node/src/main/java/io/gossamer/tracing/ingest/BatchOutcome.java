@@ -1,0 +1,65 @@
+package io.gossamer.tracing.ingest;
+
+import io.gossamer.tracing.clean.Cleaner;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What became of the records of one request, by service. Not thread-safe. */
+final class BatchOutcome implements Cleaner.Listener {
+    static final String DUPLICATE = "duplicate";
+
+    /** The counts of one service. */
+    static final class Counts {
+        long stored;
+        final Map<String, Long> rejected = new TreeMap<>();
+        final Map<String, Long> repaired = new TreeMap<>();
+    }
+
+    final Map<String, Counts> services = new HashMap<>();
+
+    private Counts of(String service) {
+        return services.computeIfAbsent(service, name -> new Counts());
+    }
+
+    void stored(String service) {
+        of(service).stored++;
+    }
+
+    /** Corrects a record that is also counted as stored. */
+    void duplicate(String service) {
+        of(service).stored--;
+        rejected(service, DUPLICATE);
+    }
+
+    @Override
+    public void repaired(String service, String reason) {
+        of(service).repaired.merge(reason, 1L, Long::sum);
+    }
+
+    @Override
+    public void rejected(String service, String reason) {
+        of(service).rejected.merge(reason, 1L, Long::sum);
+    }
+
+    /** The number of records whose loss the sender should hear of: not duplicates, and not those filtered on purpose. */
+    long lost() {
+        return losses().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    String describeLosses() {
+        return losses().entrySet().stream()
+                .map(loss -> loss.getKey() + ": " + loss.getValue())
+                .collect(Collectors.joining(", "));
+    }
+
+    private Map<String, Long> losses() {
+        Map<String, Long> losses = new TreeMap<>();
+        services.values()
+                .forEach(counts -> counts.rejected.forEach((reason, count) -> losses.merge(reason, count, Long::sum)));
+        losses.remove(DUPLICATE);
+        losses.remove(Cleaner.FILTERED);
+        return losses;
+    }
+}

@@ -1,0 +1,204 @@
+package io.gossamer.tracing.ingest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Message;
+import io.gossamer.api.Permission;
+import io.gossamer.http.BodyAdmission;
+import io.gossamer.http.HttpRoutes;
+import io.gossamer.http.message.HttpCall;
+import io.gossamer.http.message.HttpReply;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.tracing.codec.OtlpJson;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.GZIPInputStream;
+
+/** OTLP/HTTP and Zipkin's {@code POST /api/v2/spans}. The event loop only admits and buffers; the rest runs on the ingest thread. */
+public final class HttpReceiver {
+    private static final String ZIPKIN_PATH = "/api/v2/spans";
+    private static final String JSON = "application/json";
+    private static final String PROTOBUF = "application/x-protobuf";
+    private static final String TEXT = "text/plain; charset=utf-8";
+
+    private interface Handler {
+        HttpReply handle(HttpCall call, byte[] body) throws IOException, StorageException;
+    }
+
+    private final IngestGate gate;
+    private final IngestPipeline pipeline;
+    private final List<String> allowedOrigins;
+
+    public HttpReceiver(IngestGate gate, IngestPipeline pipeline, List<String> allowedOrigins) {
+        this.gate = gate;
+        this.pipeline = pipeline;
+        this.allowedOrigins = allowedOrigins;
+    }
+
+    public void register(HttpRoutes routes) {
+        for (Signal signal : Signal.values()) {
+            add(
+                    routes,
+                    signal.otlpPath,
+                    (call, body) -> otlpReply(call, 200, pipeline.otlp(signal, body, !isProtobuf(call))));
+        }
+        add(routes, ZIPKIN_PATH, this::zipkin);
+    }
+
+    private void add(HttpRoutes routes, String path, Handler handler) {
+        routes.add(HttpMethod.POST, path, Permission.INGEST, call -> gate.queue()
+                        .submit(
+                                IngestGate.sender(call.caller()),
+                                call.content().length,
+                                () -> handler.handle(call, decompress(call)))
+                        .exceptionally(failure -> refuse(call, failure)))
+                .anyHost()
+                .onEventLoop()
+                .admit(this::admit);
+        // A browser sends no credentials with a preflight.
+        routes.add(
+                        HttpMethod.OPTIONS,
+                        path,
+                        Permission.PUBLIC,
+                        call -> CompletableFuture.completedFuture(preflight(call)))
+                .anyHost()
+                .onEventLoop();
+    }
+
+    /** Zipkin's protocol has no partial success: the text names rejected spans, and only a batch that is rejected whole fails. */
+    private HttpReply zipkin(HttpCall call, byte[] body) throws IOException, StorageException {
+        BatchOutcome outcome = pipeline.zipkin(body, !isProtobuf(call));
+        if (outcome.lost() == 0) {
+            return reply(call, 202, TEXT, new byte[0]);
+        }
+        boolean anyStored = outcome.services.values().stream()
+                .anyMatch(counts -> counts.stored > 0 || counts.rejected.containsKey(BatchOutcome.DUPLICATE));
+        return reply(
+                call,
+                anyStored ? 202 : 400,
+                TEXT,
+                ("Rejected spans: " + outcome.describeLosses() + "\n").getBytes(UTF_8));
+    }
+
+    private BodyAdmission.Permit admit(HttpCall head) {
+        IngestQueue.Ticket ticket;
+        try {
+            checkHeaders(head);
+            ticket = gate.admit(head.caller());
+        } catch (Refusal refusal) {
+            throw new BodyAdmission.Rejection(refuse(head, refusal));
+        }
+        return new BodyAdmission.Permit() {
+            @Override
+            public void reserve(long totalBytes) {
+                try {
+                    gate.reserve(ticket, totalBytes);
+                } catch (Refusal refusal) {
+                    throw new BodyAdmission.Rejection(refuse(head, refusal));
+                }
+            }
+
+            @Override
+            public void release() {
+                ticket.release();
+            }
+        };
+    }
+
+    private void checkHeaders(HttpCall head) {
+        // Any Host name is accepted, so an Origin that merely equals it proves nothing: it could be DNS rebinding.
+        if (head.origin()
+                .filter(origin -> allowedOrigins.stream().noneMatch(origin::equalsIgnoreCase))
+                .isPresent()) {
+            throw new Refusal(
+                    Refusal.Reason.FORBIDDEN,
+                    "Pages of this origin may not send telemetry; add it to api.allowed_origins");
+        }
+        // Zipkin reads an undeclared body as JSON, and clients such as curl and sendBeacon rely on that.
+        boolean undeclared = head.path().equals(ZIPKIN_PATH)
+                && List.of("", "text/plain", "application/x-www-form-urlencoded")
+                        .contains(mediaType(head));
+        if (!undeclared && !isProtobuf(head) && !mediaType(head).equals(JSON)) {
+            throw new Refusal(Refusal.Reason.UNSUPPORTED, "Content-Type must be " + PROTOBUF + " or " + JSON);
+        }
+        if (!List.of("", "identity", "gzip", "x-gzip").contains(encoding(head))) {
+            throw new Refusal(Refusal.Reason.UNSUPPORTED, "Unsupported Content-Encoding; use gzip or no compression");
+        }
+    }
+
+    private byte[] decompress(HttpCall call) throws IOException {
+        if (!encoding(call).endsWith("gzip") || call.content().length == 0) {
+            return call.content();
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(call.content()), 8192)) {
+            byte[] body = in.readNBytes(gate.bodyBytesMax());
+            if (in.read() >= 0) {
+                throw Refusal.tooLarge(gate.bodyBytesMax());
+            }
+            return body;
+        }
+    }
+
+    private HttpReply refuse(HttpCall call, Throwable failure) {
+        Refusal refusal = gate.counters().refuse(failure);
+        if (call.path().equals(ZIPKIN_PATH)) {
+            return reply(call, refusal.reason.httpStatus, TEXT, (refusal.getMessage() + "\n").getBytes(UTF_8));
+        }
+        return otlpReply(call, refusal.reason.httpStatus, refusal.toStatus().build());
+    }
+
+    private static HttpReply otlpReply(HttpCall call, int status, Message message) {
+        return isProtobuf(call)
+                ? reply(call, status, PROTOBUF, message.toByteArray())
+                : reply(call, status, JSON, OtlpJson.write(message));
+    }
+
+    private static HttpReply reply(HttpCall call, int status, String type, byte[] body) {
+        Map<String, String> headers = new HashMap<>();
+        if (status == 429 || status == 503) {
+            headers.put("retry-after", "1");
+        }
+        if (call.origin().isPresent()) {
+            headers.put("access-control-allow-credentials", "true");
+            headers.put("access-control-expose-headers", "retry-after");
+        }
+        return new HttpReply(status, type, body, headers);
+    }
+
+    /** The server adds {@code Access-Control-Allow-Origin} for listed origins only. */
+    private static HttpReply preflight(HttpCall call) {
+        return new HttpReply(
+                204,
+                TEXT,
+                new byte[0],
+                Map.of(
+                        "access-control-allow-methods",
+                        "POST",
+                        "access-control-allow-credentials",
+                        "true",
+                        "access-control-max-age",
+                        "7200",
+                        "access-control-allow-headers",
+                        call.header("access-control-request-headers").orElse("content-type")));
+    }
+
+    private static boolean isProtobuf(HttpCall call) {
+        String type = mediaType(call);
+        return type.equals(PROTOBUF) || type.equals("application/protobuf");
+    }
+
+    private static String mediaType(HttpCall call) {
+        return call.contentType().orElse("").split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
+    }
+
+    private static String encoding(HttpCall call) {
+        return call.header("content-encoding").orElse("").trim().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,57 @@
+package io.gossamer.tracing.ingest;
+
+import io.gossamer.api.Caller;
+import io.gossamer.tracing.config.TracingConfig;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The checks that both receivers make before they read a body. Thread-safe and non-blocking. */
+public record IngestGate(
+        Supplier<TracingConfig> config, StoreHolder store, IngestQueue queue, IngestCounters counters) {
+    /** Admits a request or throws a {@link Refusal}. */
+    IngestQueue.Ticket admit(Caller caller) {
+        TracingConfig settings = config.get();
+        if (!settings.enabled()) {
+            throw new Refusal(
+                    Refusal.Reason.FORBIDDEN, "This node does not accept telemetry: tracing.enabled is false");
+        }
+        if (!caller.isLocal()
+                && !(caller.remote() instanceof InetSocketAddress remote
+                        && settings.allowFrom().stream().anyMatch(network -> network.contains(remote.getAddress())))) {
+            throw new Refusal(
+                    Refusal.Reason.FORBIDDEN,
+                    "Telemetry from " + address(caller) + " is not accepted; add its network to tracing.allow_from");
+        }
+        Optional<String> problem = store.problem();
+        if (problem.isPresent()) {
+            throw new Refusal(Refusal.Reason.STORAGE, problem.get());
+        }
+        return queue.admit(sender(caller));
+    }
+
+    void reserve(IngestQueue.Ticket ticket, long totalBytes) {
+        if (totalBytes > bodyBytesMax()) {
+            throw Refusal.tooLarge(bodyBytesMax());
+        }
+        ticket.reserve(totalBytes);
+    }
+
+    int bodyBytesMax() {
+        return config.get().bodyBytesMax();
+    }
+
+    /** Applications on one host share an address, so everything else that is known before decoding helps to tell them apart. */
+    static String sender(Caller caller) {
+        return address(caller) + " " + caller.principal().orElse("") + " "
+                + caller.header("x-gossamer-sender")
+                        .or(() -> caller.header("user-agent"))
+                        .orElse("");
+    }
+
+    private static String address(Caller caller) {
+        return caller.remote() instanceof InetSocketAddress remote
+                ? remote.getAddress().getHostAddress()
+                : "an unknown address";
+    }
+}

@@ -1,0 +1,212 @@
+package io.gossamer.tracing.ingest;
+
+import com.google.protobuf.Message;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.MetricOutcome;
+import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Telemetry;
+import io.gossamer.storage.trace.Tier;
+import io.gossamer.time.Clock;
+import io.gossamer.tracing.clean.Cleaner;
+import io.gossamer.tracing.clean.RedactionRules;
+import io.gossamer.tracing.clean.SpanProcessor;
+import io.gossamer.tracing.codec.OtlpJson;
+import io.gossamer.tracing.codec.OtlpProto;
+import io.gossamer.tracing.codec.TooLargeException;
+import io.gossamer.tracing.codec.ZipkinJson;
+import io.gossamer.tracing.codec.ZipkinProto;
+import io.gossamer.tracing.config.TracingConfig;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
+import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
+import io.opentelemetry.proto.resource.v1.Resource;
+import io.opentelemetry.proto.trace.v1.ResourceSpans;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes, cleans, stores and counts a request. When a method returns, the records are in the write-ahead log. Confined to the ingest thread. */
+public final class IngestPipeline {
+    /** A resource is processed once for each of its scopes, so their product needs a limit of its own. */
+    private static final long EXPANDED_RESOURCE_BYTES_MAX = 32 << 20;
+
+    private static final int RECORDS_MAX = 200_000;
+
+    private final Supplier<TracingConfig> config;
+    private final StoreHolder store;
+    private final IngestCounters counters;
+    private final List<SpanProcessor> plugins;
+    private final Clock clock;
+    private @Nullable RedactionRules rules;
+    private @Nullable Cleaner cleaner;
+
+    public IngestPipeline(
+            Supplier<TracingConfig> config,
+            StoreHolder store,
+            IngestCounters counters,
+            List<SpanProcessor> plugins,
+            Clock clock) {
+        this.config = config;
+        this.store = store;
+        this.counters = counters;
+        this.plugins = plugins;
+        this.clock = clock;
+    }
+
+    BatchOutcome zipkin(byte[] body, boolean json) throws IOException, StorageException {
+        return storeSpans(json ? ZipkinJson.read(body) : ZipkinProto.read(body));
+    }
+
+    /** Returns the signal's OTLP response. */
+    Message otlp(Signal signal, byte[] body, boolean json) throws IOException, StorageException {
+        return switch (signal) {
+            case SPANS ->
+                exportSpans(decode(body, json, ExportTraceServiceRequest.newBuilder())
+                        .getResourceSpansList());
+            case LOGS ->
+                exportLogs(decode(body, json, ExportLogsServiceRequest.newBuilder())
+                        .getResourceLogsList());
+            case METRICS ->
+                exportMetrics(decode(body, json, ExportMetricsServiceRequest.newBuilder())
+                        .getResourceMetricsList());
+        };
+    }
+
+    private static <B extends Message.Builder> B decode(byte[] body, boolean json, B request) throws IOException {
+        if (json) {
+            OtlpJson.read(body, request);
+        } else {
+            OtlpProto.read(body, request);
+        }
+        return request;
+    }
+
+    private Message exportSpans(List<ResourceSpans> resources) throws IOException, StorageException {
+        checkExpansion(resources.stream()
+                .mapToLong(each -> expanded(each.getResource(), each.getSchemaUrl(), each.getScopeSpansCount())));
+        BatchOutcome outcome = storeSpans(Otlp.spans(resources));
+        ExportTraceServiceResponse.Builder response = ExportTraceServiceResponse.newBuilder();
+        if (outcome.lost() > 0) {
+            response.getPartialSuccessBuilder()
+                    .setRejectedSpans(outcome.lost())
+                    .setErrorMessage(outcome.describeLosses());
+        }
+        return response.build();
+    }
+
+    private Message exportLogs(List<ResourceLogs> resources) throws IOException, StorageException {
+        checkExpansion(resources.stream()
+                .mapToLong(each -> expanded(each.getResource(), each.getSchemaUrl(), each.getScopeLogsCount())));
+        List<LogEntry> logs = checkCount(Otlp.logs(resources));
+        BatchOutcome outcome = new BatchOutcome();
+        append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome);
+        ExportLogsServiceResponse.Builder response = ExportLogsServiceResponse.newBuilder();
+        if (outcome.lost() > 0) {
+            response.getPartialSuccessBuilder()
+                    .setRejectedLogRecords(outcome.lost())
+                    .setErrorMessage(outcome.describeLosses());
+        }
+        return response.build();
+    }
+
+    private Message exportMetrics(List<ResourceMetrics> resources) throws IOException, StorageException {
+        checkExpansion(resources.stream()
+                .mapToLong(each -> expanded(each.getResource(), each.getSchemaUrl(), each.getScopeMetricsCount())));
+        List<MetricSample> samples = checkCount(MetricSample.of(resources));
+        BatchOutcome outcome = new BatchOutcome();
+        Deque<MetricSample> unwritten = new ArrayDeque<>(cleaner().metrics(samples, nowNanos(), outcome));
+        try {
+            while (!unwritten.isEmpty()) {
+                MetricOutcome result = store.get().appendMetric(unwritten.element());
+                String service = unwritten.remove().origin().service();
+                if (result == MetricOutcome.STORED) {
+                    outcome.stored(service);
+                } else {
+                    outcome.rejected(service, result.name().toLowerCase(Locale.ROOT));
+                }
+            }
+        } finally {
+            unwritten.forEach(sample -> outcome.rejected(sample.origin().service(), "storage"));
+            counters.add(Signal.METRICS, samples.size(), outcome);
+        }
+        syncIfConfigured();
+        ExportMetricsServiceResponse.Builder response = ExportMetricsServiceResponse.newBuilder();
+        if (outcome.lost() > 0) {
+            response.getPartialSuccessBuilder()
+                    .setRejectedDataPoints(outcome.lost())
+                    .setErrorMessage(outcome.describeLosses());
+        }
+        return response.build();
+    }
+
+    private BatchOutcome storeSpans(List<SpanRecord> spans) throws IOException, StorageException {
+        BatchOutcome outcome = new BatchOutcome();
+        append(Signal.SPANS, spans.size(), cleaner().spans(checkCount(spans), nowNanos(), outcome), outcome);
+        return outcome;
+    }
+
+    private void append(Signal signal, int received, List<? extends Telemetry> records, BatchOutcome outcome)
+            throws StorageException {
+        try {
+            if (!records.isEmpty()) {
+                store.get().append(Tier.RECENT, records, outcome::duplicate);
+            }
+            records.forEach(record -> outcome.stored(record.service()));
+        } catch (StorageException | RuntimeException e) {
+            records.forEach(record -> outcome.rejected(record.service(), "storage"));
+            throw e;
+        } finally {
+            counters.add(signal, received, outcome);
+        }
+        syncIfConfigured();
+    }
+
+    private void syncIfConfigured() throws StorageException {
+        if (config.get().syncEachRequest() && store.isUsed()) {
+            store.get().sync();
+        }
+    }
+
+    private static long expanded(Resource resource, String schemaUrl, int scopes) {
+        return (256L + resource.getSerializedSize() + schemaUrl.length()) * scopes;
+    }
+
+    private static void checkExpansion(LongStream bytes) throws TooLargeException {
+        if (bytes.sum() > EXPANDED_RESOURCE_BYTES_MAX) {
+            throw new TooLargeException("The request has too many instrumentation scopes; send smaller batches");
+        }
+    }
+
+    private static <T> List<T> checkCount(List<T> records) throws TooLargeException {
+        if (records.size() > RECORDS_MAX) {
+            throw new TooLargeException("The request has more than " + RECORDS_MAX + " records; send smaller batches");
+        }
+        return records;
+    }
+
+    private Cleaner cleaner() {
+        RedactionRules wanted = config.get().redaction();
+        if (cleaner == null || !wanted.equals(rules)) {
+            rules = wanted;
+            cleaner = new Cleaner(wanted, plugins);
+        }
+        return cleaner;
+    }
+
+    private long nowNanos() {
+        return clock.wallMillis() * 1_000_000;
+    }
+}

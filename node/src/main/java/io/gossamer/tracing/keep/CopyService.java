@@ -1,0 +1,183 @@
+package io.gossamer.tracing.keep;
+
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Permission;
+import io.gossamer.api.RpcRegistry;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.proto.TraceCopies;
+import io.gossamer.proto.TraceExchangeAck;
+import io.gossamer.proto.TraceExchangeGrpc;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Telemetry;
+import io.gossamer.storage.trace.Tier;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.time.Clock;
+import io.gossamer.tracing.codec.OtlpProto;
+import io.gossamer.tracing.ingest.IngestGate;
+import io.opentelemetry.proto.logs.v1.LogsData;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives this node's kept records a second copy on a partner, in another zone if there is one, and stores the copies of others. While
+ * the partner is away, new records go to a substitute. After an hour it is replaced and everything is copied again.
+ */
+public final class CopyService {
+    private static final String POSITION = "copies";
+    private static final String PARTNER = "copy-partner";
+    private static final long REPLACE_NANOS = Duration.ofHours(1).toNanos();
+    private static final int PAGES_PER_RUN_MAX = 8;
+
+    private final TracePeers peers;
+    private final IngestGate gate;
+    private final Clock clock;
+    private long partnerSeenNanos;
+    private int failedRuns;
+    private volatile @Nullable String problem;
+
+    public CopyService(TracePeers peers, IngestGate gate, Clock clock) {
+        this.peers = peers;
+        this.gate = gate;
+        this.clock = clock;
+        this.partnerSeenNanos = clock.monotonicNanos();
+    }
+
+    public void register(RpcRegistry rpcs) {
+        rpcs.async(TraceExchangeGrpc.getStoreTraceCopiesMethod(), Permission.PEER, (copies, caller) -> receive(copies));
+    }
+
+    public Optional<String> problem() {
+        return Optional.ofNullable(problem);
+    }
+
+    /** Sends what was kept since the last run. One thread only; blocks on the network. */
+    public void run(TraceStore store) throws StorageException {
+        List<String> targets = targets(store);
+        for (int i = 0; i < PAGES_PER_RUN_MAX && !targets.isEmpty(); i++) {
+            TraceStore.Page page = Positions.read(store, Tier.KEPT, Positions.load(store, POSITION), 2048);
+            List<Telemetry> own = Positions.own(page);
+            if (page.records().isEmpty() || !own.isEmpty() && !send(targets, encode(own, store.pinned()))) {
+                return;
+            }
+            Positions.save(store, POSITION, page.next());
+        }
+    }
+
+    /** The live nodes in order of preference. The order differs between nodes, which spreads the copies. */
+    private List<String> targets(TraceStore store) throws StorageException {
+        Member self = peers.self();
+        String partner = store.state(PARTNER).getOrDefault("", "");
+        List<String> targets = peers.others().stream()
+                .filter(member -> member.state() == MemberState.ALIVE)
+                .sorted(Comparator.comparing(
+                                (Member member) -> !member.id().toString().equals(partner))
+                        .thenComparing(member ->
+                                member.profile().zone().equals(self.profile().zone()))
+                        .thenComparing(
+                                member -> (member.id().hashCode() ^ self.id().hashCode()) * 0x9E3779B9))
+                .map(member -> member.id().toString())
+                .toList();
+        if (targets.contains(partner)) {
+            partnerSeenNanos = clock.monotonicNanos();
+        } else if (!targets.isEmpty()
+                && (partner.isEmpty() || clock.monotonicNanos() - partnerSeenNanos > REPLACE_NANOS)) {
+            Positions.save(store, POSITION, 0);
+            store.putState(PARTNER, targets.get(0));
+            partnerSeenNanos = clock.monotonicNanos();
+        }
+        return targets;
+    }
+
+    private TraceCopies encode(List<Telemetry> records, Set<TraceId> pinned) {
+        return TraceCopies.newBuilder()
+                .setNode(peers.self().name())
+                .setSpans(TracesData.newBuilder()
+                        .addAllResourceSpans(Otlp.resourceSpans(Otlp.only(SpanRecord.class, records)))
+                        .build()
+                        .toByteString())
+                .setLogs(LogsData.newBuilder()
+                        .addAllResourceLogs(Otlp.resourceLogs(Otlp.only(LogEntry.class, records)))
+                        .build()
+                        .toByteString())
+                .addAllPinnedTraceIds(records.stream()
+                        .map(Telemetry::traceId)
+                        .filter(pinned::contains)
+                        .distinct()
+                        .map(TraceId::toString)
+                        .toList())
+                .build();
+    }
+
+    /** Tries the preferred node and one other, a different one after each failed run. */
+    private boolean send(List<String> targets, TraceCopies copies) {
+        String reason = "";
+        for (String target :
+                new LinkedHashSet<>(List.of(targets.get(0), targets.get((failedRuns + 1) % targets.size())))) {
+            try {
+                peers.call(target, TraceExchangeGrpc.getStoreTraceCopiesMethod(), copies)
+                        .join();
+                failedRuns = 0;
+                problem = null;
+                return true;
+            } catch (CompletionException e) {
+                reason = CallFailure.of(e).getMessage();
+            }
+        }
+        if (++failedRuns >= 30) {
+            problem = "Kept traces have no second copy: " + reason
+                    + "; check `gossamer traces status` on the other nodes";
+        }
+        return false;
+    }
+
+    private CompletableFuture<TraceExchangeAck> receive(TraceCopies copies) {
+        if (!gate.config().get().enabled()) {
+            throw new CallFailure(CallFailure.Kind.CONFLICT, "tracing.enabled is false", "");
+        }
+        if (peers.others().stream().noneMatch(member -> member.name().equals(copies.getNode()))) {
+            throw CallFailure.noMember(copies.getNode());
+        }
+        return gate.queue()
+                .admitAndSubmit("copies from " + copies.getNode(), copies.getSerializedSize(), () -> store(copies))
+                .exceptionally(failure -> {
+                    throw new CallFailure(
+                            CallFailure.Kind.UNAVAILABLE,
+                            String.valueOf(CallFailure.of(failure).getMessage()),
+                            "",
+                            failure);
+                });
+    }
+
+    private TraceExchangeAck store(TraceCopies copies) throws IOException, StorageException {
+        TracesData.Builder spans = TracesData.newBuilder();
+        LogsData.Builder logs = LogsData.newBuilder();
+        OtlpProto.read(copies.getSpans().toByteArray(), spans);
+        OtlpProto.read(copies.getLogs().toByteArray(), logs);
+        List<Telemetry> records = new ArrayList<>();
+        Otlp.spans(spans.getResourceSpansList())
+                .forEach(span -> records.add(new SpanRecord(span.origin().withNode(copies.getNode()), span.span())));
+        Otlp.logs(logs.getResourceLogsList())
+                .forEach(log -> records.add(new LogEntry(log.origin().withNode(copies.getNode()), log.log())));
+        TraceStore store = gate.store().get();
+        store.append(Tier.KEPT, records, service -> {});
+        for (String trace : copies.getPinnedTraceIdsList()) {
+            store.setPinned(TraceId.parse(trace), true);
+        }
+        return TraceExchangeAck.getDefaultInstance();
+    }
+}
