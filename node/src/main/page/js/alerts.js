@@ -99,9 +99,9 @@ function Detail({ alert, ask }) {
       ["id", html`<code>${alert.id}</code>`],
     ]} />
     <${Refusal} failure=${failure} />
-    ${forIt.length > 0 && html`<${Evidence} title="Who says so" shape="▲" list=${forIt} />`}
-    ${against.length > 0 && html`<${Evidence} title="Who says otherwise" shape="●" list=${against} />`}
-    ${notifications.length > 0 && html`<div><h3>Who was told</h3><${Facts} list=${notifications.map((one) => [
+    ${forIt.length > 0 && html`<${Evidence} title="Evidence" shape="▲" list=${forIt} />`}
+    ${against.length > 0 && html`<${Evidence} title="Evidence against" shape="●" list=${against} />`}
+    ${notifications.length > 0 && html`<div><h3>Notifications</h3><${Facts} list=${notifications.map((one) => [
       one.receiver, one.transition + ": " + one.outcome + (one.sentAt ? " at " + clock(one.sentAt) : "") + (one.attempts > 1 ? ", " + one.attempts + " attempts" : "") + (one.error ? ": " + one.error : ""),
     ])} /></div>`}
   </section>`;
@@ -137,8 +137,8 @@ function SilenceList({ list }) {
   const end = (id) => post("expire-silence", { id }).then(() => refresh(), setFailure);
   return html`<section class="card"><h2>Silences</h2><${Refusal} failure=${failure} />
     <ul class="list">${list.map((one) => html`<li key=${one.id}>
-      <div class="row apart"><span>${Object.entries(one.matchers).map(([name, value]) => name + "=" + value).join(", ")}</span><button onClick=${() => end(one.id)}>End it</button></div>
-      <div class="soft small">until ${clock(one.endsAt)}, by ${one.createdBy}${one.comment ? ": " + one.comment : ""}</div></li>`)}</ul></section>`;
+      <div class="row apart"><span>${(one.expressions?.length ? one.expressions : Object.entries(one.matchers).map(([name, value]) => name + "=" + value)).join(", ")}</span><button onClick=${() => end(one.id)}>End it</button></div>
+      <div class="soft small">from ${clock(one.startsAt)} until ${clock(one.endsAt)}, by ${one.createdBy}${one.comment ? ": " + one.comment : ""}</div></li>`)}</ul></section>`;
 }
 
 const WHO = "gossamer-who";
@@ -155,6 +155,7 @@ function Form({ title, action, send, done, children }) {
   const dialog = useRef();
   const [failure, setFailure] = useState(null);
   const [busy, setBusy] = useState(false);
+  const [warnings, setWarnings] = useState([]);
   useEffect(() => dialog.current.showModal(), []);
   const submit = async (event) => {
     event.preventDefault();
@@ -166,9 +167,10 @@ function Form({ title, action, send, done, children }) {
       // a browser that keeps nothing asks again next time
     }
     try {
-      await send(fields);
+      const reply = await send(fields);
       await refresh();
-      done();
+      if (reply?.warnings?.length) setWarnings(reply.warnings);
+      else done();
     } catch (refused) {
       setFailure(refused);
       setBusy(false);
@@ -180,18 +182,19 @@ function Form({ title, action, send, done, children }) {
     <label>Your name <input name="by" required maxlength="64" defaultValue=${remembered()} /></label>
     <label>Comment <input name="comment" maxlength="256" /></label>
     <${Refusal} failure=${failure} />
-    <div class="row"><button class="main" type="submit" disabled=${busy}>${action}</button><button type="button" onClick=${() => dialog.current.close()}>Cancel</button></div>
+    ${warnings.map((warning) => html`<p class="warn" role="alert" key=${warning}>Saved, but ${warning}</p>`)}
+    <div class="row"><button class="main" type="submit" disabled=${busy}>${action}</button><button type="button" onClick=${() => dialog.current.close()}>${warnings.length ? "Close" : "Cancel"}</button></div>
   </form></dialog>`;
 }
 
 function AcknowledgeForm({ alert, done }) {
   const send = ({ by, comment }) => post("acknowledge", { alertId: alert.id, by, comment });
   return html`<${Form} title=${"Acknowledge " + alert.subject + ", " + alert.rule} action="Acknowledge" send=${send} done=${done}>
-    <p class="soft small">It stays firing, and is not told again. It ends by itself when it resolves.</p><//>`;
+    <p class="soft small">The alert keeps firing until it resolves, but is not repeated or escalated.</p><//>`;
 }
 
 // What changes while the same trouble goes on would end the silence.
-const PASSING = ["direction", "cause", "sides"];
+const PASSING = ["direction", "cause", "sides", "rule_source"];
 
 function SilenceForm({ alert, done }) {
   const labels = Object.fromEntries(Object.entries({ rule: alert.rule, ...alert.labels }).filter(([name]) => !PASSING.includes(name)));
@@ -201,6 +204,6 @@ function SilenceForm({ alert, done }) {
   };
   return html`<${Form} title="Silence alerts with all of these" action="Silence" send=${send} done=${done}>
     ${Object.entries(labels).map(([name, value]) => html`<label key=${name}>${name} <input name=${"m-" + name} defaultValue=${value} /></label>`)}
-    <p class="soft small">Empty: any value. A trailing * stands for anything.</p>
+    <p class="soft small">Leave a field empty to match any value. End with * for a prefix, or start with ~ for a regular expression.</p>
     <label>For <select name="seconds"><option value="900">15 minutes</option><option value="3600" selected>1 hour</option><option value="14400">4 hours</option><option value="86400">1 day</option></select></label><//>`;
 }

@@ -25,6 +25,7 @@ export const VIEWS = [
   { name: "node", under: "nodes" },
 
   { name: "alerts", label: "Alerts", group: "Operations", key: "l" },
+  { name: "receivers", label: "Receivers", group: "Operations", load: () => import("./receivers.js") },
   { name: "events", label: "Events", group: "Operations", key: "e" },
 ];
 

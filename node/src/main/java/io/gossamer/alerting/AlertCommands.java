@@ -1,5 +1,6 @@
 package io.gossamer.alerting;
 
+import io.gossamer.alert.mute.SilenceRecords;
 import io.gossamer.api.CallFailure;
 import io.gossamer.api.Replies;
 import io.gossamer.control.Commands;
@@ -10,15 +11,12 @@ import io.gossamer.proto.AcknowledgeRequest;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
 import io.gossamer.proto.ChangeReply;
-import io.gossamer.proto.Command;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.SilenceRecord;
-import io.gossamer.proto.StateStamp;
 import io.gossamer.replication.Decisions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Acknowledgements and silences, as replicated commands. Each reply reflects the state after the command was applied. */
 final class AlertCommands {
@@ -61,15 +59,15 @@ final class AlertCommands {
         byte[] random = new byte[8];
         new SecureRandom().nextBytes(random);
         String id = HexFormat.of().formatHex(random);
-        Function<StateStamp, Command> command = stamp -> Commands.addSilence(
-                stamp,
-                id,
-                request.getMatchersMap(),
-                (long) Math.ceil(request.getForSeconds() * 1e9),
-                request.getBy(),
-                request.getComment());
-        check(command.apply(StateStamp.getDefaultInstance()).getAddSilence());
-        return decisions.decide(command).thenApply(view -> {
+        long delayNanos = (long) (request.getDelaySeconds() * 1e9);
+        SilenceRecord proposed = SilenceRecords.of(SilenceMatchers.of(request), delayNanos)
+                .setForNanos(delayNanos + (long) Math.ceil(request.getForSeconds() * 1e9))
+                .setBy(request.getBy())
+                .setComment(request.getComment())
+                .setId(id)
+                .build();
+        check(proposed);
+        return decisions.decide(stamp -> Commands.addSilence(stamp, proposed)).thenApply(view -> {
             SilenceRecord silence = view.silences().get(id);
             if (silence == null) {
                 throw Decisions.full(
@@ -82,11 +80,7 @@ final class AlertCommands {
     }
 
     private static void check(SilenceRecord silence) {
-        if (silence.getMatchersCount() > ControlLimits.SILENCE_MATCHERS_MAX) {
-            throw CallFailure.invalid(
-                    "a silence with " + silence.getMatchersCount() + " matchers",
-                    "at most " + ControlLimits.SILENCE_MATCHERS_MAX + " are allowed");
-        }
+
         if (silence.getComment().length() > ControlLimits.SILENCE_COMMENT_MAX) {
             throw tooLong("the comment", silence.getComment().length(), ControlLimits.SILENCE_COMMENT_MAX);
         }

@@ -47,11 +47,13 @@ public final class AlertLoop implements AutoCloseable {
     private final LocalAlertKeeper keeper;
     private final Consumer<MeshPicture> evaluated;
     private final AtomicBoolean lookIsDue = new AtomicBoolean();
+    private final AtomicBoolean sendIsDue = new AtomicBoolean();
+    private final Deliveries deliveries;
     private volatile AlertParts parts;
     private boolean sendScheduled;
 
     /** What the desk needs of the rest of the node. */
-    public record Setup(
+    record Setup(
             Clock clock,
             CommandLog log,
 
@@ -59,21 +61,25 @@ public final class AlertLoop implements AutoCloseable {
 
             AlertParts parts,
             LocalAlertKeeper keeper,
+            Deliveries deliveries,
             Consumer<MeshPicture> evaluated) {}
 
-    public AlertLoop(Setup setup) {
+    AlertLoop(Setup setup) {
         this.clock = setup.clock();
         this.log = setup.log();
 
         this.picture = setup.picture();
 
         this.parts = setup.parts();
+        this.deliveries = setup.deliveries();
         this.keeper = setup.keeper();
         this.evaluated = setup.evaluated();
     }
 
     /** Looks begin, on the desk's own thread. */
     public void start() {
+        deliveries.onWork(this::sendSoon);
+        deliveries.use(parts.receivers());
         keeper.resume(parts.fallback(), clock.monotonicNanos());
         thread.scheduleWithFixedDelay(
                 () -> {
@@ -88,7 +94,9 @@ public final class AlertLoop implements AutoCloseable {
     /** At each look, when something was decided, and, while something waits to be sent, a few times a second. */
     private void send() {
         try {
+            sendIsDue.set(false);
             RaftView raft = log.view();
+            deliveries.tick(parts, raft);
             if (parts.notifier().onTick(raft.isLeader(), raft.term()) && !sendScheduled) {
                 sendScheduled = true;
                 thread.schedule(
@@ -103,7 +111,7 @@ public final class AlertLoop implements AutoCloseable {
             LOG.debug("what waits to be sent is sent after the next start");
         } catch (RuntimeException | Error bug) {
             tally.count("sends_failed");
-            LOG.error("a look at the outbox failed; the next one is soon", bug);
+            LOG.error("Failed to process the notification outbox; retrying in 1 s", bug);
         }
     }
 
@@ -114,6 +122,12 @@ public final class AlertLoop implements AutoCloseable {
     public void lookSoon() {
         if (log.view().isLeader() && lookIsDue.compareAndSet(false, true)) {
             submit(this::look);
+        }
+    }
+
+    private void sendSoon() {
+        if (sendIsDue.compareAndSet(false, true)) {
+            submit(this::send);
         }
     }
 
@@ -132,14 +146,15 @@ public final class AlertLoop implements AutoCloseable {
                         tally.count("proposals_failed");
                         LOG.debug("a decision was not applied yet", failed);
                     } else {
-                        submit(this::send);
+                        sendSoon();
                     }
                 });
             }
+            deliveries.beat(now);
             evaluated.accept(now);
         } catch (RuntimeException | Error bug) { // thrown out of here it would end all looking without a word
             tally.count("looks_failed");
-            LOG.error("a look at the mesh failed; the next one is a second away", bug);
+            LOG.error("Alert evaluation failed; retrying in 1 s", bug);
         }
     }
 
@@ -153,12 +168,15 @@ public final class AlertLoop implements AutoCloseable {
     }
 
     /** Other rules and receivers from the next look on: after a reload. */
-    public void use(AlertParts other) {
+    public void use(AlertParts other, Runnable alongWithIt) {
         submit(() -> {
             AlertParts before = parts;
             other.fallback().inherit(before.fallback());
             parts = other;
-            before.notifier().close();
+            before.notifier().reportingTo((receiver, delivery) -> {}); // closing fails its requests in flight
+            before.receivers().close();
+            deliveries.use(other.receivers());
+            alongWithIt.run();
         });
     }
 
@@ -175,6 +193,6 @@ public final class AlertLoop implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        parts.notifier().close();
+        parts.receivers().close();
     }
 }

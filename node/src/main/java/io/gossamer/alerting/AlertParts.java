@@ -10,13 +10,10 @@ import io.gossamer.control.ControlState;
 import io.gossamer.control.StateTime;
 import io.gossamer.model.Tally;
 import io.gossamer.notify.Backoff;
-import io.gossamer.notify.LogNotifier;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.NotifyDriver;
-import io.gossamer.notify.WebhookNotifier;
 import io.gossamer.time.Clock;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -26,21 +23,22 @@ import java.util.function.Function;
 
 /** Rules, book and receivers, as one configuration wants them; made anew by a reload. */
 public record AlertParts(
-        AlertRules rules, List<String> receivers, Evaluator evaluator, FallbackBook fallback, NotifyDriver notifier) {
+        AlertRules rules, ReceiverSet receivers, Evaluator evaluator, FallbackBook fallback, NotifyDriver notifier) {
 
     /** In words for a person, where the leader sends to others than this node would; empty while that is not known. */
     public Optional<String> differenceTo(List<String> leaders) {
-        if (leaders.isEmpty() || new TreeSet<>(leaders).equals(new TreeSet<>(receivers))) {
+        if (leaders.isEmpty() || new TreeSet<>(leaders).equals(new TreeSet<>(receivers.alertReceivers()))) {
             return Optional.empty();
         }
         return Optional.of(
-                "the leader sends alerts to %s, this node would send them to %s: make alerting.webhooks the same on all nodes"
-                        .formatted(String.join(", ", leaders), String.join(", ", receivers)));
+                "the leader sends alerts to %s, this node would send them to %s: make alerting.receivers and alerting.webhooks the same on all nodes"
+                        .formatted(String.join(", ", leaders), String.join(", ", receivers.alertReceivers())));
     }
 
     /** All anew as {@code config} wants it; what was decided already stays in the replicated state. */
     public static AlertParts of(
             GossamerConfig config,
+            ReceiverSet set,
             DetectorRegistry detectors,
             ControlState control,
             StateTime stateTime,
@@ -49,13 +47,11 @@ public record AlertParts(
             Tally tally) {
         AlertRules rules = AlertRules.of(config.alerting(), config.membership().stopGrace())
                 .with(detectors);
-        List<Notifier> notifiers = new ArrayList<>();
-        notifiers.add(new LogNotifier());
-        config.alerting().webhooks().forEach(webhook -> notifiers.add(new WebhookNotifier(webhook)));
+        List<Notifier> notifiers = set.unrouted();
         List<Receiver> receivers = notifiers.stream()
                 .map(notifier -> new Receiver(notifier.name(), notifier.sendsResolved()))
                 .toList();
-        FallbackBook fallback = new FallbackBook(rules, receivers, stateTime);
+        FallbackBook fallback = new FallbackBook(rules, receivers, set.routing(), stateTime);
         NotifyDriver driver = new NotifyDriver(
                 control::view,
                 propose,
@@ -70,9 +66,9 @@ public record AlertParts(
                 tally);
         return new AlertParts(
                 rules,
-                receivers.stream().map(Receiver::name).toList(),
-                new Evaluator(rules, receivers, config.alerting().repeatAfter(), stateTime),
+                set,
+                new Evaluator(rules, receivers, config.alerting().repeatAfter(), set.routing(), stateTime),
                 fallback,
-                driver);
+                driver.ignoring(set.routing().receivers()));
     }
 }

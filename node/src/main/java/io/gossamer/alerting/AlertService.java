@@ -1,16 +1,25 @@
 package io.gossamer.alerting;
 
+import io.gossamer.alert.match.LabelMatcher;
+import io.gossamer.alert.match.Matchers;
+import io.gossamer.alert.mute.SilenceRecords;
+import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.api.CallFailure;
 import io.gossamer.api.Fanout;
 import io.gossamer.api.Permission;
 import io.gossamer.api.RpcRegistry;
+import io.gossamer.consensus.CapabilityGuard;
 import io.gossamer.membership.MemberDirectory;
 import io.gossamer.membership.MemberMapper;
+import io.gossamer.model.Capability;
 import io.gossamer.model.MembershipView;
+import io.gossamer.module.NodeContext;
 import io.gossamer.proto.AcknowledgeRequest;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
 import io.gossamer.proto.Alert;
+import io.gossamer.proto.AlertPhase;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.AlertsRequest;
@@ -18,27 +27,39 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.RulesReply;
+import io.gossamer.proto.SilenceRecord;
 import io.gossamer.proto.SilencesReply;
 import io.gossamer.proto.SilencesRequest;
 import io.gossamer.replication.Decisions;
 import io.gossamer.replication.ReplicationModule;
-import io.gossamer.time.Clock;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** RPCs about alerts, silences and rules. */
 public final class AlertService {
     /** A copy of the alert book older than this is worth a question; the leader's stream beats every few seconds. */
     static final double ALERTS_AGE_SECONDS_MAX = 15;
 
-    private final Clock clock;
+    private static final int MATCHES_LISTED_MAX = 20;
+
+    private final NodeContext context;
     private final MemberDirectory members;
     private final Fanout fanout;
     private final ReplicationModule replication;
     private final AlertLoop loop;
     private final AlertCommands commands;
 
-    AlertService(Clock clock, MemberDirectory members, Fanout fanout, ReplicationModule replication, AlertLoop loop) {
-        this.clock = clock;
+    AlertService(
+            NodeContext context,
+            MemberDirectory members,
+            Fanout fanout,
+            ReplicationModule replication,
+            AlertLoop loop) {
+        this.context = context;
         this.members = members;
         this.fanout = fanout;
         this.replication = replication;
@@ -90,7 +111,8 @@ public final class AlertService {
                 .consensus()
                 .view()
                 .leaderContactNanos()
-                .ifPresent(contact -> sourced.setAgeSeconds(Math.max(0, clock.monotonicNanos() - contact) / 1e9));
+                .ifPresent(contact ->
+                        sourced.setAgeSeconds(Math.max(0, context.clock().monotonicNanos() - contact) / 1e9));
         return sourced.build();
     }
 
@@ -128,7 +150,7 @@ public final class AlertService {
         if (isLocal) {
             throw new CallFailure(
                     CallFailure.Kind.CONFLICT,
-                    "this alert was decided by nodes without a quorum, and is told once: there is nothing to acknowledge",
+                    "this alert was raised without a quorum and cannot be acknowledged",
                     "it resolves by itself");
         }
         if (replication.control().view().alert(request.getAlertId()).isEmpty()) {
@@ -142,28 +164,69 @@ public final class AlertService {
 
     public CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {
         Decisions.checkSeconds(request.getForSeconds(), false);
-        if (request.getMatchersCount() == 0) {
-            throw CallFailure.invalid(
-                    "a silence without matchers would silence everything", "give at least one, e.g. node=n3");
+        Decisions.checkSeconds(request.getDelaySeconds(), true);
+        Matchers matchers = SilenceMatchers.of(request);
+        SilenceMatchers.check(matchers, rules(), replication.members(), customLabels());
+        if (request.getDelaySeconds() > 0 || SilenceRecords.asMap(matchers).isEmpty()) {
+            CapabilityGuard.refusal(
+                            Capability.ALERT_ROUTING, replication.consensus().view(), members.view())
+                    .ifPresent(reason -> {
+                        throw new CallFailure(
+                                CallFailure.Kind.CONFLICT, reason, "until then, use only LABEL=VALUE and a trailing *");
+                    });
         }
-        SilenceMatchers.check(
-                request.getMatchersMap(),
-                rules(),
-                replication.members(),
-                localAlerts(AlertsRequest.getDefaultInstance()));
-
-        int alerts = AlertViews.matching(replication.control().view(), request.getMatchersMap());
+        AddSilenceReply.Builder reply = describe(matchers);
         return commands.addSilence(request)
-                .thenApply(reply -> reply.toBuilder().setAlerts(alerts).build());
+                .thenApply(added -> reply.setSilence(added.getSilence()).build());
+    }
+
+    private Set<String> customLabels() {
+        Set<String> labels = new HashSet<>();
+        open().forEach(alert -> labels.addAll(alert.getLabelsMap().keySet()));
+        context.config()
+                .section(NotificationConfig.SECTION)
+                .thresholds()
+                .forEach(rule -> labels.addAll(rule.labels().keySet()));
+        return labels;
+    }
+
+    private AddSilenceReply.Builder describe(Matchers matchers) {
+        List<AlertRecord> matching = AlertViews.matching(open(), matchers);
+        AddSilenceReply.Builder reply = AddSilenceReply.newBuilder().setAlerts(matching.size());
+        matching.stream()
+                .limit(MATCHES_LISTED_MAX)
+                .forEach(alert -> reply.addMatches(alert.getId() + " " + alert.getRule() + " " + alert.getSubject()));
+        SilenceMatchers.describeNodes(matchers, replication.members(), reply);
+        for (LabelMatcher matcher : matchers.all()) {
+            if (matcher.name().equals("target")
+                    && !matcher.isNegative()
+                    && replication.control().view().targets().keySet().stream().noneMatch(matcher::matches)) {
+                reply.addWarnings(matcher + " matches no known target");
+            }
+        }
+        return reply;
+    }
+
+    /** Pending and firing alerts, including those decided without a quorum. */
+    List<AlertRecord> open() {
+        return Stream.concat(
+                        replication.control().view().open().values().stream(),
+                        loop.parts().fallback().alerts().stream())
+                .filter(alert -> alert.getPhase() != AlertPhase.PHASE_RESOLVED)
+                .toList();
+    }
+
+    /** Throws {@link CallFailure} if there is no such silence. */
+    SilenceRecord silence(String id) {
+        return Optional.ofNullable(replication.control().view().silences().get(id))
+                .orElseThrow(() -> new CallFailure(
+                        CallFailure.Kind.NOT_FOUND,
+                        "no silence has the id '" + id + "'",
+                        "`gossamer alerts silences` lists them"));
     }
 
     public CompletableFuture<ChangeReply> expireSilence(ExpireSilenceRequest request) {
-        if (!replication.control().view().silences().containsKey(request.getId())) {
-            throw new CallFailure(
-                    CallFailure.Kind.NOT_FOUND,
-                    "no silence has the id '" + request.getId() + "'",
-                    "`gossamer alerts silences` lists them");
-        }
+        silence(request.getId());
         return commands.expireSilence(request);
     }
 }

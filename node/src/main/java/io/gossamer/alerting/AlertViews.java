@@ -1,7 +1,9 @@
 package io.gossamer.alerting;
 
 import com.google.protobuf.Timestamp;
-import io.gossamer.alert.mute.Silences;
+import io.gossamer.alert.match.AlertLabels;
+import io.gossamer.alert.match.Matchers;
+import io.gossamer.alert.mute.SilenceRecords;
 import io.gossamer.alert.rule.AlertRules;
 import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;
@@ -25,10 +27,10 @@ import io.gossamer.proto.SilencesReply;
 import io.gossamer.proto.SilencesRequest;
 import io.gossamer.proto.StateMoment;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 
 /** The replicated state, and a node's own alerts, as the public messages of query.proto. */
@@ -136,20 +138,18 @@ final class AlertViews {
         return reply.build();
     }
 
-    /** How many open alerts a silence with these matchers is about. */
-    static int matching(ControlView view, Map<String, String> matchers) {
-        SilenceRecord silence =
-                SilenceRecord.newBuilder().putAllMatchers(matchers).build();
-        return (int) view.open().values().stream()
-                .filter(alert -> Silences.matches(silence, alert))
-                .count();
+    static List<AlertRecord> matching(Collection<AlertRecord> alerts, Matchers matchers) {
+        return alerts.stream()
+                .filter(alert -> matchers.matches(AlertLabels.of(alert)))
+                .toList();
     }
 
     static Silence silence(SilenceRecord record) {
         return Silence.newBuilder()
                 .setId(record.getId())
                 .putAllMatchers(record.getMatchersMap())
-                .setStartsAt(timestamp(record.getStartsAt()))
+                .addAllExpressions(record.getExpressionsList())
+                .setStartsAt(timestamp(SilenceRecords.startUnixMillis(record)))
                 .setEndsAt(timestamp(record.getEndsAt()))
                 .setCreatedBy(record.getBy())
                 .setComment(record.getComment())

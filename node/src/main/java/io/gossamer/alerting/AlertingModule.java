@@ -2,24 +2,45 @@ package io.gossamer.alerting;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alert.rule.DetectorRegistry;
+import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.detect.Detector;
 import io.gossamer.events.Topic;
 import io.gossamer.links.LinksModule;
 import io.gossamer.membership.MembershipModule;
+import io.gossamer.model.Endpoint;
+import io.gossamer.model.NodeProfile;
 import io.gossamer.model.Tally;
 import io.gossamer.module.NodeContext;
 import io.gossamer.module.NodeModule;
 import io.gossamer.module.Registry;
+import io.gossamer.notify.Mailer;
+import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.notify.email.EmailNotifier;
+import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.replication.ReplicationModule;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Evaluates alert rules once a second and sends notifications. */
 public final class AlertingModule implements NodeModule {
+    private static final Logger LOG = LoggerFactory.getLogger(AlertingModule.class);
+    private static final Duration COMPARE_PERIOD = Duration.ofSeconds(15);
+
     private final NodeContext context;
     private final MembershipModule membership;
     private final ReplicationModule replication;
     private final Tally tally = new Tally("alert");
     private final Topic<MeshPicture> evaluations = new Topic<>("alert evaluations");
     private final DetectorRegistry detectors = new DetectorRegistry();
+    private final ReceiverContext receiverContext;
+    private final Deliveries deliveries;
+    private final ReceiverService receivers;
     private final AlertLoop loop;
     private final AlertService service;
 
@@ -28,6 +49,12 @@ public final class AlertingModule implements NodeModule {
         this.context = context;
         this.membership = membership;
         this.replication = replication;
+        this.receiverContext = new ReceiverContext(
+                this::webUrl,
+                context.clock()::wallMillis,
+                System.getenv(),
+                context.plugins().load(Notifier.class));
+        this.deliveries = new Deliveries(context, membership, replication, tally);
         this.loop = new AlertLoop(new AlertLoop.Setup(
                 context.clock(),
                 replication.consensus(),
@@ -36,20 +63,53 @@ public final class AlertingModule implements NodeModule {
                 new LocalAlertKeeper(
                         context.environment().localAlertsFile(),
                         context.scheduler().files()),
+                deliveries,
                 evaluations::publish));
-        this.service =
-                new AlertService(context.clock(), membership.directory(), membership.fanout(), replication, loop);
+        this.receivers = new ReceiverService(context.clock(), membership, replication, deliveries, loop::parts);
+        prepareRules(context.config(), loop.parts()).run();
+        this.service = new AlertService(context, membership.directory(), membership.fanout(), replication, loop);
     }
 
     private AlertParts configure(GossamerConfig config) {
-        return AlertParts.of(
+        AlertParts parts = AlertParts.of(
                 config,
+                new ReceiverSet(config, receiverContext),
                 detectors,
                 replication.control(),
                 replication.stateTime(),
                 replication.consensus()::propose,
                 context.clock(),
                 tally);
+        parts.notifier().reportingTo(deliveries.health()::record);
+        return parts;
+    }
+
+    private Runnable prepareRules(GossamerConfig config, AlertParts parts) {
+        NotificationConfig section = config.section(NotificationConfig.SECTION);
+        List<Detector> rules = new ArrayList<>();
+        section.thresholds().forEach(threshold -> rules.add(threshold.detector()));
+        if (!parts.receivers().entries().isEmpty()) {
+            rules.add(new ReceiverFailingDetector(parts.receivers(), deliveries.health(), section.failingAfter()));
+        }
+        return detectors.prepare("alerting", rules);
+    }
+
+    private String webUrl() {
+        NodeProfile self = membership.profile();
+        return context.config()
+                .section(NotificationConfig.SECTION)
+                .externalUrl()
+                .map(url -> url.toString().replaceFirst("/+$", ""))
+                .orElseGet(
+                        () -> "http://" + new Endpoint(self.host(), self.ports().http()));
+    }
+
+    /** Sends mail through the e-mail receivers of the configuration in force. */
+    public Mailer mailer() {
+        return (name, mail) -> loop.parts().receivers().notifier(name).orElse(null) instanceof EmailNotifier email
+                ? email.sendMail(mail)
+                : CompletableFuture.completedFuture(
+                        new Delivery.Refused("alerting.receivers has no e-mail receiver named '" + name + "'"));
     }
 
     @Override
@@ -57,9 +117,8 @@ public final class AlertingModule implements NodeModule {
         service.register(registry.rpcs());
         registry.metrics().add(tally);
         registry.metrics().addAll(loop::tallies);
-        registry.addProblems(
-                () -> loop.parts().differenceTo(replication.control().view().receivers()).stream()
-                        .toList());
+        receivers.register(registry);
+        new AlertmanagerApi(receiverContext, membership, replication, service, loop::parts).register(registry.http());
         membership.changes().subscribe(event -> loop.lookSoon());
     }
 
@@ -67,12 +126,14 @@ public final class AlertingModule implements NodeModule {
     public void start() {
         replication.stateChanges().subscribe(new AlertEvents(context.events())::onControl);
         loop.start();
+        context.scheduler().every(COMPARE_PERIOD, "receiver comparison", receivers::compareVoters);
     }
 
     @Override
     public Runnable prepareReload(GossamerConfig config) {
         AlertParts parts = configure(config);
-        return () -> loop.use(parts);
+        Runnable rules = prepareRules(config, parts);
+        return () -> loop.use(parts, rules);
     }
 
     /** The snapshot of each evaluation. Published on every node, on the alert thread. */
@@ -92,5 +153,13 @@ public final class AlertingModule implements NodeModule {
     @Override
     public void close() {
         loop.close();
+        for (Notifier plugin : receiverContext.plugins()) {
+            try {
+                plugin.close();
+            } catch (RuntimeException | LinkageError failure) {
+                LOG.warn(
+                        "Failed to close plug-in receiver {}", plugin.getClass().getName(), failure);
+            }
+        }
     }
 }

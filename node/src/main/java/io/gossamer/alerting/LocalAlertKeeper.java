@@ -32,7 +32,9 @@ public final class LocalAlertKeeper {
             kept = file.read();
             book.resume(kept.getAlertsList(), nowNanos);
         } catch (DataDirectoryException unreadable) {
-            LOG.warn("what this node told by itself before it started anew is forgotten: {}", unreadable.getMessage());
+            LOG.warn(
+                    "Failed to read the alerts raised without a quorum; their resolutions will not be sent: {}",
+                    unreadable.getMessage());
         }
     }
 
@@ -54,7 +56,9 @@ public final class LocalAlertKeeper {
         try {
             file.write(alerts);
         } catch (DataDirectoryException full) {
-            LOG.warn("what this node tells by itself is forgotten if it starts anew: {}", full.getMessage());
+            LOG.warn(
+                    "Failed to save the alerts raised without a quorum; a restart would lose them: {}",
+                    full.getMessage());
         }
     }
 }

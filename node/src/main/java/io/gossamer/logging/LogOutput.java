@@ -60,6 +60,8 @@ public final class LogOutput extends ContextAwareBase implements Configurator {
         stderr.start();
 
         CHATTY.forEach(name -> loggers.getLogger(name).setLevel(Level.WARN));
+        // Its debug output contains the SMPP password; its errors are reported as failed deliveries.
+        loggers.getLogger("org.jsmpp").setLevel(Level.OFF);
         loggers.getLogger(OF_ABSENT_VOTERS).setLevel(Level.ERROR);
         var root = loggers.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);

@@ -3,6 +3,7 @@ package io.gossamer.notify;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.proto.AlertNotification;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -24,6 +25,11 @@ public interface Notifier extends AutoCloseable {
                     last -> last instanceof Delivery.Delivered ? send(alert) : CompletableFuture.completedFuture(last));
         }
         return result;
+    }
+
+    /** For plug-ins: returns a notifier that uses a receiver's {@code options}. Called before that receiver's first message. */
+    default Notifier configure(Map<String, String> options) {
+        return this;
     }
 
     /** How often firing alerts are restated, for a receiver that holds a state. */

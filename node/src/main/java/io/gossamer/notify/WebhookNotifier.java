@@ -1,70 +1,45 @@
 package io.gossamer.notify;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.net.ClientTls;
+import io.gossamer.net.HttpCall;
+import io.gossamer.net.HttpSender;
+import io.gossamer.net.NetworkException;
+import io.gossamer.net.Request;
+import io.gossamer.net.Response;
 import io.gossamer.proto.AlertNotification;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Base64;
-import java.util.Optional;
+import io.gossamer.text.Url;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.function.LongSupplier;
 
 /**
- * POSTs an {@link AlertNotification} as JSON to a URL, with the header {@code Idempotency-Key} by which a receiver recognises one
- * that it has already had.
+ * An entry of {@code alerting.webhooks}: posts each {@link AlertNotification} as JSON, with an {@code Idempotency-Key} header.
  *
- * <p>2xx is delivered; 408, 429, 5xx and everything below HTTP may get through later; other answers are refusals. The answer's body
- * is not read and redirects are not followed: neither can cost this node memory or send an alert elsewhere. The client and its
- * threads are made at the first alert, and let go when idle.
+ * <p>2xx is delivered; 408, 429, 5xx and network errors are retried; other answers are refusals. The answer's body is not read and redirects
+ * are not followed, so neither can cost memory or send an alert elsewhere. The client is created at the first alert.
  */
 public final class WebhookNotifier implements Notifier {
-    private static final int THREADS_MAX = 2;
-    private static final int QUEUE_MAX = 256;
-    private static final Duration RETRY_AFTER_MAX = Duration.ofMinutes(10);
-
     private final GossamerConfig.Webhook webhook;
-    private final URI uri;
-    private HttpClient client;
-    private ExecutorService threads;
+    private final Url url;
+    private final LongSupplier unixMillis;
+    private HttpSender sender;
     private boolean closed;
 
-    /** Throws IllegalArgumentException when the URL is not http(s) with a host, or a header is not one. */
-    public WebhookNotifier(GossamerConfig.Webhook webhook) {
-        this.webhook = webhook;
-        this.uri = withoutUser(URI.create(webhook.url()));
-        boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-        if (!http || uri.getHost() == null) {
-            throw new IllegalArgumentException(
-                    "alerting.webhooks '" + webhook.name() + "': its url is not of the form http://host[:port]/path");
+    /** Throws IllegalArgumentException unless the URL is an HTTP or HTTPS URL. */
+    public WebhookNotifier(GossamerConfig.Webhook webhook, LongSupplier unixMillis) {
+        if (!webhook.url().matches("(?i)https?://[^/].*")) {
+            throw new IllegalArgumentException("alerting.webhooks '" + webhook.name()
+                    + "': the URL must have the form http://HOST or https://HOST");
         }
-        request(AlertNotification.getDefaultInstance());
-    }
-
-    /** User and password belong into a header: a proxy writes the address that it is asked for into its log. */
-    private static URI withoutUser(URI uri) {
-        String user = uri.getRawUserInfo();
-        return user == null ? uri : URI.create(uri.toString().replaceFirst("//" + Pattern.quote(user) + "@", "//"));
-    }
-
-    /** RFC 7617; empty where the URL names nobody. */
-    private static Optional<String> basic(URI uri) {
-        return Optional.ofNullable(uri.getUserInfo())
-                .map(user -> user.contains(":") ? user : user + ":")
-                .map(user -> "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
+        this.webhook = webhook;
+        this.url = Url.http(webhook.url());
+        this.unixMillis = unixMillis;
     }
 
     @Override
@@ -79,36 +54,26 @@ public final class WebhookNotifier implements Notifier {
 
     @Override
     public CompletableFuture<Delivery> send(AlertNotification notification) {
-        Duration whole = webhook.timeout();
-        try {
-            CompletableFuture<HttpResponse<InputStream>> call =
-                    client().sendAsync(request(notification), HttpResponse.BodyHandlers.ofInputStream());
-            return call.copy()
-                    .orTimeout(whole.toMillis(), TimeUnit.MILLISECONDS)
-                    .handle((response, failure) -> {
-                        if (failure == null) {
-                            return judge(response);
-                        }
-                        call.cancel(true); // it may still wait for its turn, and would be sent beside the next attempt
-                        return failed(failure);
-                    });
-        } catch (IllegalStateException | IllegalArgumentException | RejectedExecutionException notSendable) {
-            return CompletableFuture.completedFuture(new Delivery.Failed(notSendable.getMessage(), Optional.empty()));
-        }
+        return Delivery.guarded(() -> sender().send(
+                        request(notification),
+                        webhook.timeout(),
+                        HttpDelivery.proxy(System.getenv(), url),
+                        ClientTls.SYSTEM,
+                        Set.of(HttpCall.Option.HEADERS_ONLY))
+                .handle((response, failure) ->
+                        failure == null ? judge(response) : Delivery.failed(NetworkException.describe(failure))));
     }
 
-    private HttpRequest request(AlertNotification notification) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri)
-                .timeout(webhook.timeout())
-                .header("Content-Type", "application/json")
-                .header("User-Agent", "gossamer")
-                .header(
-                        "Idempotency-Key",
-                        notification.getIdempotencyKey().isEmpty() ? "none" : notification.getIdempotencyKey())
-                .POST(HttpRequest.BodyPublishers.ofString(json(notification)));
-        basic(URI.create(webhook.url())).ifPresent(said -> request.setHeader("Authorization", said));
-        webhook.headers().forEach(request::setHeader); // last, so that what is configured wins
-        return request.build();
+    private Request request(AlertNotification notification) {
+        Map<String, String> headers = new LinkedHashMap<>(Map.of(
+                "Content-Type",
+                "application/json",
+                "User-Agent",
+                "gossamer",
+                "Idempotency-Key",
+                notification.getIdempotencyKey().isEmpty() ? "none" : notification.getIdempotencyKey()));
+        headers.putAll(webhook.headers());
+        return new Request("POST", url, headers, ByteString.copyFromUtf8(json(notification)));
     }
 
     static String json(AlertNotification notification) {
@@ -119,71 +84,31 @@ public final class WebhookNotifier implements Notifier {
         }
     }
 
-    private Delivery judge(HttpResponse<InputStream> response) {
-        closeUnread(response.body());
-        int status = response.statusCode();
-        if (status >= 200 && status < 300) {
+    private Delivery judge(Response response) {
+        if (response.status() / 100 == 2) {
             return new Delivery.Delivered();
         }
-        String error = "the receiver answered " + status;
-        boolean mayPass = status == 408 || status == 429 || status >= 500;
-        return mayPass ? new Delivery.Failed(error, retryAfter(response)) : new Delivery.Refused(error);
+        String error = "the receiver answered " + response.status();
+        return HttpDelivery.isTemporary(response.status())
+                ? new Delivery.Failed(error, HttpDelivery.retryAfter(response, unixMillis.getAsLong()))
+                : new Delivery.Refused(error);
     }
 
-    private static void closeUnread(InputStream body) {
-        try {
-            body.close();
-        } catch (IOException alreadyGone) {
-            // the status line was all that was wanted
-        }
-    }
-
-    /** RFC 9110 §10.2.3, seconds only. */
-    private static Optional<Duration> retryAfter(HttpResponse<InputStream> response) {
-        return response.headers()
-                .firstValue("Retry-After")
-                .filter(value -> value.matches("[0-9]{1,6}"))
-                .map(value -> Duration.ofSeconds(Long.parseLong(value)))
-                .map(wished -> wished.compareTo(RETRY_AFTER_MAX) > 0 ? RETRY_AFTER_MAX : wished);
-    }
-
-    private Delivery failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        String what = cause instanceof java.util.concurrent.TimeoutException
-                ? "no answer within " + webhook.timeout().toMillis() + " ms"
-                : cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage());
-        return new Delivery.Failed(what, Optional.empty());
-    }
-
-    private synchronized HttpClient client() {
+    private synchronized HttpSender sender() {
         if (closed) {
             throw new IllegalStateException("closed");
         }
-        if (client == null) {
-            ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                    THREADS_MAX, THREADS_MAX, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE_MAX), work -> {
-                        Thread thread = new Thread(work, "webhook-" + webhook.name());
-                        thread.setDaemon(true);
-                        return thread;
-                    });
-            pool.allowCoreThreadTimeOut(true);
-            threads = pool;
-            client = HttpClient.newBuilder()
-                    .executor(pool)
-                    .connectTimeout(webhook.timeout())
-                    .followRedirects(HttpClient.Redirect.NEVER)
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .build();
+        if (sender == null) {
+            sender = new HttpSender("webhook-" + webhook.name());
         }
-        return client;
+        return sender;
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        if (threads != null) {
-            threads.shutdownNow();
+        if (sender != null) {
+            sender.close();
         }
     }
 }

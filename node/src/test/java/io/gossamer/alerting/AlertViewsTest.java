@@ -3,6 +3,7 @@ package io.gossamer.alerting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.alert.match.Matchers;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;
@@ -117,9 +118,14 @@ class AlertViewsTest {
                         "b", alert("b", "link_down", "db2"),
                         "c", alert("c", "link_down", "web1")),
                 List.of());
-        assertThat(AlertViews.matching(view, Map.of("node", "db*"))).isEqualTo(2);
-        assertThat(AlertViews.matching(view, Map.of("rule", "link_down", "node", "db*")))
+        assertThat(AlertViews.matching(view.open().values(), Matchers.parse(List.of("node=db*")))
+                        .size())
+                .isEqualTo(2);
+        assertThat(AlertViews.matching(view.open().values(), Matchers.parse(List.of("rule=link_down", "node=db*")))
+                        .size())
                 .isEqualTo(1);
-        assertThat(AlertViews.matching(view, Map.of("rule", "nonsense"))).isZero();
+        assertThat(AlertViews.matching(view.open().values(), Matchers.parse(List.of("rule=nonsense")))
+                        .size())
+                .isZero();
     }
 }

@@ -3,14 +3,14 @@ package io.gossamer.alerting;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossamer.alert.match.Matchers;
 import io.gossamer.api.CallFailure;
-import io.gossamer.proto.Alert;
-import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.MemberStatus;
 import io.gossamer.proto.MembersReply;
 import io.gossamer.proto.RuleStatus;
 import io.gossamer.proto.RulesReply;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SilenceMatchersTest {
     private static void check(String label, String value) {
         SilenceMatchers.check(
-                Map.of(label, value),
+                Matchers.parse(List.of(label + "=" + value)),
                 RulesReply.newBuilder()
                         .addRules(RuleStatus.newBuilder().setName("link_loss"))
                         .addRules(RuleStatus.newBuilder().setName("node_unreachable"))
@@ -26,9 +26,7 @@ class SilenceMatchersTest {
                 MembersReply.newBuilder()
                         .addMembers(MemberStatus.newBuilder().putTags("role", "db"))
                         .build(),
-                AlertsReply.newBuilder()
-                        .addAlerts(Alert.newBuilder().putLabels("owner", "me"))
-                        .build());
+                Set.of("owner"));
     }
 
     @ParameterizedTest

@@ -94,13 +94,14 @@ final class WebhookNotifierTest {
     }
 
     private WebhookNotifier notifier(String url) {
-        return new WebhookNotifier(new GossamerConfig.Webhook("ops", url, Map.of("X-Token", "secret"), timeout, true));
+        return new WebhookNotifier(
+                new GossamerConfig.Webhook("ops", url, Map.of("X-Token", "secret"), timeout, true), () -> 0);
     }
 
     private Map<String, List<String>> sentTo(String user, Map<String, String> configured) {
         String url = "http://" + user + "@127.0.0.1:" + server.getAddress().getPort() + "/hook";
         try (WebhookNotifier notifier =
-                new WebhookNotifier(new GossamerConfig.Webhook("ops", url, configured, timeout, true))) {
+                new WebhookNotifier(new GossamerConfig.Webhook("ops", url, configured, timeout, true), () -> 0)) {
             assertThat(notifier.send(ALERT).join()).isEqualTo(new Delivery.Delivered());
         }
         return headers.get(headers.size() - 1);
@@ -178,7 +179,7 @@ final class WebhookNotifierTest {
         server.stop(0);
         Delivery delivery = send("http://127.0.0.1:" + port + "/hook");
         assertThat(delivery).isInstanceOf(Delivery.Failed.class);
-        assertThat(((Delivery.Failed) delivery).error()).contains("Connect");
+        assertThat(((Delivery.Failed) delivery).error()).contains("connection refused");
     }
 
     @Test

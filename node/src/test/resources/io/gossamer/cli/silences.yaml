@@ -7,3 +7,4 @@ silences:
   endsAt: "2026-03-01T13:59:00Z"
   createdBy: "ada"
   comment: "line is being replaced"
+  expressions: []

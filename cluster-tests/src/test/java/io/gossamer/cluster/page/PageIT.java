@@ -181,7 +181,7 @@ class PageIT extends ClusterTest {
 
     private static void acknowledge(Browser browser, DaemonProcess shown) {
         browser.click("[data-alert][data-state=FIRING] a.about");
-        browser.awaitText("#alert-detail", "Who says so");
+        browser.awaitText("#alert-detail", "Evidence");
         assertThat(browser.text("#alert-detail")).contains("gets no answer from n5");
         browser.click("#acknowledge");
         browser.type("dialog input[name=by]", "tester");

@@ -2,13 +2,14 @@ package io.gossamer.alert.match;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A condition on one label. As in Alertmanager, regular expressions are anchored and a missing label equals "". Immutable. */
 public final class LabelMatcher {
-    private static final int VALUE_MAX = 4_096;
+    private static final int VALUE_MAX = 8_192;
 
     /** RE2/J expands counted repetitions and has no size limit of its own. */
     private static final long EXPANDED_MAX = 20_000;
@@ -67,6 +68,11 @@ public final class LabelMatcher {
         return value.endsWith("*")
                 ? new LabelMatcher(name, Operator.PREFIX, value.substring(0, value.length() - 1))
                 : new LabelMatcher(name, Operator.EQUAL, value);
+    }
+
+    /** As {@link #simple}. Unlike Alertmanager's {@code zone=""}, an unquoted empty value matches only alerts that have the label. */
+    public static List<LabelMatcher> unquoted(String name, String value) {
+        return value.isEmpty() ? List.of(simple(name, ""), simple(name, "*")) : List.of(simple(name, value));
     }
 
     public String name() {

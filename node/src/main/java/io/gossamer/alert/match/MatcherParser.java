@@ -25,7 +25,7 @@ final class MatcherParser {
     List<LabelMatcher> parse() {
         List<LabelMatcher> matchers = new ArrayList<>();
         while (position < text.length()) {
-            matchers.add(matcher());
+            matchers.addAll(matcher());
             while (position < text.length() && isSeparator(text.charAt(position))) {
                 position++;
             }
@@ -37,7 +37,7 @@ final class MatcherParser {
         return c == ',' || Character.isWhitespace(c);
     }
 
-    private LabelMatcher matcher() {
+    private List<LabelMatcher> matcher() {
         Matcher head = HEAD.matcher(text).region(position, text.length());
         if (!head.lookingAt()) {
             throw new IllegalArgumentException("'" + text.substring(position)
@@ -53,16 +53,18 @@ final class MatcherParser {
                     default -> Operator.EQUAL;
                 };
         if (text.startsWith("\"", position) || text.startsWith("'", position)) {
-            return new LabelMatcher(name, operator, quoted());
+            return List.of(new LabelMatcher(name, operator, quoted()));
         }
         String value = unquoted();
         if (operator == Operator.NOT_EQUAL && value.endsWith("*")) {
-            return new LabelMatcher(
+            return List.of(new LabelMatcher(
                     name,
                     Operator.NOT_MATCHES,
-                    LabelMatcher.simple(name, value).withoutPrefix().value());
+                    LabelMatcher.simple(name, value).withoutPrefix().value()));
         }
-        return operator == Operator.EQUAL ? LabelMatcher.simple(name, value) : new LabelMatcher(name, operator, value);
+        return operator == Operator.EQUAL
+                ? LabelMatcher.unquoted(name, value)
+                : List.of(new LabelMatcher(name, operator, value));
     }
 
     private String unquoted() {

@@ -40,9 +40,7 @@ public final class SilenceRecords {
         for (LabelMatcher matcher : matchers.all()) {
             String value = matcher.value();
             boolean prefix = matcher.operator() == Operator.PREFIX;
-            boolean exact = matcher.operator() == Operator.EQUAL
-                    && !value.endsWith("*")
-                    && (!value.isEmpty() || matchers.all().size() == 1);
+            boolean exact = matcher.operator() == Operator.EQUAL && !value.endsWith("*") && !value.isEmpty();
             if (!(prefix || exact)
                     || matcher.name().equals("alertname")
                     || map.put(matcher.name(), prefix ? value + "*" : value) != null) {
@@ -65,7 +63,7 @@ public final class SilenceRecords {
             Matchers matchers = silence.getExpressionsCount() > 0
                     ? Matchers.parse(silence.getExpressionsList())
                     : new Matchers(silence.getMatchersMap().entrySet().stream()
-                            .map(entry -> LabelMatcher.simple(entry.getKey(), entry.getValue()))
+                            .flatMap(entry -> LabelMatcher.unquoted(entry.getKey(), entry.getValue()).stream())
                             .toList());
             return matchers.all().isEmpty() ? NOTHING : matchers;
         } catch (IllegalArgumentException unreadable) {

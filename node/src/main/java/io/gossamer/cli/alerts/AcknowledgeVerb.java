@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code alerts ack}: somebody is on it. */
-@Command(name = "ack", description = "Acknowledge an alert: everybody sees that somebody is on it.")
+@Command(name = "ack", description = "Acknowledge an alert, which stops its repeats and escalation.")
 public final class AcknowledgeVerb extends ChangeVerb<ChangeReply> {
     @Parameters(
             paramLabel = "ID",

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code alerts show}: everything about one alert. */
-@Command(name = "show", description = "Show one alert with its evidence and who was told.")
+@Command(name = "show", description = "Show one alert with its evidence and notifications.")
 public final class AlertVerb extends ReadVerb<AlertsReply> {
     @Parameters(
             paramLabel = "ID",

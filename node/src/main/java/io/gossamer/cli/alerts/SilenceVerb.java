@@ -1,5 +1,7 @@
 package io.gossamer.cli.alerts;
 
+import io.gossamer.alert.match.Matchers;
+import io.gossamer.alert.mute.SilenceRecords;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.DurationConverter;
@@ -9,11 +11,10 @@ import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,14 +23,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "silence",
         description = {
-            "Tell nobody of the alerts that match, for a time; they are still shown.",
+            "Mute notifications for matching alerts for a time. The alerts stay visible.",
             "Example: gossamer alerts silence rule=link_loss 'from=db*' --for 2h -m \"line is being replaced\""
         })
 public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
     @Parameters(
             arity = "1..*",
-            paramLabel = "LABEL=VALUE",
-            description = "All must match; a trailing * matches any end.")
+            paramLabel = "MATCHER",
+            description = "LABEL=VALUE, LABEL=PREFIX*, LABEL!=VALUE, LABEL=~REGEX or LABEL!~REGEX. All must match.")
     List<String> labels = new ArrayList<>();
 
     @Option(
@@ -53,8 +54,7 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
     @Override
     protected AddSilenceReply change(MeshClient mesh) {
         OptionRange.check("--for", time, "1s", "366d");
-        AddSilenceRequest request = AddSilenceRequest.newBuilder()
-                .putAllMatchers(matchers())
+        AddSilenceRequest request = withMatchers()
                 .setForSeconds(time.toMillis() / 1e3)
                 .setBy(author(by))
                 .setComment(comment)
@@ -62,17 +62,19 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
         return mesh.ask(stub -> stub.addSilence(request));
     }
 
-    private Map<String, String> matchers() {
-        Map<String, String> matchers = new LinkedHashMap<>();
-        for (String each : labels) {
-            int equals = each.indexOf('=');
-            if (equals < 1) {
-                throw new CommandException(
-                        ExitCode.USAGE, "'" + each + "' is not LABEL=VALUE, such as node=n3 or 'from=db*'");
-            }
-            matchers.put(each.substring(0, equals), each.substring(equals + 1));
+    /** Simple matchers go into the map, which older daemons understand too. */
+    private AddSilenceRequest.Builder withMatchers() {
+        try {
+            Matchers matchers = Matchers.parse(labels).requireSatisfiable();
+            AddSilenceRequest.Builder request = AddSilenceRequest.newBuilder();
+            return SilenceRecords.asMap(matchers)
+                    .filter(map ->
+                            map.values().stream().noneMatch(value -> value.startsWith("~") || value.startsWith("\"")))
+                    .map(request::putAllMatchers)
+                    .orElseGet(() -> request.addAllExpressions(matchers.texts()));
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandException(ExitCode.USAGE, wrong.getMessage(), wrong);
         }
-        return matchers;
     }
 
     @Override
@@ -81,6 +83,17 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
                 ? "no open alert matches now"
                 : reply.getAlerts() == 1 ? "1 open alert matches" : reply.getAlerts() + " open alerts match";
         return "silenced for " + Units.age(time.toMillis() / 1e3) + ", " + matching + "; `gossamer alerts unsilence "
-                + reply.getSilence().getId() + "` ends it";
+                + reply.getSilence().getId() + "` ends it" + details(reply);
+    }
+
+    private static String details(AddSilenceReply reply) {
+        StringBuilder text = new StringBuilder();
+        reply.getMatchesList().forEach(alert -> text.append("\n  alert: ").append(Escape.line(alert)));
+        if (reply.getNodesCount() > 0) {
+            text.append("\n  nodes: ")
+                    .append(Escape.truncate(Escape.line(String.join(", ", reply.getNodesList())), 400));
+        }
+        reply.getWarningsList().forEach(warning -> text.append("\nwarning: ").append(Escape.line(warning)));
+        return text.toString();
     }
 }

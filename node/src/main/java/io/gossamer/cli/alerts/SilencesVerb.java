@@ -34,15 +34,23 @@ public final class SilencesVerb extends ReadVerb<SilencesReply> {
         Table table = new Table().left("ID", "ENDS", "MATCHES", "BY", "COMMENT");
         for (Silence silence : reply.getSilencesList()) {
             Duration left = Duration.between(page.now(), Units.instant(silence.getEndsAt()));
+            Duration wait = Duration.between(page.now(), Units.instant(silence.getStartsAt()));
             table.row(
                     Cell.faint(silence.getId()),
-                    left.isNegative() ? Cell.faint("ended") : Cell.of("in " + Units.age(left.toMillis() / 1e3)),
+                    left.isNegative()
+                            ? Cell.faint("ended")
+                            : Cell.of("in " + Units.age(left.toMillis() / 1e3)
+                                    + (wait.toSeconds() > 0
+                                            ? " (starts in " + Units.age(wait.toMillis() / 1e3) + ")"
+                                            : "")),
                     Cell.of(String.join(
                             " ",
-                            new TreeMap<>(silence.getMatchersMap())
-                                    .entrySet().stream()
-                                            .map(each -> each.getKey() + "=" + each.getValue())
-                                            .toList())),
+                            silence.getExpressionsCount() > 0
+                                    ? silence.getExpressionsList()
+                                    : new TreeMap<>(silence.getMatchersMap())
+                                            .entrySet().stream()
+                                                    .map(each -> each.getKey() + "=" + each.getValue())
+                                                    .toList())),
                     Cell.of(silence.getCreatedBy()),
                     Cell.of(silence.getComment()));
         }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code alerts unsilence}: ends a silence early. */
-@Command(name = "unsilence", description = "End a silence before its time.")
+@Command(name = "unsilence", description = "End a silence early.")
 public final class UnsilenceVerb extends ChangeVerb<ChangeReply> {
     @Parameters(paramLabel = "ID", description = "The silence, as `alerts silences` names it.")
     String id;

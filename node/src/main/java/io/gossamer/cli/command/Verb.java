@@ -23,7 +23,7 @@ public abstract class Verb implements Callable<Integer> {
     }
 
     @Override
-    public final Integer call() throws Exception {
+    public Integer call() throws Exception {
         return run().code();
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.cli.read;
 
+import io.gossamer.cli.alerts.NagiosCheck;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.ReadVerb;
@@ -7,6 +8,7 @@ import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Page;
+import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import java.time.Duration;
@@ -34,6 +36,33 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
             converter = DurationConverter.class,
             description = "As --wait, and give up after this time (default: 60s), with exit code 5.")
     Duration waitMax;
+
+    @Option(
+            names = "--nagios",
+            description =
+                    "Act as a Nagios plug-in: print one line and exit with 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).")
+    boolean nagios;
+
+    @Override
+    public Integer call() throws Exception {
+        if (!nagios) {
+            return super.call();
+        }
+        NagiosCheck check;
+        try (MeshClient mesh = connect()) {
+            check = NagiosCheck.of(
+                    fetch(mesh),
+                    mesh.ask(stub -> stub.alerts(AlertsRequest.newBuilder()
+                            .setBrief(true)
+                            .setLocalOnly(true)
+                            .build())));
+        } catch (CommandException failed) {
+            check = NagiosCheck.unknown(failed.getMessage());
+        }
+        terminal().out().println(check.line());
+        terminal().out().flush();
+        return check.exitCode();
+    }
 
     @Override
     protected StatusReply fetch(MeshClient mesh) {

@@ -37,7 +37,7 @@ record Batch(Message message, List<Duty> duties) {
                 changed.put(alert.getAlertId(), alert);
                 keys.add(alert.getIdempotencyKey());
                 active.compute(alert.getAlertId(), (id, before) -> Message.isFiring(alert) ? alert : null);
-                if (entry.reported()) {
+                if (entry.reported() || !OutboxEntry.isQueued(entry.firing())) {
                     threads.add(
                             entry.firing().getThread().isEmpty()
                                     ? alert.getAlertId() + "-firing"

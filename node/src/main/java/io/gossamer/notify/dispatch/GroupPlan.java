@@ -1,6 +1,7 @@
 package io.gossamer.notify.dispatch;
 
 import io.gossamer.alert.route.Route;
+import io.gossamer.proto.NotificationState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,6 +47,7 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
         if (isNew
                 && waiting.stream()
                         .allMatch(entry -> entry.hasEnded()
+                                && OutboxEntry.isQueued(entry.firing())
                                 && entry.alert().getResolvedAt().getStateNanos() < dueNanos
                                 && !entry.alert().getLocal())) {
             obsolete.addAll(waiting);
@@ -56,7 +58,8 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
 
     private static boolean isObsolete(OutboxEntry entry, boolean muteTime) {
         if (!OutboxEntry.isQueued(entry.firing())) {
-            return !entry.reported();
+            // A failed message may have reached some recipients, so its resolution is still sent.
+            return !entry.reported() && entry.firing().getState() == NotificationState.NOTIFICATION_SUPPRESSED;
         }
         return entry.hasEnded() && (entry.reported() || (!entry.isClaimed() && (muteTime || entry.isMuted())));
     }

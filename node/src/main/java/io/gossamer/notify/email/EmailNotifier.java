@@ -1,0 +1,218 @@
+package io.gossamer.notify.email;
+
+import io.gossamer.alert.route.Digest;
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.value.Plurals;
+import io.gossamer.config.value.Scalars;
+import io.gossamer.config.value.ValueType;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Mailer;
+import io.gossamer.notify.Mailer.Mail;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.receiver.BlockingNotifier;
+import io.gossamer.notify.receiver.ReceiverContext;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.template.MessageModel;
+import io.gossamer.notify.template.MessageTemplate;
+import io.gossamer.text.Escape;
+import jakarta.activation.DataHandler;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message.RecipientType;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimePart;
+import jakarta.mail.util.ByteArrayDataSource;
+import java.io.UnsupportedEncodingException;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends text and HTML mail. Message-IDs follow from outbox keys, so any node continues an alert's thread. */
+public final class EmailNotifier extends BlockingNotifier {
+    private static final ValueType<String> ADDRESS =
+            Scalars.of("an e-mail address", text -> address(text).toUnicodeString(), Scalars::quote);
+    private static final ConfigKey<String> FROM = ConfigKey.field("from", ADDRESS);
+    private static final ConfigKey<List<String>> TO = ConfigKey.field("to", Plurals.list(ADDRESS, 100));
+    private static final ConfigKey<String> SUBJECT = ConfigKey.field("subject", MessageTemplate.SOURCE, "{{title}}");
+    private static final ConfigKey<String> HTML = ConfigKey.field("html", MessageTemplate.SOURCE);
+
+    public static final ReceiverType TYPE = new ReceiverType(
+            "email",
+            List.of(
+                    SmtpClient.SMTP,
+                    SmtpClient.STARTTLS,
+                    FROM,
+                    TO,
+                    ReceiverSettings.USERNAME,
+                    ReceiverSettings.PASSWORD,
+                    ReceiverSettings.CA_FILE,
+                    SUBJECT,
+                    ReceiverSettings.TEXT,
+                    HTML),
+            EmailNotifier::new);
+
+    private static final int SUBJECT_MAX = 200;
+    private static final int BODY_MAX = 100_000;
+    private static final int REFERENCES_MAX = 20;
+    private static final String DEFAULT_HTML = """
+            <!DOCTYPE html>
+            <html lang="en"><body style="font-family:sans-serif;line-height:1.4">
+            {{#alerts}}
+            <div style="border-left:4px solid {{#firing}}#c62828{{/firing}}{{#resolved}}#2e7d32{{/resolved}};padding-left:12px;margin:16px 0">
+            <b>{{state}} <a href="{{link}}">{{rule}}: {{subject}}</a></b> ({{severity}})<br>
+            {{summary}}<br>
+            Since {{since}}{{#resolved}}, ended {{until}}: {{resolveReason}}{{/resolved}}
+            <ul>{{#evidence}}<li>{{.}}</li>{{/evidence}}</ul>
+            </div>
+            {{/alerts}}
+            {{#more}}<p>... and {{more}} more. In total: {{totals}}</p>{{/more}}
+            {{#stillFiring}}<p>Still firing: {{stillFiring}}</p>{{/stillFiring}}
+            <p>Sent by {{sender}} in cluster {{cluster}}. <a href="{{link}}">Open in Gossamer</a></p>
+            </body></html>
+            """;
+
+    private final SmtpClient client;
+    private final InternetAddress from;
+    private final InternetAddress[] to;
+    private final MessageTemplate subject;
+    private final MessageTemplate text;
+    private final MessageTemplate html;
+
+    private EmailNotifier(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
+        super(settings, context);
+        client = new SmtpClient(settings);
+        from = address(settings.get(FROM));
+        to = settings.nonEmpty(TO).stream().map(EmailNotifier::address).toArray(InternetAddress[]::new);
+        subject = new MessageTemplate(settings.get(SUBJECT), Escape::line);
+        text = settings.text(Escape::line);
+        // Mail clients prefer HTML, so the default HTML would hide a custom text.
+        html = new MessageTemplate(
+                settings.find(HTML).orElse(settings.find(ReceiverSettings.TEXT).isPresent() ? "" : DEFAULT_HTML),
+                Escape::html);
+    }
+
+    private static InternetAddress address(String text) {
+        try {
+            InternetAddress parsed = new InternetAddress(Escape.line(text), true);
+            return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), "UTF-8");
+        } catch (AddressException | UnsupportedEncodingException wrong) {
+            throw new IllegalArgumentException("'" + text + "': " + wrong.getMessage(), wrong);
+        }
+    }
+
+    @Override
+    protected Delivery deliver(Message message) throws MessagingException, GeneralSecurityException {
+        MessageModel model = model(message);
+        return transmit(
+                new Mail(
+                        message.key(),
+                        subject.render(model, SUBJECT_MAX),
+                        text.render(model, BODY_MAX),
+                        html.render(model, BODY_MAX),
+                        List.of()),
+                message.threads());
+    }
+
+    /** See {@link io.gossamer.notify.Mailer#send}. */
+    public CompletableFuture<Delivery> sendMail(Mail mail) {
+        if (mail.attachments().stream().mapToLong(file -> file.content().size()).sum() > Mailer.ATTACHMENT_BYTES_MAX) {
+            return CompletableFuture.completedFuture(
+                    new Delivery.Refused("the attachments exceed " + (Mailer.ATTACHMENT_BYTES_MAX >> 20) + " MiB"));
+        }
+        return submit(() -> transmit(mail, List.of()));
+    }
+
+    private Delivery transmit(Mail mail, List<String> threads) throws MessagingException, GeneralSecurityException {
+        try {
+            client.send(compose(mail, threads));
+            return new Delivery.Delivered();
+        } catch (AuthenticationFailedException denied) {
+            return Delivery.failed("SMTP authentication failed: " + describe(denied));
+        } catch (SendFailedException failed) {
+            String error = "the mail server answered " + describe(failed).strip();
+            if (isAny(failed.getValidSentAddresses())) {
+                // A retry would repeat the mail to everybody else.
+                Object[] missed = isAny(failed.getInvalidAddresses())
+                        ? failed.getInvalidAddresses()
+                        : failed.getValidUnsentAddresses();
+                return new Delivery.Refused("not sent to " + Arrays.toString(missed) + ": " + error);
+            }
+            boolean permanent = failed instanceof SMTPSendFailedException smtp
+                    ? smtp.getReturnCode() >= 550
+                    : !isAny(failed.getValidUnsentAddresses());
+            return permanent ? new Delivery.Refused(error) : Delivery.failed(error);
+        }
+    }
+
+    private static boolean isAny(Object @Nullable [] addresses) {
+        return addresses != null && addresses.length > 0;
+    }
+
+    private MimeMessage compose(Mail mail, List<String> threads) throws MessagingException, GeneralSecurityException {
+        MimeMessage mime = new MimeMessage(client.session()) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", messageId(mail.key()));
+            }
+        };
+        mime.setFrom(from);
+        mime.setRecipients(RecipientType.TO, to);
+        mime.setSubject(Escape.line(mail.subject()), "UTF-8");
+        mime.setHeader("Auto-Submitted", "auto-generated");
+        if (!threads.isEmpty()) {
+            mime.setHeader("In-Reply-To", messageId(threads.get(0)));
+            mime.setHeader(
+                    "References",
+                    threads.stream().limit(REFERENCES_MAX).map(this::messageId).collect(Collectors.joining("\r\n ")));
+        }
+        if (mail.attachments().isEmpty()) {
+            setBody(mime, mail);
+        } else {
+            mime.setContent(withAttachments(mail));
+        }
+        mime.saveChanges();
+        return mime;
+    }
+
+    private String messageId(String key) {
+        return "<gossamer." + Digest.of(name() + "\n" + key)
+                + from.getAddress().substring(from.getAddress().lastIndexOf('@')) + ">";
+    }
+
+    private static void setBody(MimePart part, Mail mail) throws MessagingException {
+        if (mail.html().isEmpty()) {
+            part.setText(mail.text(), "UTF-8");
+            return;
+        }
+        MimeBodyPart plain = new MimeBodyPart();
+        plain.setText(mail.text(), "UTF-8");
+        MimeBodyPart rich = new MimeBodyPart();
+        rich.setText(mail.html(), "UTF-8", "html");
+        part.setContent(new MimeMultipart("alternative", plain, rich));
+    }
+
+    private static MimeMultipart withAttachments(Mail mail) throws MessagingException {
+        MimeBodyPart body = new MimeBodyPart();
+        setBody(body, mail);
+        MimeMultipart parts = new MimeMultipart(body);
+        for (Mailer.Attachment attachment : mail.attachments()) {
+            MimeBodyPart file = new MimeBodyPart();
+            file.setDataHandler(new DataHandler(
+                    new ByteArrayDataSource(attachment.content().toByteArray(), attachment.contentType())));
+            file.setFileName(Escape.line(attachment.fileName()));
+            file.setHeader("Content-Transfer-Encoding", "base64");
+            parts.addBodyPart(file);
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,133 @@
+package io.gossamer.notify.receiver;
+
+import io.gossamer.alert.route.Digest;
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.ConfigValues;
+import io.gossamer.config.value.Quantity;
+import io.gossamer.config.value.Scalars;
+import io.gossamer.config.value.ValueType;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.dispatch.RateLimit;
+import io.gossamer.notify.template.MessageTemplate;
+import io.gossamer.text.Url;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** One entry of {@code alerting.receivers}. */
+public record ReceiverSettings(ReceiverType type, ConfigValues values) {
+    private static final ConfigKey<Integer> MESSAGES = ConfigKey.field("messages", Scalars.whole(1, 10_000));
+    private static final ConfigKey<Duration> PER = ConfigKey.field("per", Quantity.duration("1s", "24h"), "1h");
+    private static final ConfigKey<ConfigValues> RATE_LIMIT =
+            ConfigKey.field("rate_limit", ConfigValues.mapping(MESSAGES, PER));
+
+    public static final ConfigKey<String> NAME =
+            ConfigKey.field("name", Scalars.text("up to 64 letters, digits, '.', '_' or '-'", "[A-Za-z0-9._-]{1,64}"));
+    public static final ConfigKey<Boolean> ALERTS = ConfigKey.field("alerts", Scalars.toggle(), "true");
+    public static final ConfigKey<Boolean> SEND_RESOLVED = ConfigKey.field("send_resolved", Scalars.toggle(), "true");
+    public static final ConfigKey<Duration> TIMEOUT =
+            ConfigKey.field("timeout", Quantity.duration("100ms", "1m"), "10s");
+    public static final List<ConfigKey<?>> COMMON =
+            List.of(NAME, ConfigKey.field("type", Scalars.line()), ALERTS, SEND_RESOLVED, TIMEOUT, RATE_LIMIT);
+
+    // Settings that several types share.
+    public static final ConfigKey<String> USERNAME = ConfigKey.field("username", Scalars.line());
+    public static final ConfigKey<String> PASSWORD =
+            ConfigKey.field("password", Scalars.line()).asSecret();
+    public static final ConfigKey<Path> CA_FILE = ConfigKey.field("ca_file", Scalars.path());
+    public static final ConfigKey<String> TITLE = ConfigKey.field("title", MessageTemplate.SOURCE, "{{title}}");
+    public static final ConfigKey<String> TEXT = ConfigKey.field("text", MessageTemplate.SOURCE);
+    public static final ConfigKey<Duration> REFRESH = ConfigKey.field("refresh", Quantity.duration("1s", "1h"), "1m");
+
+    /** A server's URL such as {@code smtp://host:25}. The first scheme may be left out. */
+    public static ValueType<Url> serverUrl(String... schemes) {
+        return Scalars.of(
+                String.join("://HOST[:PORT] or ", schemes) + "://HOST[:PORT]",
+                text -> {
+                    Url url = Url.parse(Url.hasScheme(text) ? text : schemes[0] + "://" + text);
+                    if (!List.of(schemes).contains(url.scheme())) {
+                        throw new IllegalArgumentException("unsupported scheme");
+                    }
+                    if (!url.userInfo().isEmpty()) {
+                        throw new IllegalArgumentException("put credentials in username and password, not in the URL");
+                    }
+                    return url;
+                },
+                url -> Scalars.quote(url.origin()));
+    }
+
+    public String name() {
+        return values.find(NAME).orElseThrow();
+    }
+
+    public <T> T get(ConfigKey<T> key) throws WrongValueException {
+        return values.get(key);
+    }
+
+    public <T> Optional<T> find(ConfigKey<T> key) {
+        return values.find(key);
+    }
+
+    public <T> List<T> nonEmpty(ConfigKey<List<T>> key) throws WrongValueException {
+        if (get(key).isEmpty()) {
+            throw values.error(key, "needs at least one entry");
+        }
+        return get(key);
+    }
+
+    public Optional<RateLimit> rateLimit() throws WrongValueException {
+        Optional<ConfigValues> limit = find(RATE_LIMIT);
+        return limit.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new RateLimit(limit.get().get(MESSAGES), limit.get().get(PER)));
+    }
+
+    /** The configured message body, or the default one. */
+    public MessageTemplate text(UnaryOperator<String> escape) {
+        return new MessageTemplate(find(TEXT).orElse(MessageTemplate.DEFAULT_TEXT), escape);
+    }
+
+    /** Equal on nodes that would notify the same people. Passwords, which could be guessed from it, and file names are left out. */
+    public String fingerprint() throws WrongValueException {
+        List<Object> parts = new ArrayList<>(List.of(type.name(), get(ALERTS), get(SEND_RESOLVED), rateLimit()));
+        type.fields().stream()
+                .filter(field -> !field.equals(PASSWORD) && !field.equals(CA_FILE) && values.isSet(field))
+                .forEach(field -> parts.add(field.path() + find(field)));
+        return Digest.of(parts.toString()).substring(0, 6);
+    }
+
+    /** Removes this receiver's secrets from an error, in case a server or library repeats them. */
+    public String redact(String error) {
+        List<String> secrets = new ArrayList<>();
+        for (ConfigKey<?> field : type.fields()) {
+            Object value = find(field).orElse(null);
+            if (value instanceof Map<?, ?> map) {
+                map.values()
+                        .forEach(each -> secrets.addAll(List.of(each.toString().split(" ", -1))));
+            } else if (value instanceof Url url && field.secret()) {
+                secrets.addAll(List.of((url.userInfo() + url.requestTarget()).split("[:/?&=]", -1)));
+            } else if (value != null && field.secret()) {
+                secrets.add(value.toString());
+                secrets.addAll(List.of(value.toString().split("[:/?&=@]", -1)));
+            }
+        }
+        String redacted = error;
+        for (String secret : secrets) {
+            // Hiding every short fragment of a URL would make the error unreadable.
+            if (secret.length() >= 6 || find(PASSWORD).filter(secret::equals).isPresent()) {
+                redacted = redacted.replace(secret, "***");
+            }
+        }
+        return redacted;
+    }
+
+    @Override
+    public String toString() {
+        return type.name() + " receiver " + name();
+    }
+}

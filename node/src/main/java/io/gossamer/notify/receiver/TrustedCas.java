@@ -1,0 +1,63 @@
+package io.gossamer.notify.receiver;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.net.ClientTls;
+import io.gossamer.text.TextFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The authorities that a receiver trusts: those of its {@code ca_file}, or else the JVM's. */
+public final class TrustedCas {
+    private final ClientTls http;
+    private final @Nullable KeyStore store;
+
+    private TrustedCas(ClientTls http, @Nullable KeyStore store) {
+        this.http = http;
+        this.store = store;
+    }
+
+    public static TrustedCas of(ReceiverSettings settings) throws WrongValueException {
+        Optional<Path> file = settings.find(ReceiverSettings.CA_FILE);
+        if (file.isEmpty()) {
+            return new TrustedCas(ClientTls.SYSTEM, null);
+        }
+        try {
+            String pem = TextFiles.read(file.get()).strip() + "\n";
+            ClientTls http = ClientTls.of(pem, "", "", true);
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            for (Certificate certificate : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+                store.setCertificateEntry("ca" + store.size(), certificate);
+            }
+            return new TrustedCas(http, store);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
+            throw settings.values()
+                    .error(ReceiverSettings.CA_FILE, "cannot read " + file.get() + ": " + unusable.getMessage());
+        }
+    }
+
+    ClientTls http() {
+        return http;
+    }
+
+    /** For protocols on blocking sockets. */
+    public SSLContext context() throws GeneralSecurityException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+}

@@ -1,0 +1,123 @@
+package io.gossamer.notify.sms;
+
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.value.Plurals;
+import io.gossamer.config.value.Scalars;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.receiver.BlockingNotifier;
+import io.gossamer.notify.receiver.HttpReceiver;
+import io.gossamer.notify.receiver.ReceiverContext;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.template.MessageTemplate;
+import io.gossamer.text.Escape;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Sends a short text to each phone number, through the gateway that the settings select. */
+public final class SmsNotifier extends BlockingNotifier {
+    private static final ConfigKey<List<String>> TO = ConfigKey.field(
+            "to",
+            Plurals.list(Scalars.of("a phone number such as +15555550100", SmsNotifier::number, Scalars::quote), 20));
+    private static final ConfigKey<String> FROM = ConfigKey.field(
+            "from",
+            Scalars.text("a phone number, or a name of up to 11 characters", "\\+?\\d{1,15}|[A-Za-z0-9 ._-]{1,11}"));
+    private static final ConfigKey<Integer> SEGMENTS = ConfigKey.field("max_segments", Scalars.whole(1, 10), "1");
+
+    public static final ReceiverType TYPE = new ReceiverType(
+            "sms",
+            List.of(
+                    TO,
+                    FROM,
+                    SEGMENTS,
+                    ReceiverSettings.TEXT,
+                    SmppGateway.SMPP,
+                    SmppGateway.SYSTEM_TYPE,
+                    TwilioGateway.ACCOUNT_SID,
+                    TwilioGateway.AUTH_TOKEN,
+                    HttpGateway.URL,
+                    HttpGateway.BODY,
+                    HttpGateway.EXPECT,
+                    HttpReceiver.CONTENT_TYPE,
+                    HttpReceiver.HEADERS,
+                    HttpReceiver.BEARER_TOKEN,
+                    ReceiverSettings.USERNAME,
+                    ReceiverSettings.PASSWORD,
+                    ReceiverSettings.CA_FILE),
+            SmsNotifier::new);
+
+    private static final String DEFAULT_TEXT =
+            "{{title}}{{#firing}} since {{sinceTime}}. {{summary}}{{/firing}}{{#resolved}} ({{resolveReason}}){{/resolved}} {{link}}";
+    private static final int RENDERED_MAX = 2_000;
+    private static final int REMEMBERED_MAX = 10_000;
+
+    private final List<String> numbers;
+    private final int segmentsMax;
+    private final MessageTemplate text;
+    private final SmsGateway gateway;
+
+    /** By message key: the numbers already reached, which a retry skips. */
+    private final Map<String, Set<String>> reached = new HashMap<>();
+
+    private SmsNotifier(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
+        super(settings, context);
+        numbers = settings.nonEmpty(TO);
+        segmentsMax = settings.get(SEGMENTS);
+        text = new MessageTemplate(settings.find(ReceiverSettings.TEXT).orElse(DEFAULT_TEXT), Escape::line);
+        gateway = gateway(settings, context);
+    }
+
+    private static SmsGateway gateway(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
+        boolean smpp = settings.find(SmppGateway.SMPP).isPresent();
+        boolean twilio = settings.find(TwilioGateway.ACCOUNT_SID).isPresent();
+        if (smpp == (twilio || settings.find(HttpGateway.URL).isPresent())) {
+            throw settings.values().error("needs one gateway: smpp, account_sid (Twilio) or url (HTTP)");
+        }
+        if (twilio) {
+            return new TwilioGateway(settings, context, settings.get(FROM));
+        }
+        String from = settings.find(FROM).orElse("Gossamer");
+        return smpp ? new SmppGateway(settings, from) : new HttpGateway(settings, context, from);
+    }
+
+    private static String number(String text) {
+        String digits = text.replace("(0)", "").replaceAll("[\\h().-]", "");
+        if (!digits.matches("\\+?\\d{3,17}")) {
+            throw new IllegalArgumentException("'" + text + "' is not a phone number");
+        }
+        return digits;
+    }
+
+    @Override
+    protected Delivery deliver(Message message) {
+        SmsText sms = SmsText.of(text.render(model(message), RENDERED_MAX), segmentsMax);
+        Set<String> done = Objects.requireNonNullElseGet(reached.remove(message.key()), HashSet::new);
+        Delivery result = new Delivery.Delivered();
+        for (String number : numbers) {
+            if (!done.contains(number)) {
+                Delivery delivery = sendTo(number, sms);
+                if (delivery instanceof Delivery.Delivered) {
+                    done.add(number);
+                }
+                result = worse(result, delivery);
+            }
+        }
+        if (result instanceof Delivery.Failed && !done.isEmpty() && reached.size() < REMEMBERED_MAX) {
+            reached.put(message.key(), done);
+        }
+        return result;
+    }
+
+    private Delivery sendTo(String number, SmsText sms) {
+        try {
+            return gateway.send(number, sms);
+        } catch (Exception failure) {
+            return Delivery.failed(describe(failure));
+        }
+    }
+}

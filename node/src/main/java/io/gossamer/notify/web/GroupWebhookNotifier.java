@@ -1,0 +1,89 @@
+package io.gossamer.notify.web;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.receiver.BlockingNotifier;
+import io.gossamer.notify.receiver.HttpReceiver;
+import io.gossamer.notify.receiver.ReceiverContext;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.template.JsonValues;
+import io.gossamer.notify.template.MessageModel;
+import io.gossamer.notify.template.MessageTemplate;
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.text.Escape;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The {@code webhook} receiver: posts a group as JSON, or a body made from a template. */
+public final class GroupWebhookNotifier extends BlockingNotifier {
+    private static final ConfigKey<String> BODY = ConfigKey.field("body", MessageTemplate.SOURCE);
+
+    public static final ReceiverType TYPE =
+            ReceiverType.http("webhook", GroupWebhookNotifier::new, BODY, HttpReceiver.CONTENT_TYPE);
+
+    private static final int TEXT_MAX = 4_000;
+
+    private final HttpReceiver http;
+    private final String contentType;
+    private final Optional<MessageTemplate> body;
+    private final MessageTemplate text;
+
+    private GroupWebhookNotifier(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
+        super(settings, context);
+        String type = settings.get(HttpReceiver.CONTENT_TYPE);
+        http = new HttpReceiver(settings, context, settings.get(HttpReceiver.URL));
+        contentType = type;
+        text = settings.text(Escape::line);
+        body = settings.find(BODY).map(source -> new MessageTemplate(source, MessageTemplate.escaperFor(type)));
+        if (body.isPresent() && type.startsWith(HttpReceiver.JSON)) {
+            AlertNotification sample =
+                    AlertNotification.newBuilder().setStatus("firing").build();
+            if (!JsonValues.isValid(
+                    render(body.get(), new MessageModel(Message.of(sample).about(List.of(sample, sample)), "")))) {
+                throw settings.values()
+                        .error(
+                                BODY,
+                                "does not produce valid JSON for a group of two alerts; fix it or set content_type");
+            }
+        }
+    }
+
+    @Override
+    protected Delivery deliver(Message message) throws InvalidProtocolBufferException {
+        return http.post(
+                Map.of("Content-Type", contentType, "Idempotency-Key", message.key()),
+                body.isPresent() ? render(body.get(), model(message)) : document(message));
+    }
+
+    private String render(MessageTemplate template, MessageModel model) {
+        Map<String, Object> variables = model.variables();
+        variables.put("text", text.render(model, TEXT_MAX));
+        return template.render(variables);
+    }
+
+    /** The top level repeats the most urgent alert, so a consumer written for {@code alerting.webhooks} can read it. */
+    private String document(Message message) throws InvalidProtocolBufferException {
+        MessageModel model = model(message);
+        JsonArray alerts = new JsonArray();
+        for (AlertNotification alert : message.changed()) {
+            alerts.add(JsonParser.parseString(
+                    JsonFormat.printer().omittingInsignificantWhitespace().print(alert)));
+        }
+        JsonObject document = alerts.get(0).getAsJsonObject().deepCopy();
+        document.addProperty("idempotencyKey", message.key());
+        document.addProperty("receiver", name());
+        document.addProperty("title", model.title());
+        document.addProperty("link", model.link());
+        document.addProperty("stillFiring", message.unchanged().size());
+        document.add("alerts", alerts);
+        return document.toString();
+    }
+}
