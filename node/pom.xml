@@ -54,6 +54,10 @@
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
     </dependency>
@@ -249,6 +253,8 @@
                   <!-- It stands in Ratis's own gRPC server, which takes only such an interceptor. -->
                   <exclusions>
                     <exclusion>io.gossamer.consensus.ratis.Addressee</exclusion>
+                    <exclusion>io.gossamer.consensus.ratis.RaftAccess</exclusion>
+                    <exclusion>io.gossamer.consensus.ratis.RaftNegotiator</exclusion>
                   </exclusions>
                 </RestrictImports>
                 <RestrictImports>

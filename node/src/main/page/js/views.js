@@ -35,6 +35,8 @@ export const VIEWS = [
  * @type {({slot: string} & Part)[]}
  */
 export const PANELS = [
+  { slot: "overlay", load: () => import("./login.js"), component: "Login", css: "login.css" },
+  { slot: "header", load: () => import("./login.js"), component: "Account" },
 ];
 
 /** @param {string} name */

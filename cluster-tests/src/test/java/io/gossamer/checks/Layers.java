@@ -16,7 +16,7 @@ final class Layers {
     enum Layer {
         LIBRARY("model time proto wire coordinate linkstate swim flight storage"),
         CORE(
-                "text net logging config environment host identity security module events metrics api http scheduler server replication"
+                "text net logging config environment host identity tls module events metrics api http scheduler server replication"
                         + " gossip membership consensus control relay measure probe passive"),
         FEATURE(""),
         DAEMON("daemon"),

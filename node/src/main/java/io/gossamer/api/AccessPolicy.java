@@ -1,5 +1,8 @@
 package io.gossamer.api;
 
+import io.gossamer.tls.NodeTls;
+import java.util.Optional;
+
 /** Decides who may call what. Runs before the request body is read, possibly on an event loop, so it must not block. */
 public interface AccessPolicy {
     /**
@@ -8,4 +11,9 @@ public interface AccessPolicy {
      * @throws CallFailure if the caller lacks the permission
      */
     Caller authorize(Caller caller, Permission permission);
+
+    /** The certificates with which the servers offer TLS beside plaintext; empty: plaintext only. */
+    default Optional<NodeTls> tls() {
+        return Optional.empty();
+    }
 }

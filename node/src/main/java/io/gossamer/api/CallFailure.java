@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Why a call failed, in a form that both faces can say: a kind, the cause in words and the next step. */
@@ -18,6 +19,7 @@ public final class CallFailure extends RuntimeException {
     public enum Kind {
         INVALID(Status.Code.INVALID_ARGUMENT, 400),
         NOT_FOUND(Status.Code.NOT_FOUND, 404),
+        UNAUTHENTICATED(Status.Code.UNAUTHENTICATED, 401),
         FORBIDDEN(Status.Code.PERMISSION_DENIED, 403),
         CONFLICT(Status.Code.FAILED_PRECONDITION, 409),
         BUSY(Status.Code.RESOURCE_EXHAUSTED, 503),
@@ -143,6 +145,9 @@ public final class CallFailure extends RuntimeException {
         }
         Throwable why = thrown.getCause();
         if (status.getCode() == Status.Code.UNAVAILABLE && why != null) {
+            if (why instanceof SSLException) {
+                return "the TLS handshake failed: " + worded(why);
+            }
             boolean refused = why instanceof java.net.ConnectException;
             return refused ? "nobody listens at its gRPC port, or it cannot be reached" : "the connection to it broke";
         }

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -39,5 +40,11 @@ public record Caller(
     /** Whether the connection comes from this node's own host. */
     public boolean isLocal() {
         return LocalAccessPolicy.isThisHost(remote, local);
+    }
+
+    /** Whether a proxy has marked the request as coming from somewhere else. */
+    public boolean isForwarded() {
+        return Stream.of("forwarded", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip", "via")
+                .anyMatch(name -> header(name).isPresent());
     }
 }

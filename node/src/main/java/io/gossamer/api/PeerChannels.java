@@ -3,6 +3,7 @@ package io.gossamer.api;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
+import io.gossamer.tls.NodeTls;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -40,14 +41,37 @@ public final class PeerChannels implements AutoCloseable {
     private final Executor executor;
     private final Tally tally;
     private final Map<NodeId, Peer> peers = new LinkedHashMap<>(16, 0.75f, true);
+    private final List<Peer> draining = new ArrayList<>();
     private boolean closed;
+    private volatile Security security = new Security() {};
+
+    /** How channels authenticate. The defaults are anonymous plaintext. */
+    public interface Security {
+        /** What a new channel to this member would use; empty for plaintext. A channel is replaced when this changes. */
+        default Optional<NodeTls.Material> credentials(NodeId peer) {
+            return Optional.empty();
+        }
+
+        default NettyChannelBuilder secure(NettyChannelBuilder channel, NodeId peer) {
+            return channel.usePlaintext();
+        }
+    }
 
     private static final class Peer {
+        final NodeId id;
         final Endpoint endpoint;
         final ManagedChannel channel;
+        final Optional<NodeTls.Material> credentials;
         long retriedNanos;
 
-        Peer(Endpoint endpoint, ManagedChannel channel, long nowNanos) {
+        Peer(
+                NodeId id,
+                Endpoint endpoint,
+                Optional<NodeTls.Material> credentials,
+                ManagedChannel channel,
+                long nowNanos) {
+            this.id = id;
+            this.credentials = credentials;
             this.endpoint = endpoint;
             this.channel = channel;
             this.retriedNanos = nowNanos;
@@ -70,18 +94,19 @@ public final class PeerChannels implements AutoCloseable {
     /** Empty when the member is not known, offers no gRPC face, or this is closed. Calls on it need a deadline. */
     public Optional<Channel> channel(NodeId peer) {
         Optional<Endpoint> endpoint = endpoints.apply(peer);
+        Optional<NodeTls.Material> credentials = security.credentials(peer);
         synchronized (peers) {
             if (closed || endpoint.isEmpty()) {
                 drop(peers.remove(peer));
                 return Optional.empty();
             }
             Peer known = peers.get(peer);
-            if (known != null && known.endpoint.equals(endpoint.get())) {
+            if (known != null && known.endpoint.equals(endpoint.get()) && known.credentials.equals(credentials)) {
                 hurry(known);
                 return Optional.of(known.channel);
             }
             drop(known);
-            Peer made = new Peer(endpoint.get(), open(endpoint.get()), System.nanoTime());
+            Peer made = new Peer(peer, endpoint.get(), credentials, open(peer, endpoint.get()), System.nanoTime());
             peers.put(peer, made);
             evict();
             return Optional.of(made.channel);
@@ -111,11 +136,24 @@ public final class PeerChannels implements AutoCloseable {
         }
     }
 
-    private ManagedChannel open(Endpoint endpoint) {
+    /** Ends the calls to a member that is no longer trusted, including streams on channels that were replaced. */
+    public void abort(NodeId peer) {
+        synchronized (peers) {
+            drop(peers.remove(peer));
+            draining.stream().filter(old -> old.id.equals(peer)).forEach(old -> old.channel.shutdownNow());
+        }
+    }
+
+    /** To be called before the first channel is opened. */
+    public void use(Security wanted) {
+        security = wanted;
+    }
+
+    private ManagedChannel open(NodeId peer, Endpoint endpoint) {
         tally.count("channels_opened");
         // an address instead of a name: members advertise literals, and gRPC's DNS resolver would bring its own threads
-        return NettyChannelBuilder.forAddress(new InetSocketAddress(endpoint.host(), endpoint.port()))
-                .usePlaintext()
+        return security.secure(
+                        NettyChannelBuilder.forAddress(new InetSocketAddress(endpoint.host(), endpoint.port())), peer)
                 .eventLoopGroup(loops)
                 .channelType(SocketKind.of(loops).client())
                 .withOption(io.netty.channel.ChannelOption.CONNECT_TIMEOUT_MILLIS, 5000)
@@ -144,6 +182,8 @@ public final class PeerChannels implements AutoCloseable {
         if (peer != null) {
             tally.count("channels_closed");
             peer.channel.shutdown();
+            draining.removeIf(old -> old.channel.isTerminated());
+            draining.add(peer);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of RPCs behind both the gRPC server and the JSON API. Filled on the starting thread, before the servers are built.
@@ -21,6 +22,18 @@ import java.util.function.ToLongFunction;
 public final class RpcRegistry {
     private final Map<String, Rpc<?, ?>> rpcs = new LinkedHashMap<>();
     private final List<ToLongFunction<Message>> sizeEstimates = new ArrayList<>();
+
+    private ChangeObserver changes = (rpc, request, caller, failure) -> {};
+
+    /** Sees each finished call that needs a changing permission, before its reply is sent. Must not block. */
+    public interface ChangeObserver {
+        void onChange(Rpc<?, ?> rpc, Message request, Caller caller, @Nullable Throwable failure);
+    }
+
+    /** Sets the observer of all changing RPCs, including those registered earlier. */
+    public void observeChanges(ChangeObserver observer) {
+        changes = observer;
+    }
 
     /** Registers a handler that replies at once. */
     public <Q extends Message, A extends Message> void unary(
@@ -34,7 +47,13 @@ public final class RpcRegistry {
     /** Registers a handler that replies later. */
     public <Q extends Message, A extends Message> void async(
             MethodDescriptor<Q, A> method, Permission permission, BiFunction<Q, Caller, CompletableFuture<A>> handler) {
-        add(new Rpc.Unary<>(method, permission, handler));
+        Rpc.Unary<Q, A> rpc = new Rpc.Unary<>(method, permission, handler);
+        add(permission.isChange() ? observed(rpc) : rpc);
+    }
+
+    private <Q extends Message, A extends Message> Rpc.Unary<Q, A> observed(Rpc.Unary<Q, A> rpc) {
+        return new Rpc.Unary<>(rpc.method(), rpc.permission(), (request, caller) -> rpc.call(request, caller)
+                .whenComplete((reply, failure) -> changes.onChange(rpc, request, caller, failure)));
     }
 
     /** Registers a handler that streams replies. */

@@ -5,6 +5,7 @@ import io.gossamer.model.Endpoint;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.time.Clock;
+import io.gossamer.tls.RaftSecurity;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -37,4 +38,40 @@ public record ConsensusSetup(
         CommandLog.ReplicatedState state,
         Supplier<MembershipView> membership,
         Function<NodeId, Optional<Channel>> channels,
-        MeshHooks hooks) {}
+        MeshHooks hooks,
+        RaftSecurity security) {
+
+    /** Without TLS or access control on the Raft port. */
+    public ConsensusSetup(
+            NodeId self,
+            String name,
+            String cluster,
+            Path dataDir,
+            String bindHost,
+            int raftPort,
+            Supplier<Endpoint> advertisedRaft,
+            GossamerConfig.Raft config,
+            boolean hasJoin,
+            Clock clock,
+            CommandLog.ReplicatedState state,
+            Supplier<MembershipView> membership,
+            Function<NodeId, Optional<Channel>> channels,
+            MeshHooks hooks) {
+        this(
+                self,
+                name,
+                cluster,
+                dataDir,
+                bindHost,
+                raftPort,
+                advertisedRaft,
+                config,
+                hasJoin,
+                clock,
+                state,
+                membership,
+                channels,
+                hooks,
+                RaftSecurity.OPEN);
+    }
+}

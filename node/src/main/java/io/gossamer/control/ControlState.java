@@ -8,6 +8,7 @@ import io.gossamer.model.Tally;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.ControlSnapshot;
 import io.gossamer.proto.RuleSet;
+import io.gossamer.proto.SecurityState;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.proto.StateStamp;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
     private final TargetBook targets;
     private final Tally tally;
     private final List<Consumer<ControlView>> listeners = new ArrayList<>();
+    private volatile SecurityState security = SecurityState.getDefaultInstance();
     private long index;
     private long restores;
     private long stateNanos;
@@ -50,6 +52,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
     /** The state after the last command; never blocks. */
     public ControlView view() {
         return view;
+    }
+
+    /** Tokens and evictions after the last command; never blocks. */
+    public SecurityState security() {
+        return security;
     }
 
     /** Called on the applying thread after each command and restore; must be quick and must not throw. */
@@ -100,6 +107,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case NOTIFIED -> command.getNotified().getOutcomesList().forEach(outcome -> alerts.settle(outcome, now));
             case ADD_TARGET -> targets.add(command.getAddTarget(), now);
             case REMOVE_TARGET -> targets.remove(command.getRemoveTarget().getName());
+            case SECURITY -> security = SecurityTable.apply(security, command.getSecurity());
             case TICK -> {
                 // its stamp was the message
             }
@@ -131,7 +139,10 @@ public final class ControlState implements CommandLog.ReplicatedState {
                 .putAllCounts(counts.copy())
                 .addAllTargets(targets.byName().values())
                 .build();
-        return deterministicBytes(snapshot);
+        return deterministicBytes(
+                security.getRevision() == 0
+                        ? snapshot
+                        : snapshot.toBuilder().setSecurity(security).build());
     }
 
     /** Map fields in key order, so that equal states are equal bytes. */
@@ -158,6 +169,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
         }
         index = snapshotIndex;
         restores++;
+        security = snapshot.getSecurity();
         stateNanos = snapshot.getStateNanos();
         wallUnixMillis = snapshot.getWallUnixMillis();
         counts.restore(new TreeMap<>(snapshot.getCountsMap()));

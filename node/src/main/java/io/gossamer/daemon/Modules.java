@@ -2,7 +2,6 @@ package io.gossamer.daemon;
 
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.api.AccessPolicy;
-import io.gossamer.api.LocalAccessPolicy;
 import io.gossamer.api.Permission;
 import io.gossamer.blackbox.TargetsModule;
 import io.gossamer.config.GossamerConfig;
@@ -31,6 +30,8 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.replication.ReplicationModule;
 import io.gossamer.scheduler.Scheduler;
+import io.gossamer.security.NodeSecurity;
+import io.gossamer.security.SecurityModule;
 import io.gossamer.server.ApiServers;
 import io.gossamer.status.EventsModule;
 import io.gossamer.status.SelfHealthModule;
@@ -97,9 +98,12 @@ final class Modules implements AutoCloseable {
 
         add(new LoggingModule());
         MembershipModule membership = add(new MembershipModule(context));
-        ReplicationModule replication = add(new ReplicationModule(context, membership, lifecycle::leave));
+        NodeSecurity security = new NodeSecurity(context, membership);
+        ReplicationModule replication =
+                add(new ReplicationModule(context, membership, security.raft(), lifecycle::leave));
 
         LinksModule links = add(new LinksModule(context, membership, replication, store.spool(), store::onDisk));
+        add(new SecurityModule(context, security, membership, replication, links.meter()::use));
         add(new InstrumentModule(context, membership, replication, links));
         add(new TracingModule(context, membership, registry.metrics().meters()));
         add(new PathsModule(context, membership, links));
@@ -126,7 +130,7 @@ final class Modules implements AutoCloseable {
     private void run() throws StartupException {
         MembershipModule membership = get(MembershipModule.class);
         ReplicationModule replication = get(ReplicationModule.class);
-        AccessPolicy policy = new LocalAccessPolicy(() -> config.api().allowRemoteChanges());
+        AccessPolicy policy = get(SecurityModule.class).policy();
         ApiServers servers = open(new ApiServers(context, registry, policy));
         Listeners.Open bound = new Listeners(config)
                 .open(

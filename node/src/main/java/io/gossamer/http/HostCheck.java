@@ -64,7 +64,7 @@ final class HostCheck {
     }
 
     private boolean isAllowedOrigin(String origin, String host) {
-        return origin.equals("http://" + host) || origins.contains(origin);
+        return origin.equals("http://" + host) || origin.equals("https://" + host) || origins.contains(origin);
     }
 
     /** Without port and brackets. */

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +121,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void checkHost(HttpCall call, HttpRoute route) {
-        Optional<HttpReply> refusal = hosts.refusal(call, route.acceptsAnyHost());
+        // Over TLS the browser checks the name against the certificate, which defeats DNS rebinding.
+        Optional<HttpReply> refusal = hosts.refusal(
+                call, route.acceptsAnyHost() || call.caller().tls().isPresent());
         if (refusal.isPresent()) {
             tally.count("requests_refused", "host_or_origin");
             throw new BodyAdmission.Rejection(refusal.get());
@@ -248,6 +251,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause.getCause() instanceof SSLException) {
+            tally.count("connections_failed", "tls");
+            context.close();
+            return;
+        }
         // a client that resets its connection is no event; anything else is a bug and ends this connection only
         tally.count("connections_failed", cause instanceof IOException ? "reset" : "bug");
         if (!(cause instanceof IOException)) {

@@ -22,7 +22,7 @@ import java.util.Set;
  * A small file that is whole or not there: written beside itself, synced, renamed, and the directory synced, so that after
  * any crash either the old or the new content is found. Only its owner may read it.
  */
-final class AtomicFile {
+public final class AtomicFile {
     static final int BYTES_MAX = 1 << 20;
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_FILE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -31,7 +31,7 @@ final class AtomicFile {
 
     private final Path path;
 
-    AtomicFile(Path path) {
+    public AtomicFile(Path path) {
         this.path = path;
     }
 
@@ -40,7 +40,7 @@ final class AtomicFile {
     }
 
     /** Empty if there is none. */
-    Optional<byte[]> read() throws DataDirectoryException {
+    public Optional<byte[]> read() throws DataDirectoryException {
         try {
             if (Files.size(path) > BYTES_MAX) {
                 throw new DataDirectoryException(path + " is larger than any file of this kind: move it away");
@@ -54,7 +54,7 @@ final class AtomicFile {
     }
 
     /** On disk when this returns; on failure the old content stands. */
-    void write(byte[] content) throws DataDirectoryException {
+    public void write(byte[] content) throws DataDirectoryException {
         Path fresh = path.resolveSibling(path.getFileName() + ".new");
         try {
             Files.deleteIfExists(fresh);

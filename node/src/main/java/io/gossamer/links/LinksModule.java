@@ -29,7 +29,6 @@ import io.gossamer.relay.SummarySpool;
 import io.gossamer.replication.ReplicationModule;
 import io.gossamer.scheduler.Scheduler;
 import io.gossamer.time.Clock;
-import io.gossamer.wire.stamp.StampTrust;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +85,7 @@ public final class LinksModule implements NodeModule {
                 clock,
                 Addresses.bind(config.network().bind(), config.network().ports().stamp()),
                 new MeterEvents(node::view, context.events(), this::onWindow, this::publishRowSoon));
-        meter.use(ProbeTrust.of(config));
+
         this.neighbours = new Neighbours(self, config.probe(), meter, new SplittableRandom());
         this.rows = new LinkRows(self, epoch, meter::periodNanos);
         this.shipper = new SummaryShipper(
@@ -158,12 +157,6 @@ public final class LinksModule implements NodeModule {
         scheduler.every(TICK, "summary delivery", shipper::tick);
         scheduler.every(EXPIRY_PERIOD, "link expiry", () -> intake.matrix()
                 .expire(context.clock().monotonicNanos()));
-    }
-
-    @Override
-    public Runnable prepareReload(GossamerConfig config) {
-        StampTrust trust = ProbeTrust.of(config);
-        return () -> meter.use(trust);
     }
 
     private void onWindow(List<LinkSummary> window, Optional<Arrivals> arrivals) {

@@ -221,6 +221,11 @@ public final class MembershipNode {
         }
     }
 
+    /** For changing the gossip keys and filtering senders. */
+    public Envelope envelope() {
+        return envelope;
+    }
+
     /** The newest that was published. */
     public MembershipView view() {
         return view;

@@ -29,6 +29,7 @@ import io.gossamer.proto.SignedChange;
 import io.gossamer.proto.StateStamp;
 import io.gossamer.scheduler.Scheduler;
 import io.gossamer.swim.MembershipEvent;
+import io.gossamer.tls.RaftSecurity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +56,10 @@ public final class ReplicationModule implements NodeModule {
     private final MemberService memberService;
 
     public ReplicationModule(
-            NodeContext context, MembershipModule membership, Supplier<CompletableFuture<ChangeReply>> leaveMesh)
+            NodeContext context,
+            MembershipModule membership,
+            RaftSecurity security,
+            Supplier<CompletableFuture<ChangeReply>> leaveMesh)
             throws StartupException {
         this.context = context;
         this.membership = membership;
@@ -77,7 +81,8 @@ public final class ReplicationModule implements NodeModule {
                 control,
                 membership::view,
                 membership.channels()::channel,
-                mesh));
+                mesh,
+                security));
         this.decisions = new Decisions(this::propose, control);
         this.raftService = new RaftService(consensus, membership.directory(), context.clock());
         this.memberService = new MemberService(context.clock(), membership, this, decisions, leaveMesh);

@@ -8,6 +8,7 @@ import io.gossamer.api.Rpc;
 import io.gossamer.api.RpcRegistry;
 import io.gossamer.api.SocketKind;
 import io.gossamer.model.Tally;
+import io.gossamer.tls.GrpcNegotiator;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
@@ -86,6 +87,7 @@ public final class GrpcServer implements AutoCloseable {
                 .maxConnectionIdle(10, TimeUnit.MINUTES)
                 .intercept(new AccessInterceptor(served, policy))
                 .intercept(new CallGate(settings.callsMax(), tally));
+        policy.tls().ifPresent(tls -> builder.protocolNegotiator(new GrpcNegotiator(tls)));
         this.server = builder.addServices(GrpcServices.of(served, executor)).build();
     }
 

@@ -24,6 +24,9 @@ import io.gossamer.proto.Ports;
 import io.gossamer.proto.SelfHealth;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
+import io.gossamer.security.ProbeTrust;
+import io.gossamer.security.SecurityConfig;
+import io.gossamer.wire.stamp.StampKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,13 +76,22 @@ public final class CheckVerb extends Verb {
                 .map(StatusReply::getSelf);
         config.ifPresent(known -> here.addAll(
                 new HostChecks(known, dataDir(known, own)).run(terminal().now().get(), own.isPresent(), owner)));
+        own.<List<String>>map(StatusReply::getSecurityWarningsList)
+                .or(() -> config.map(SecurityConfig::exposures))
+                .orElse(List.of())
+                .forEach(warning -> {
+                    String[] parts = warning.split("; ", 2);
+                    here.add(CheckResult.warn("security", parts[0], parts.length > 1 ? parts[1] : ""));
+                });
         if (host != null) {
             groups.put(
                     host,
                     new PeerChecks(
                                     peer(),
                                     ports(config.map(known -> known.network().ports()), peer().port()),
-                                    own)
+                                    own,
+                                    connection.credentials(terminal()),
+                                    config.flatMap(CheckVerb::probeKey))
                             .run());
         }
         print(groups);
@@ -92,6 +104,14 @@ public final class CheckVerb extends Verb {
     private java.nio.file.Path dataDir(GossamerConfig config, Optional<StatusReply> own) {
         String running = own.map(StatusReply::getDataDir).orElse("");
         return dataDir != null || running.isEmpty() ? config.node().dataDir() : java.nio.file.Path.of(running);
+    }
+
+    private static Optional<StampKey> probeKey(GossamerConfig config) {
+        return ProbeTrust.of(
+                        config.probe().authentication(),
+                        config.network().cluster(),
+                        List.of(config.network().secret()))
+                .sending();
     }
 
     private Endpoint peer() {
@@ -131,6 +151,10 @@ public final class CheckVerb extends Verb {
                             : CheckResult.warn("daemon", text, "`gossamer status` says more"));
             return Optional.of(status);
         } catch (CommandException none) {
+            if (none.code() == ExitCode.REFUSED) {
+                results.add(CheckResult.warn("daemon", "access refused", none.getMessage()));
+                return Optional.empty();
+            }
             results.add(CheckResult.warn("daemon", "none answers here", "start one with `gossamer agent`"));
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.gossamer.cli.check;
 
+import io.gossamer.cli.client.ClientCredentials;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -15,6 +16,7 @@ import io.gossamer.proto.MembersRequest;
 import io.gossamer.proto.Ports;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
+import io.gossamer.wire.stamp.StampKey;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -36,15 +38,25 @@ import java.util.Optional;
 /** Can this host and another one talk: from here by trying, from there by asking its daemon what it sees of ours. */
 final class PeerChecks {
     private static final int CONNECT_MILLIS_MAX = 2_000;
+    private static final int CALL_MILLIS_MAX = 5_000;
     private static final double OFFSET_SECONDS_WARN = 1;
 
     private final Endpoint peer;
     private final Ports assumed;
+    private final ClientCredentials credentials;
+    private final Optional<StampKey> probeKey;
     private final Optional<StatusReply> own;
     private final List<CheckResult> results = new ArrayList<>();
 
     /** @param peer with its gRPC port. @param own what our daemon says of itself, if one runs */
-    PeerChecks(Endpoint peer, Ports assumed, Optional<StatusReply> own) {
+    PeerChecks(
+            Endpoint peer,
+            Ports assumed,
+            Optional<StatusReply> own,
+            ClientCredentials credentials,
+            Optional<StampKey> probeKey) {
+        this.credentials = credentials;
+        this.probeKey = probeKey;
         this.peer = peer;
         this.assumed = assumed;
         this.own = own;
@@ -73,7 +85,7 @@ final class PeerChecks {
     }
 
     private Optional<StatusReply> daemon() {
-        try (MeshClient mesh = MeshClient.to(peer, Duration.ofMillis(CONNECT_MILLIS_MAX))) {
+        try (MeshClient mesh = MeshClient.to(peer, Duration.ofMillis(CALL_MILLIS_MAX), credentials)) {
             StatusReply theirs = mesh.ask(stub -> stub.status(StatusRequest.getDefaultInstance()));
             String text = "port " + peer.port() + "/tcp (grpc): "
                     + theirs.getNode().getName() + ", version " + theirs.getVersion() + ", mesh " + theirs.getCluster();
@@ -90,7 +102,9 @@ final class PeerChecks {
             String hint = silent.code() == ExitCode.NO_DAEMON
                     ? "start one there, or open " + peer.port()
                             + "/tcp in the firewall; it must be its gRPC port, 7404 unless configured"
-                    : "name its gRPC port: gossamer check HOST:PORT";
+                    : silent.code() == ExitCode.REFUSED
+                            ? "check that both hosts have the same secret"
+                            : "name its gRPC port: gossamer check HOST:PORT";
             results.add(CheckResult.fail("daemon", withoutRemedy(silent), hint));
             return Optional.empty();
         }
@@ -146,15 +160,19 @@ final class PeerChecks {
     private void stamp(InetAddress address, int port) {
         String text = port + "/udp (stamp)";
         try {
-            StampProbe.Result result = StampProbe.run(new InetSocketAddress(address, port));
+            StampProbe.Result result = StampProbe.run(new InetSocketAddress(address, port), probeKey);
             if (result.closed()) {
                 results.add(
                         CheckResult.fail("to stamp", text + " is closed", "is a daemon running there, on this port?"));
                 return;
             }
             if (result.received() == 0) {
-                results.add(CheckResult.fail(
-                        "to stamp", text + ": no probe came back", "allow " + text + " both ways in the firewalls"));
+                results.add(
+                        CheckResult.fail(
+                                "to stamp",
+                                text + ": no probe came back",
+                                "allow " + text
+                                        + " both ways in the firewalls; authenticated probes also need the current secret in --config"));
                 return;
             }
             String measured = text + ": " + result.received() + " of " + result.sent() + " probes came back, RTT "
@@ -194,7 +212,7 @@ final class PeerChecks {
             return;
         }
         String us = own.get().getNode().getId();
-        try (MeshClient mesh = MeshClient.to(peer, Duration.ofMillis(CONNECT_MILLIS_MAX))) {
+        try (MeshClient mesh = MeshClient.to(peer, Duration.ofMillis(CALL_MILLIS_MAX), credentials)) {
             Optional<MemberStatus> seen =
                     mesh.ask(stub -> stub.members(MembersRequest.getDefaultInstance())).getMembersList().stream()
                             .filter(member -> member.getId().equals(us))

@@ -3,7 +3,10 @@ package io.gossamer.cli.check;
 import io.gossamer.wire.MalformedPacketException;
 import io.gossamer.wire.stamp.ErrorEstimate;
 import io.gossamer.wire.stamp.NtpTime;
+import io.gossamer.wire.stamp.StampFormat;
+import io.gossamer.wire.stamp.StampKey;
 import io.gossamer.wire.stamp.StampPacket;
+import io.gossamer.wire.stamp.StampTrust;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -28,7 +31,7 @@ final class StampProbe {
 
     private StampProbe() {}
 
-    static Result run(InetSocketAddress reflector) throws IOException {
+    static Result run(InetSocketAddress reflector, Optional<StampKey> key) throws IOException {
         Optional<double[]> best = Optional.empty();
         int received = 0;
         boolean closed = false;
@@ -38,7 +41,7 @@ final class StampProbe {
             int first = ThreadLocalRandom.current().nextInt(1 << 30);
             for (int i = 0; i < PROBES; i++) {
                 try {
-                    double[] sample = probe(socket, first + i);
+                    double[] sample = probe(socket, first + i, key);
                     received++;
                     if (best.isEmpty() || sample[0] < best.get()[0]) {
                         best = Optional.of(sample);
@@ -56,12 +59,15 @@ final class StampProbe {
     }
 
     /** RTT less what the reflector held it, and the offset by RFC 5905 section 8: ((T2 − T1) + (T3 − T4)) / 2. */
-    private static double[] probe(DatagramSocket socket, int sequence) throws IOException, MalformedPacketException {
-        ByteBuffer request = ByteBuffer.allocate(StampPacket.BYTES);
+    private static double[] probe(DatagramSocket socket, int sequence, Optional<StampKey> key)
+            throws IOException, MalformedPacketException {
+        StampFormat format = StampTrust.format(key);
+        ByteBuffer request = ByteBuffer.allocate(format.bytes());
         long began = System.nanoTime();
         long t1 = now();
         StampPacket.writeRequest(
-                new StampPacket.Request(sequence, t1, ErrorEstimate.UNVOUCHED_MILLISECOND, 0), request);
+                format, new StampPacket.Request(sequence, t1, ErrorEstimate.UNVOUCHED_MILLISECOND, 0), request);
+        key.ifPresent(with -> StampPacket.seal(with, ByteBuffer.wrap(request.array())));
         socket.send(new DatagramPacket(request.array(), request.position()));
         byte[] buffer = new byte[StampPacket.BYTES_MAX];
         while (true) {
@@ -69,7 +75,7 @@ final class StampProbe {
             socket.receive(packet);
             long roundTrip = System.nanoTime() - began;
             long t4 = now();
-            StampPacket.Reply reply = StampPacket.readReply(ByteBuffer.wrap(buffer, 0, packet.getLength()));
+            StampPacket.Reply reply = StampPacket.readReply(format, ByteBuffer.wrap(buffer, 0, packet.getLength()));
             if (reply.echo().sequence() == sequence && reply.echo().timestamp() == t1) {
                 long there = NtpTime.differenceNanos(reply.receiveTimestamp(), t1);
                 long back = NtpTime.differenceNanos(reply.timestamp(), t4);

@@ -1,6 +1,9 @@
 package io.gossamer.cli.client;
 
 import io.gossamer.model.Endpoint;
+import io.gossamer.proto.GetSessionRequest;
+import io.gossamer.proto.SecurityGrpc;
+import io.gossamer.proto.SessionReply;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -8,9 +11,13 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The connection to one daemon, opened on first use. A failed connection is replaced at the next call, so that a polling command
@@ -26,24 +33,75 @@ final class DaemonChannel extends Channel implements AutoCloseable {
     }
 
     private final Endpoint endpoint;
+    private final ClientCredentials given;
+    private final Duration timeout;
     private ManagedChannel current;
+    private boolean encrypted;
 
-    DaemonChannel(Endpoint endpoint) {
+    DaemonChannel(Endpoint endpoint, ClientCredentials given, Duration timeout) {
         this.endpoint = endpoint;
+        this.given = given;
+        this.timeout = timeout;
     }
 
     @Override
-    public synchronized <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-        if (current != null && current.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            close();
-        }
-        if (current == null) {
-            current = open();
-        }
-        return current.newCall(method, options);
+    public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+        return connected().newCall(method, options);
     }
 
-    private ManagedChannel open() {
+    synchronized boolean isEncrypted() {
+        connected();
+        return encrypted;
+    }
+
+    private synchronized ManagedChannel connected() {
+        ConnectivityState state = current == null ? ConnectivityState.SHUTDOWN : current.getState(false);
+        if (state != ConnectivityState.READY && state != ConnectivityState.CONNECTING) {
+            if (current != null) {
+                current.shutdown();
+            }
+            open();
+        }
+        return current;
+    }
+
+    /** Asks how to authenticate before sending any request, and again after each disconnect: a rotation replaces the credential. */
+    private void open() {
+        ClientCredentials credentials = given;
+        if (!given.isComplete()) {
+            current = builder().usePlaintext().build();
+            try {
+                credentials = given.completedFor(session());
+            } catch (StatusRuntimeException failed) {
+                close();
+                throw failed;
+            }
+        }
+        encrypted = credentials.usesTls();
+        if (encrypted) {
+            close();
+            current = credentials.secure(builder()).build();
+            current.getState(true);
+        }
+    }
+
+    private SessionReply session() {
+        try {
+            return ClientCalls.blockingUnaryCall(
+                    current,
+                    SecurityGrpc.getSessionMethod(),
+                    CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS),
+                    GetSessionRequest.getDefaultInstance());
+        } catch (StatusRuntimeException failed) {
+            // An older daemon, or a proxy that speaks only TLS.
+            if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED || given.usesTls()) {
+                return SessionReply.getDefaultInstance();
+            }
+            throw failed;
+        }
+    }
+
+    private NettyChannelBuilder builder() {
         InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
         if (address.isUnresolved()) {
             throw Status.UNAVAILABLE
@@ -51,12 +109,10 @@ final class DaemonChannel extends Channel implements AutoCloseable {
                     .asRuntimeException();
         }
         return NettyChannelBuilder.forAddress(address)
-                .usePlaintext()
                 .userAgent("gossamer-cli")
                 .disableRetry()
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
-                .maxInboundMetadataSize(METADATA_BYTES_MAX)
-                .build();
+                .maxInboundMetadataSize(METADATA_BYTES_MAX);
     }
 
     @Override

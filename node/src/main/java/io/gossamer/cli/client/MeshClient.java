@@ -15,11 +15,13 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLException;
 
 /** One daemon as a command sees it: calls with a deadline, failures as messages with a next step. Any thread may call. */
 public final class MeshClient implements AutoCloseable {
@@ -28,15 +30,32 @@ public final class MeshClient implements AutoCloseable {
     private final MeshBlockingStub stub;
     private final DaemonChannel channel;
 
-    private MeshClient(Endpoint endpoint, Duration timeout) {
+    private MeshClient(Endpoint endpoint, Duration timeout, ClientCredentials credentials) {
         this.endpoint = endpoint;
         this.timeout = timeout;
-        this.channel = new DaemonChannel(endpoint);
+        this.channel = new DaemonChannel(endpoint, credentials, timeout);
         this.stub = MeshGrpc.newBlockingStub(channel);
     }
 
     public static MeshClient to(Endpoint endpoint, Duration timeout) {
-        return new MeshClient(endpoint, timeout);
+        return to(endpoint, timeout, ClientCredentials.AUTOMATIC);
+    }
+
+    public static MeshClient to(Endpoint endpoint, Duration timeout, ClientCredentials credentials) {
+        return new MeshClient(endpoint, timeout, credentials);
+    }
+
+    /** Throws unless the connection uses TLS. To be called before sending a secret. */
+    public void requireTls() {
+        try {
+            if (!channel.isEncrypted()) {
+                throw new CommandException(
+                        ExitCode.REFUSED,
+                        "this command needs TLS and an admin credential: run it as the daemon's user on a node with network.secret, or pass --token-file and --api-ca");
+            }
+        } catch (StatusRuntimeException failed) {
+            throw explained(failed);
+        }
     }
 
     public Endpoint endpoint() {
@@ -115,12 +134,20 @@ public final class MeshClient implements AutoCloseable {
 
     /** As {@link #follow}, of the Instruments service. */
     public <R> R followInstruments(Function<InstrumentsBlockingStub, R> call) {
-        return call.apply(InstrumentsGrpc.newBlockingStub(channel));
+        try {
+            return call.apply(InstrumentsGrpc.newBlockingStub(channel));
+        } catch (StatusRuntimeException failed) {
+            throw explained(failed);
+        }
     }
 
     /** A stream that goes on until the caller stops reading; a failure in the iterator is for {@link #explained}. */
     public <R> R follow(Function<MeshBlockingStub, R> call) {
-        return call.apply(stub);
+        try {
+            return call.apply(stub);
+        } catch (StatusRuntimeException failed) {
+            throw explained(failed);
+        }
     }
 
     public CommandException explained(StatusRuntimeException failed) {
@@ -130,6 +157,12 @@ public final class MeshClient implements AutoCloseable {
     private CommandException explained(StatusRuntimeException failed, Duration within) {
         Status status = failed.getStatus();
         String text = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
+        if (status.getCause() instanceof SSLException failure) {
+            String remedy = failure instanceof NotSslRecordException
+                    ? "it does not offer TLS; omit the token and CA options"
+                    : "its certificate could not be verified; pass the mesh's current security/ca.pem, or your own CA, with --api-ca";
+            return new CommandException(ExitCode.REFUSED, "TLS to " + endpoint + " failed: " + remedy, failed);
+        }
         if (status.getCause() instanceof Http2Exception stranger) {
             // Netty quotes the first bytes in hex; these are "HTTP/".
             String protocol = String.valueOf(stranger.getMessage()).contains("485454502f")

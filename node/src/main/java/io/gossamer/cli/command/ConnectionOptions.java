@@ -1,10 +1,12 @@
 package io.gossamer.cli.command;
 
+import io.gossamer.cli.client.ClientCredentials;
 import io.gossamer.cli.client.Loopback;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.model.Endpoint;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -37,6 +39,23 @@ public final class ConnectionOptions {
             description = "How long to wait for an answer, such as 10s or 2m (default: 10s).")
     Duration timeout;
 
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description =
+                    "A file with an API token (default: $GOSSAMER_TOKEN_FILE, $GOSSAMER_TOKEN, else this host's credential).")
+    Path tokenFile;
+
+    @Option(
+            names = "--api-ca",
+            paramLabel = "FILE",
+            description = "The CA of the daemon's TLS certificate (default: $GOSSAMER_CA_FILE).")
+    Path apiCa;
+
+    public ClientCredentials credentials(Terminal terminal) {
+        return ClientCredentials.of(tokenFile, apiCa, terminal.environment());
+    }
+
     public Endpoint endpoint(Terminal terminal) {
         String text = at != null ? at : terminal.environment().getOrDefault(AT_VARIABLE, "");
         if (text.isBlank()) {
@@ -58,6 +77,6 @@ public final class ConnectionOptions {
     }
 
     public MeshClient connect(Terminal terminal) {
-        return MeshClient.to(endpoint(terminal), timeout());
+        return MeshClient.to(endpoint(terminal), timeout(), credentials(terminal));
     }
 }

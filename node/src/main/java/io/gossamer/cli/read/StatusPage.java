@@ -35,6 +35,10 @@ final class StatusPage {
         row(table, "ports", ports(reply));
         row(table, "data", reply.getDataDir());
         page.table(table);
+        if (reply.getSecurityWarningsCount() > 0) {
+            page.blank();
+            reply.getSecurityWarningsList().forEach(warning -> page.line(Tone.WARN, "security: " + warning));
+        }
     }
 
     private static void row(Table table, String label, String text) {

@@ -88,7 +88,7 @@ final class Addressee implements ServerInterceptor {
     }
 
     /** Null for what clients and administrators send; that goes by the group alone. */
-    private static RaftRpcRequestProto request(Object message) {
+    static RaftRpcRequestProto request(Object message) {
         if (message instanceof AppendEntriesRequestProto append) {
             return append.getServerRequest();
         } else if (message instanceof RequestVoteRequestProto vote) {

@@ -1,5 +1,6 @@
 package io.gossamer.consensus.ratis;
 
+import io.gossamer.tls.RaftSecurity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,22 @@ public record RatisSettings(
         Path logDir,
         Duration electionTimeoutMin,
         Duration electionTimeoutMax,
-        LogLimits limits) {
+        LogLimits limits,
+        RaftSecurity security,
+        boolean dialTls) {
+
+    /** Without TLS or access control. */
+    public RatisSettings(
+            String peerId,
+            String bindHost,
+            int port,
+            Path logDir,
+            Duration electionTimeoutMin,
+            Duration electionTimeoutMax,
+            LogLimits limits) {
+        this(peerId, bindHost, port, logDir, electionTimeoutMin, electionTimeoutMax, limits, RaftSecurity.OPEN, false);
+    }
+
     /** Of one log entry; commands are smaller. */
     static final int ENTRY_BYTES_MAX = 512 << 10;
 

@@ -7,8 +7,10 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.Tally;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,7 @@ final class VoterConnections {
     private final ConsensusSetup setup;
     private final Tally tally;
     private final Redial redial = new Redial();
+    private final Set<String> disconnected = new HashSet<>();
 
     VoterConnections(ConsensusSetup setup, Tally tally) {
         this.setup = setup;
@@ -30,6 +33,11 @@ final class VoterConnections {
         RatisDivision.Status status = division.status();
         List<Redial.Voter> others = new ArrayList<>();
         for (Peer peer : status.voters()) {
+            if (RaftHome.nodeOf(peer.id()).filter(setup.security()::isEvicted).isPresent()
+                    && disconnected.add(peer.id())) {
+                dialInBackground(
+                        division, peer.id()); // The new handshake fails, so an evicted voter gets no further entries.
+            }
             RaftHome.nodeOf(peer.id())
                     .filter(node -> !node.equals(setup.self()))
                     .flatMap(node -> setup.membership().get().member(node))
@@ -40,11 +48,15 @@ final class VoterConnections {
                     "voter {} is back and dialled anew",
                     VoterNames.of(setup.membership().get(), peer));
             tally.count("voters_redialled");
-            // One thread a voter: a connection takes seconds to end, and the others should not wait for it.
-            Thread dialling = new Thread(() -> dial(division, peer), "raft-redial");
-            dialling.setDaemon(true);
-            dialling.start();
+            dialInBackground(division, peer);
         }
+    }
+
+    /** One thread a voter: a connection takes seconds to end, and the others should not wait for it. */
+    private static void dialInBackground(RatisDivision division, String peer) {
+        Thread dialling = new Thread(() -> dial(division, peer), "raft-redial");
+        dialling.setDaemon(true);
+        dialling.start();
     }
 
     private static Redial.Voter voter(Peer peer, Member member, RatisDivision.Status status) {

@@ -56,6 +56,7 @@ public final class VoterSeat {
     private long retryAtNanos;
     private long startedNanos;
     private long termSeen;
+    private boolean dialsTls;
     private final TermNotes termNotes;
     private volatile boolean wasVoter;
 
@@ -197,6 +198,7 @@ public final class VoterSeat {
         }
         List<Peer> elsewhere = new ArrayList<>();
         newer.forEach((id, address) -> elsewhere.add(new Peer(id, address)));
+        dialsTls = setup.security().dialsTls();
         RatisSettings settings = new RatisSettings(
                 home.peerId(),
                 setup.bindHost(),
@@ -204,7 +206,9 @@ public final class VoterSeat {
                 home.logDir(),
                 setup.config().electionTimeoutMin(),
                 setup.config().electionTimeoutMax(),
-                limits);
+                limits,
+                setup.security(),
+                dialsTls);
         RaftMeta.mend(home.logDir().resolve(group.key().uuid().toString()), termNotes.reached(termSeen));
         seed.look(group.key());
         applied.enter(group.key().groupId());
@@ -223,6 +227,7 @@ public final class VoterSeat {
         wasVoter = false;
         problem = "";
         division = Optional.of(started);
+        setup.security().onPlaintextDialing(!dialsTls);
         changed.run();
     }
 
@@ -322,6 +327,11 @@ public final class VoterSeat {
                         nowNanos);
     }
 
+    /** True if the server must restart to dial with, or without, TLS. */
+    boolean isTransportOutOfDate() {
+        return division.isPresent() && dialsTls != setup.security().dialsTls();
+    }
+
     void restart() {
         tally.count("voters_moved");
         stop();
@@ -378,6 +388,7 @@ public final class VoterSeat {
 
     public void stop() {
         Optional<RatisDivision> running = division;
+        setup.security().onPlaintextDialing(false);
         division = Optional.empty();
         wasVoter = false;
         running.ifPresent(dying -> {

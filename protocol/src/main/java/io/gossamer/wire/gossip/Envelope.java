@@ -4,6 +4,7 @@ import io.gossamer.model.Endpoint;
 import io.gossamer.model.NodeId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -63,7 +64,16 @@ public final class Envelope {
     private int bootEpoch;
     private final long[] counters = new long[Channel.values().length];
     private final ReplayGuard[] replayGuards = new ReplayGuard[Channel.values().length];
-    private final Seal seal;
+    private final int sendersMax;
+    private volatile Seal seal;
+    private List<Seal> alsoAccepted = List.of();
+    private volatile SenderFilter senders = (senderHash, source) -> true;
+
+    /** Decides about the sender of each packet that has a valid seal and is not a replay. Must not block. */
+    public interface SenderFilter {
+        boolean admits(long senderHash, Endpoint source);
+    }
+
     private volatile LongFunction<Optional<Endpoint>> homes = unknown -> Optional.empty();
 
     /**
@@ -72,6 +82,7 @@ public final class Envelope {
      */
     public Envelope(ClusterKey cluster, NodeId self, long bootEpoch, int sendersMax) {
         this.cluster = cluster;
+        this.sendersMax = sendersMax;
         this.selfHash = self.high();
         for (Channel channel : Channel.values()) {
             replayGuards[channel.code()] = new ReplayGuard(sendersMax, this::isHome);
@@ -88,6 +99,23 @@ public final class Envelope {
      */
     public void homes(LongFunction<Optional<Endpoint>> known) {
         homes = known;
+    }
+
+    /** Packets of senders that the filter rejects are treated as having a bad seal. */
+    public void filter(SenderFilter filter) {
+        senders = filter;
+    }
+
+    /** Seals with {@code active} from now on, and opens with it or any of {@code accepted}. Counters continue, so no nonce repeats. */
+    public synchronized void rotate(ClusterKey active, List<ClusterKey> accepted) {
+        if (!cluster.isSecret() || !active.isSecret() || !accepted.stream().allMatch(ClusterKey::isSecret)) {
+            throw new IllegalArgumentException("only secret keys can be rotated");
+        }
+        seal = new CipherSeal(active, selfHash, sendersMax);
+        seal.begin(bootEpoch);
+        alsoAccepted = accepted.stream()
+                .<Seal>map(key -> new CipherSeal(key, selfHash, sendersMax))
+                .toList();
     }
 
     private boolean isHome(long senderHash, Endpoint source) {
@@ -218,10 +246,16 @@ public final class Envelope {
         int boot = header.getInt(16);
         long counter = header.getLong(20);
         Optional<byte[]> body = seal.open(packet, channel, senderHash, boot, counter);
+        for (int i = 0; body.isEmpty() && i < alsoAccepted.size(); i++) {
+            body = alsoAccepted.get(i).open(packet, channel, senderHash, boot, counter);
+        }
         if (body.isEmpty()) {
             return new Opened.BadSeal();
         }
         boolean isNew = replayGuards[channel.code()].admit(senderHash, source, boot, counter);
+        if (isNew && !senders.admits(senderHash, source)) {
+            return new Opened.BadSeal();
+        }
         return isNew ? new Opened.Ok(senderHash, Integer.toUnsignedLong(boot), body.get()) : new Opened.Replayed();
     }
 }

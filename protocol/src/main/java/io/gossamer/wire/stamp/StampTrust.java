@@ -2,6 +2,7 @@ package io.gossamer.wire.stamp;
 
 import io.gossamer.wire.MalformedPacketException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,19 +27,26 @@ public final class StampTrust {
     }
 
     /** Everything open, as RFC 8762 calls the mode without a key. */
-    public static final StampTrust OPEN = new StampTrust(Stage.OFF, Optional.empty());
+    public static final StampTrust OPEN = new StampTrust(Stage.OFF, Optional.empty(), List.of());
 
     private final Stage stage;
     private final Optional<StampKey> key;
+    private final List<StampKey> alsoAccepted;
 
-    private StampTrust(Stage stage, Optional<StampKey> key) {
+    private StampTrust(Stage stage, Optional<StampKey> key, List<StampKey> alsoAccepted) {
+        this.alsoAccepted = List.copyOf(alsoAccepted);
         this.stage = stage;
         this.key = key;
     }
 
     /** The key is not used at {@link Stage#OFF}. */
     public static StampTrust of(Stage stage, StampKey key) {
-        return stage == Stage.OFF ? OPEN : new StampTrust(stage, Optional.of(key));
+        return stage == Stage.OFF ? OPEN : new StampTrust(stage, Optional.of(key), List.of());
+    }
+
+    /** Also accepts packets under these keys, as needed while a key is rotated. */
+    public StampTrust accepting(List<StampKey> others) {
+        return stage == Stage.OFF ? this : new StampTrust(stage, key, others);
     }
 
     public Stage stage() {
@@ -60,6 +68,11 @@ public final class StampTrust {
     public Optional<StampKey> vouchedBy(ByteBuffer packet) throws MalformedPacketException {
         if (key.isPresent() && StampPacket.isSealed(key.get(), packet)) {
             return key;
+        }
+        for (StampKey other : alsoAccepted) {
+            if (StampPacket.isSealed(other, packet)) {
+                return Optional.of(other);
+            }
         }
         if (stage == Stage.REQUIRE) {
             boolean hasCode = packet.remaining() >= StampFormat.AUTHENTICATED.bytes();

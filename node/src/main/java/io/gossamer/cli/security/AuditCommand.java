@@ -1,0 +1,99 @@
+package io.gossamer.cli.security;
+
+import com.google.protobuf.Timestamp;
+import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
+import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.exit.ExitCode;
+import io.gossamer.cli.output.Cell;
+import io.gossamer.cli.output.Page;
+import io.gossamer.cli.output.Style.Tone;
+import io.gossamer.cli.output.Table;
+import io.gossamer.cli.output.Units;
+import io.gossamer.proto.AuditEntry;
+import io.gossamer.proto.AuditReply;
+import io.gossamer.proto.AuditRequest;
+import io.gossamer.proto.SecurityGrpc;
+import io.gossamer.text.Times;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code audit}: the changes made through any node. */
+@TopLevel(TopLevel.Group.ADMIN)
+@Command(
+        name = "audit",
+        description = {
+            "Show who changed what, and from where, across the mesh.",
+            "",
+            "Example:",
+            "  gossamer audit --since 24h --contains silence",
+            ""
+        })
+public final class AuditCommand extends ReadVerb<AuditReply> {
+    @Option(names = "--since", paramLabel = "TIME", description = "Start of the period: " + Times.EXAMPLES + ".")
+    String since = "";
+
+    @Option(names = "--until", paramLabel = "TIME", description = "End of the period.")
+    String until = "";
+
+    @Option(names = "--contains", paramLabel = "TEXT", description = "Only entries that contain this text.")
+    String contains = "";
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Show the newest N entries (default: 100, at most 1000).")
+    int limit;
+
+    @Override
+    protected AuditReply fetch(MeshClient mesh) {
+        AuditRequest.Builder request = AuditRequest.newBuilder().setLimit(limit).setContains(contains);
+        time("--since", since).ifPresent(request::setSince);
+        time("--until", until).ifPresent(request::setUntil);
+        return mesh.call(SecurityGrpc.getAuditMethod(), request.build(), atLeast(Duration.ofSeconds(35)));
+    }
+
+    private Optional<Timestamp> time(String option, String text) {
+        try {
+            return text.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            Units.timestamp(Times.parse(text, terminal().now().get(), ZoneId.systemDefault())));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, option + ": " + invalid.getMessage(), invalid);
+        }
+    }
+
+    @Override
+    protected void page(AuditReply reply, Page page) {
+        Table table = new Table().left("TIME", "NODE", "WHO", "FROM", "ACTION", "OUTCOME", "DETAIL");
+        for (AuditEntry entry : reply.getEntriesList()) {
+            table.row(
+                    Cell.faint(Units.time(Units.instant(entry.getAt()), page.now())),
+                    Cell.of(entry.getNode()),
+                    Cell.of(entry.getPrincipal()),
+                    Cell.of(entry.getAddress()),
+                    Cell.of(entry.getAction()),
+                    Cell.of(entry.getOutcome()),
+                    Cell.of(entry.getDetail()));
+        }
+        if (table.isEmpty()) {
+            page.line("No matching changes.");
+        } else {
+            page.table(table);
+        }
+        if (reply.getTruncated()) {
+            page.line(Tone.FAINT, "Older entries exist; use --limit or --until.");
+        }
+        if (reply.getUnansweredCount() > 0) {
+            page.line(
+                    Tone.WARN,
+                    "No answer from " + String.join(", ", reply.getUnansweredList())
+                            + "; their entries appear only if a voter has a copy.");
+        }
+    }
+}
