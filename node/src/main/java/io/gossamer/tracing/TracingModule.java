@@ -1,6 +1,7 @@
 package io.gossamer.tracing;
 
 import io.gossamer.api.Permission;
+import io.gossamer.events.Topic;
 import io.gossamer.host.Niceness;
 import io.gossamer.membership.MembershipModule;
 import io.gossamer.module.NodeContext;
@@ -9,6 +10,7 @@ import io.gossamer.module.Registry;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
@@ -72,6 +74,7 @@ public final class TracingModule implements NodeModule {
 
     private final CompletableFuture<Void> storeUsed = new CompletableFuture<>();
     private final AtomicLong diskBytes = new AtomicLong();
+    private final Topic<List<SpanRecord>> spans = new Topic<>("stored spans");
     private final long diskBudgetBytes;
     private final StoreHolder stores;
     private final IngestGate gate;
@@ -110,6 +113,11 @@ public final class TracingModule implements NodeModule {
         return stores.query(store -> store);
     }
 
+    /** The spans of each request once they are stored, without duplicates. Published on the ingest thread. */
+    public Topic<List<SpanRecord>> spans() {
+        return spans;
+    }
+
     /** Keeps traces beyond normal retention on all nodes, within the rate limit of the reason. Does not block. */
     public void keep(Collection<TraceId> traces, String reason) {
         directory.refresh();
@@ -124,7 +132,12 @@ public final class TracingModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         IngestPipeline pipeline = new IngestPipeline(
-                gate.config(), stores, gate.counters(), context.plugins().load(SpanProcessor.class), context.clock());
+                gate.config(),
+                stores,
+                gate.counters(),
+                context.plugins().load(SpanProcessor.class),
+                context.clock(),
+                spans::publish);
         new HttpReceiver(gate, pipeline, context.config().api().allowedOrigins()).register(registry.http());
         new GrpcReceiver(gate, pipeline, context.scheduler().apiLoop()).register(registry.rpcs());
         new PinService(peers, stores, context.scheduler().readers()).register(registry.rpcs());

@@ -27,12 +27,6 @@ final class BatchOutcome implements Cleaner.Listener {
         of(service).stored++;
     }
 
-    /** Corrects a record that is also counted as stored. */
-    void duplicate(String service) {
-        of(service).stored--;
-        rejected(service, DUPLICATE);
-    }
-
     @Override
     public void repaired(String service, String reason) {
         of(service).repaired.merge(reason, 1L, Long::sum);

@@ -31,9 +31,13 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +54,7 @@ public final class IngestPipeline {
     private final IngestCounters counters;
     private final List<SpanProcessor> plugins;
     private final Clock clock;
+    private final Consumer<List<SpanRecord>> onStored;
     private @Nullable RedactionRules rules;
     private @Nullable Cleaner cleaner;
 
@@ -58,7 +63,9 @@ public final class IngestPipeline {
             StoreHolder store,
             IngestCounters counters,
             List<SpanProcessor> plugins,
-            Clock clock) {
+            Clock clock,
+            Consumer<List<SpanRecord>> onStored) {
+        this.onStored = onStored;
         this.config = config;
         this.store = store;
         this.counters = counters;
@@ -154,17 +161,27 @@ public final class IngestPipeline {
 
     private BatchOutcome storeSpans(List<SpanRecord> spans) throws IOException, StorageException {
         BatchOutcome outcome = new BatchOutcome();
-        append(Signal.SPANS, spans.size(), cleaner().spans(checkCount(spans), nowNanos(), outcome), outcome);
+        onStored.accept(
+                append(Signal.SPANS, spans.size(), cleaner().spans(checkCount(spans), nowNanos(), outcome), outcome));
         return outcome;
     }
 
-    private void append(Signal signal, int received, List<? extends Telemetry> records, BatchOutcome outcome)
+    /** Returns the records that were new. */
+    private <T extends Telemetry> List<T> append(Signal signal, int received, List<T> records, BatchOutcome outcome)
             throws StorageException {
+        Set<Telemetry> duplicates = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<T> stored;
         try {
             if (!records.isEmpty()) {
-                store.get().append(Tier.RECENT, records, outcome::duplicate);
+                store.get().append(Tier.RECENT, records, duplicates::add);
             }
-            records.forEach(record -> outcome.stored(record.service()));
+            stored = duplicates.isEmpty()
+                    ? records
+                    : records.stream()
+                            .filter(record -> !duplicates.contains(record))
+                            .toList();
+            stored.forEach(record -> outcome.stored(record.service()));
+            duplicates.forEach(record -> outcome.rejected(record.service(), BatchOutcome.DUPLICATE));
         } catch (StorageException | RuntimeException e) {
             records.forEach(record -> outcome.rejected(record.service(), "storage"));
             throw e;
@@ -172,6 +189,7 @@ public final class IngestPipeline {
             counters.add(signal, received, outcome);
         }
         syncIfConfigured();
+        return stored;
     }
 
     private void syncIfConfigured() throws StorageException {

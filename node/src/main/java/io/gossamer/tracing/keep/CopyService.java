@@ -174,7 +174,7 @@ public final class CopyService {
         Otlp.logs(logs.getResourceLogsList())
                 .forEach(log -> records.add(new LogEntry(log.origin().withNode(copies.getNode()), log.log())));
         TraceStore store = gate.store().get();
-        store.append(Tier.KEPT, records, service -> {});
+        store.append(Tier.KEPT, records, duplicate -> {});
         for (String trace : copies.getPinnedTraceIdsList()) {
             store.setPinned(TraceId.parse(trace), true);
         }

@@ -15,6 +15,7 @@ final class Row {
     /** Start delta and duration are stored in microseconds. */
     static final int MICROS = 16;
 
+    final Telemetry record;
     final Origin origin;
     final TraceId traceId;
     final long spanId;
@@ -36,6 +37,7 @@ final class Row {
 
     /** A record without any timestamp is indexed at the time that {@code fallbackNanos} gives for its trace. */
     Row(Telemetry record, ToLongFunction<TraceId> fallbackNanos) {
+        this.record = record;
         origin = record.origin();
         traceId = record.traceId();
         long start;

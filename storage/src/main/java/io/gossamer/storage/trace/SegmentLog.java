@@ -105,12 +105,12 @@ final class SegmentLog {
      * Writes rows to the write-ahead log and reports those that are duplicates. An earlier copy counts only if it is in segment
      * {@code survivingFrom} or later.
      */
-    synchronized void append(List<Row> rows, long nowMillis, int survivingFrom, Consumer<String> duplicateOfService)
+    synchronized void append(List<Row> rows, long nowMillis, int survivingFrom, Consumer<Telemetry> onDuplicate)
             throws IOException {
         boolean unwritten = false;
         for (Row row : rows) {
             if (recent.get(row.contentHash) >= Math.max(firstId, survivingFrom)) {
-                duplicateOfService.accept(row.name.service());
+                onDuplicate.accept(row.record);
                 continue;
             }
             if (open.info.rows() == 0) {

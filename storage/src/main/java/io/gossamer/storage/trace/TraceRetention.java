@@ -113,7 +113,7 @@ final class TraceRetention {
             for (SegmentRef ref : log.segmentsOf(Set.copyOf(pinned))) {
                 if (ref.info().id < id) {
                     ref.read(segment ->
-                            kept.append(pinnedRows(segment), nowMillis, log == kept ? id : 0, service -> {}));
+                            kept.append(pinnedRows(segment), nowMillis, log == kept ? id : 0, duplicate -> {}));
                 }
             }
         }

@@ -126,20 +126,20 @@ public final class TraceStore implements AutoCloseable {
 
     /** Stores spans and returns how many were not duplicates. */
     public int appendSpans(List<SpanRecord> spans) throws StorageException {
-        return append(Tier.RECENT, spans, service -> {});
+        return append(Tier.RECENT, spans, duplicate -> {});
     }
 
     /** Stores log entries and returns how many were not duplicates. */
     public int appendLogs(List<LogEntry> logs) throws StorageException {
-        return append(Tier.RECENT, logs, service -> {});
+        return append(Tier.RECENT, logs, duplicate -> {});
     }
 
-    /** Stores records, reports the service of each duplicate, and returns how many were new. After a failure, some may be stored. */
-    public int append(Tier tier, List<? extends Telemetry> records, Consumer<String> duplicateOfService)
+    /** Stores records, reports each duplicate, and returns how many were new. After a failure, some may be stored. */
+    public int append(Tier tier, List<? extends Telemetry> records, Consumer<Telemetry> onDuplicate)
             throws StorageException {
         long now = wallMillis.getAsLong();
         ToLongFunction<TraceId> fallbackNanos = fallbackTimes(records, now);
-        List<String> duplicates = new ArrayList<>();
+        List<Telemetry> duplicates = new ArrayList<>();
         run(() -> {
             for (int from = 0; from < records.size(); from += ROWS_PER_WRITE) {
                 retention.beforeWrite(limits, now);
@@ -150,7 +150,7 @@ public final class TraceStore implements AutoCloseable {
                 log(tier).append(rows, now, 0, duplicates::add);
             }
         });
-        duplicates.forEach(duplicateOfService);
+        duplicates.forEach(onDuplicate);
         return records.size() - duplicates.size();
     }
 
@@ -239,7 +239,7 @@ public final class TraceStore implements AutoCloseable {
         List<Row> rows = new ArrayList<>();
         Action write = () -> {
             retention.beforeWrite(limits, now);
-            kept.append(rows, now, 0, service -> {});
+            kept.append(rows, now, 0, duplicate -> {});
             count.addAndGet(rows.size());
             rows.clear();
         };
