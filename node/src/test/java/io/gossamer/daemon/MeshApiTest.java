@@ -61,11 +61,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries and forwarded changes between two real nodes: n1 is the only voter, n2 has no vote. */
+@Tag("daemons")
 @Timeout(300)
 final class MeshApiTest {
     private static final long THEN_MILLIS = (System.currentTimeMillis() - 600_000) / 10_000 * 10_000;

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JSON API of a real node. */
+@Tag("daemons")
 @Timeout(300)
 final class JsonApiTest {
     @TempDir
@@ -118,7 +120,7 @@ final class JsonApiTest {
         await().untilAsserted(() -> assertThat(RawHttp.body(RawHttp.get(port, "/api/v1/rules")))
                 .isEqualTo(MeshJson.print(node.mesh().rules(RulesRequest.getDefaultInstance())) + "\n"));
         assertThat(RawHttp.get(port, "/api/v1/status"))
-                .contains("content-type: application/json", "\"alertsPending\":0")
+                .contains("content-type: application/json", "\"isolated\":false")
                 .doesNotContain("oldestAgeSeconds");
     }
 
