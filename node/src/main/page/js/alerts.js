@@ -128,8 +128,13 @@ function timesAround(alert) {
   return end ? { start: Math.floor(start / 1000), end: Math.ceil(end / 1000) } : {};
 }
 
+function withTraceLinks(text) {
+  if (!text.includes("; example traces: ")) return text;
+  return text.split(/\b([0-9a-f]{16,32})\b/).map((part, at) => (at % 2 ? html`<a href=${"#/trace/" + part}>${part.slice(0, 8)}</a>` : part));
+}
+
 function Evidence({ title, shape, list }) {
-  return html`<div><h3>${title}</h3><${Facts} list=${list.map((one) => [html`${shape} <a href=${nodeTo(one.reporter.name)}>${one.reporter.name}</a>`, one.statement + (one.at ? " (" + clock(one.at) + ")" : "")])} /></div>`;
+  return html`<div><h3>${title}</h3><${Facts} list=${list.map((one) => [html`${shape} <a href=${nodeTo(one.reporter.name)}>${one.reporter.name}</a>`, withTraceLinks(one.statement + (one.at ? " (" + clock(one.at) + ")" : ""))])} /></div>`;
 }
 
 function SilenceList({ list }) {

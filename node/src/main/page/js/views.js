@@ -24,6 +24,13 @@ export const VIEWS = [
   { name: "nodes", label: "Nodes", group: "Network", key: "n" },
   { name: "node", under: "nodes" },
 
+  { name: "traces", label: "Traces", group: "Applications", key: "t", load: () => import("./tracing/search.js"), css: "tracing.css", standalone: true },
+  { name: "trace", under: "traces", load: () => import("./tracing/trace.js"), css: "tracing.css", standalone: true },
+  { name: "services", label: "Services", group: "Applications", key: "v", load: () => import("./tracing/services.js"), component: "Services", css: "tracing.css", standalone: true },
+  { name: "service", under: "services", load: () => import("./tracing/services.js"), component: "ServicePage", css: "tracing.css", standalone: true },
+  { name: "logs", label: "Logs", group: "Applications", key: "o", load: () => import("./tracing/logs.js"), css: "tracing.css", standalone: true },
+  { name: "metrics", label: "Metrics", group: "Applications", load: () => import("./tracing/metrics.js"), css: "tracing.css", standalone: true },
+
   { name: "alerts", label: "Alerts", group: "Operations", key: "l" },
   { name: "receivers", label: "Receivers", group: "Operations", load: () => import("./receivers.js") },
   { name: "events", label: "Events", group: "Operations", key: "e" },
@@ -37,6 +44,7 @@ export const VIEWS = [
 export const PANELS = [
   { slot: "overlay", load: () => import("./login.js"), component: "Login", css: "login.css" },
   { slot: "header", load: () => import("./login.js"), component: "Account" },
+  { slot: "link", load: () => import("./tracing/link-impact.js"), css: "tracing.css" },
 ];
 
 /** @param {string} name */

@@ -3,6 +3,7 @@ package io.gossamer.bench;
 import io.gossamer.bench.accuracy.LabAccuracyBench;
 import io.gossamer.bench.accuracy.StampAccuracyBench;
 import io.gossamer.bench.accuracy.StressBench;
+import io.gossamer.bench.blame.BlameBench;
 import io.gossamer.bench.daemon.ConnectBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.LeaderOf500Bench;
@@ -101,6 +102,7 @@ public final class Bench {
         all.put("flight-recorder", FlightBench::run);
         all.put("flight-replay", FlightReplayBench::run);
         all.put("capacity", CapacityBench::run);
+        all.put("blame", BlameBench::run);
         all.put("passive", PassiveBench::run);
         all.put("direction", DirectionBench::run);
         all.put(

@@ -101,7 +101,7 @@ public final class Evaluator {
             detectors.put(detector.rule(), detector);
             detections.addAll(detector.detect(picture));
         }
-        detections.replaceAll(detection -> CheckWords.with(picture, detection));
+        detections.replaceAll(detection -> CheckWords.with(picture, rules.annotate(detection)));
         inhibition.look(picture, stateTime.now(now), detections);
         calm = detections.isEmpty();
         lookedNanos = now;

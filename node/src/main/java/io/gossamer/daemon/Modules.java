@@ -38,6 +38,8 @@ import io.gossamer.status.SelfHealthModule;
 import io.gossamer.status.StatusModule;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.alerts.ServiceAlertsModule;
+import io.gossamer.tracing.api.TraceQueryModule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,7 +107,9 @@ final class Modules implements AutoCloseable {
         LinksModule links = add(new LinksModule(context, membership, replication, store.spool(), store::onDisk));
         add(new SecurityModule(context, security, membership, replication, links.meter()::use));
         add(new InstrumentModule(context, membership, replication, links));
-        add(new TracingModule(context, membership, registry.metrics().meters()));
+        TracingModule tracing =
+                add(new TracingModule(context, membership, registry.metrics().meters()));
+        TraceQueryModule traceQuery = add(new TraceQueryModule(context, membership, tracing, store.reader()));
         add(new PathsModule(context, membership, links));
 
         AlertingModule alerting = add(new AlertingModule(context, membership, replication, links));
@@ -114,6 +118,8 @@ final class Modules implements AutoCloseable {
 
         add(new HistoryModule(context, store, membership, replication, links, targets));
 
+        add(new ServiceAlertsModule(
+                context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new StatusModule(context, membership, replication, links, alerting));

@@ -118,6 +118,11 @@ public final class TracingModule implements NodeModule {
         return spans;
     }
 
+    /** Whether this node has ever received telemetry. Does not block. */
+    public boolean isUsed() {
+        return stores.isUsed();
+    }
+
     /** Keeps traces beyond normal retention on all nodes, within the rate limit of the reason. Does not block. */
     public void keep(Collection<TraceId> traces, String reason) {
         directory.refresh();

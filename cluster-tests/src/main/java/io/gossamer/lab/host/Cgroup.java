@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * A limit on one process, by a control group of its own under the hierarchy of one controller: version 1 where that is mounted
  * (a directory a controller), else version 2. {@link #close} puts the process back where it was.
  */
-final class Cgroup implements AutoCloseable {
+public final class Cgroup implements AutoCloseable {
     private static final Path TOP = Path.of("/sys/fs/cgroup");
     private static final int PERIOD_MICROS = 100_000;
     private static final int QUOTA_MICROS_MIN = 1_000;
@@ -48,7 +48,7 @@ final class Cgroup implements AutoCloseable {
     }
 
     /** At most that share of one core, at least 1 %. */
-    static Cgroup processor(String name, long pid, double share) throws IOException {
+    public static Cgroup processor(String name, long pid, double share) throws IOException {
         Cgroup made = new Cgroup("cpu", name, pid);
         long quota = Math.max(QUOTA_MICROS_MIN, Math.round(share * PERIOD_MICROS));
         if (made.version1) {

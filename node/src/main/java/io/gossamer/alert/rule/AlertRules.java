@@ -3,6 +3,7 @@ package io.gossamer.alert.rule;
 import static java.util.Map.entry;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.link.DownLinks;
@@ -83,6 +84,11 @@ public final class AlertRules {
     /** These rules plus whatever is registered in {@code contributed}, now or later. */
     public AlertRules with(DetectorRegistry contributed) {
         return new AlertRules(configured, stopGrace, contributed);
+    }
+
+    /** Adds the context that other features have for a detection. */
+    public Detection annotate(Detection detection) {
+        return registry.annotate(detection);
     }
 
     /** Adopts the registry's current rules and returns their detectors. Called before each evaluation, so rules never change during one. */

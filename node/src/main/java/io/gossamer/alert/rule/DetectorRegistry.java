@@ -1,6 +1,7 @@
 package io.gossamer.alert.rule;
 
 import io.gossamer.control.ControlLimits;
+import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,11 +25,22 @@ public final class DetectorRegistry {
     private volatile List<Contribution> contributions = List.of();
     private volatile Consumer<String> problems = problem -> {};
 
+    private volatile UnaryOperator<Detection> annotator = UnaryOperator.identity();
+
     record Contribution(String source, AlertRule rule, Detector detector) {}
 
     /** Sets where detector failures are reported, at most once per rule in five minutes. */
     public void onProblem(Consumer<String> listener) {
         problems = listener;
+    }
+
+    /** Sets a function that may add context to any rule's detections. It runs on the alert thread and must not block. */
+    public void annotateWith(UnaryOperator<Detection> function) {
+        annotator = function;
+    }
+
+    Detection annotate(Detection detection) {
+        return annotator.apply(detection);
     }
 
     /** Replaces all detectors of a source, from the next evaluation on. Throws as {@link #prepare} does. */

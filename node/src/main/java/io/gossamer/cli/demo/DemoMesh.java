@@ -20,28 +20,50 @@ final class DemoMesh implements AutoCloseable {
     private final List<DemoNode> nodes = new ArrayList<>();
     private final Thread atExit = new Thread(this::endAtExit, "demo-end");
     private Optional<Rehearsal> rehearsal = Optional.empty();
+    private final PortBlocks ports;
+    private final String configuration;
     private boolean closed;
 
     DemoMesh(int count, String webhookUrl, InetAddress loopback) throws IOException, StepFailure {
         this.directory = Room.create(Room.candidates(), Room.BYTES_MIN);
         this.launcher = Launcher.command();
         Runtime.getRuntime().addShutdownHook(atExit);
-        PortBlocks ports = new PortBlocks(loopback);
+        ports = new PortBlocks(loopback);
+        configuration = configuration(webhookUrl);
         String seed = "";
         for (int i = 1; i <= count; i++) {
             String name = "n" + i;
             String zone = i <= (count + 1) / 2 ? "demo/a" : "demo/b";
             DemoNode node =
                     new DemoNode(name, zone, loopback.getHostAddress(), ports.next(), directory.resolve(name), seed);
-            node.configure(configuration(webhookUrl));
+            node.configure(configuration);
             nodes.add(node);
             seed = nodes.get(0).gossipAddress();
         }
     }
 
-    /** Nothing but where alerts go: all else is as shipped. */
+    /** Adds a daemon that the others reach through a relay. Short probe windows give its links a baseline within seconds. */
+    synchronized DemoNode addRelayed(InetAddress inner, InetAddress outer) throws IOException, StepFailure {
+        if (closed) {
+            throw new StepFailure("new hosts joined", "interrupted");
+        }
+        String name = "n" + (nodes.size() + 1);
+        DemoNode node = new DemoNode(
+                name,
+                "demo/c",
+                inner.getHostAddress(),
+                ports.next(),
+                directory.resolve(name),
+                nodes.get(0).gossipAddress());
+        node.configure(configuration + "  window: 1s\n  period: 200ms\nnetwork:\n  advertise: " + outer.getHostAddress()
+                + "\n");
+        nodes.add(node);
+        return node;
+    }
+
+    /** Ends inside the probe section. Traffic classes are not probed, because the demo's relay does not preserve them. */
     private static String configuration(String webhookUrl) {
-        return "alerting:\n  webhooks:\n    - name: demo\n      url: " + webhookUrl + "\n";
+        return "alerting:\n  webhooks:\n    - name: demo\n      url: " + webhookUrl + "\nprobe:\n  classes: []\n";
     }
 
     /** Before the first daemon starts; a Java that runs without the start script has nothing to prepare. */

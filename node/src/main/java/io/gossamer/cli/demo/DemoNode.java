@@ -44,6 +44,10 @@ final class DemoNode {
         return name;
     }
 
+    int portBase() {
+        return portBase;
+    }
+
     String gossipAddress() {
         return new Endpoint(host, portBase).toString();
     }

@@ -99,8 +99,7 @@ final class DemoScript {
             String leader = "";
             for (DemoNode node : mesh.nodes()) {
                 if (!node.isRunning()) {
-                    throw new StepFailure(
-                            step, node.name() + " has ended by itself, with exit code " + node.exitCode());
+                    throw new StepFailure(step, node.name() + " exited with code " + node.exitCode());
                 }
                 StatusReply status = MeshViews.status(node);
                 String its = status.getRaft().getLeader().getName();
@@ -132,7 +131,7 @@ final class DemoScript {
         report.put("detectionSeconds", seconds);
         report.put("detectionSecondsMax", slowest);
         bound("detection at every survivor", slowest, DETECTION_SECONDS_MAX);
-        narrator.seen("all " + seconds.size() + " survivors call it unreachable: "
+        narrator.seen("all " + seconds.size() + " survivors report it unreachable: "
                 + seconds.entrySet().stream()
                         .map(each -> each.getKey() + " after " + one(each.getValue()) + " s")
                         .collect(Collectors.joining(", ")));
@@ -146,7 +145,7 @@ final class DemoScript {
         report.put("alertId", alertId);
         report.put("alertPendingSeconds", firing.getPendingSeconds());
         Poll.until("webhook told of the alert", FIRING_SECONDS_MAX, seen -> arrived(alertId, "firing"));
-        narrator.seen("the webhook is told");
+        narrator.seen("the webhook received the alert");
         // Only when the survivors know that it was sent may the leader die: a leader that dies between sending and
         // recording is allowed one repetition, and this demo is to show exactly one.
         for (DemoNode node : mesh.running()) {
@@ -195,11 +194,11 @@ final class DemoScript {
         report.put("leaderAfter", successor);
         bound("leader failover", failover, FAILOVER_SECONDS_MAX);
         report.step("leader failover", failover, FAILOVER_SECONDS_MAX);
-        narrator.seen(successor + " leads now, after " + one(failover) + " s; all survivors agree");
+        narrator.seen(successor + " is the new leader after " + one(failover) + " s; all survivors agree");
         Poll.until("the new leader carries the alert on", FIRING_SECONDS_MAX, seen -> MeshViews.alert(
                         mesh.node(successor), alertId)
                 .filter(alert -> alert.getState() == AlertState.FIRING));
-        narrator.seen("it carries alert " + alertId + " about " + victim.name() + " on: still firing");
+        narrator.seen("alert " + alertId + " about " + victim.name() + " is still firing on the new leader");
         return leader;
     }
 
@@ -212,7 +211,7 @@ final class DemoScript {
         double bound = 60 + 5.0 * mesh.nodes().size();
         String leader = awaitComplete("mesh complete again", bound);
         step("mesh complete again", began, bound);
-        narrator.seen("the mesh is complete again, under their old identities; " + leader + " leads");
+        narrator.seen("the mesh is complete again and both kept their identities; " + leader + " leads");
     }
 
     private void awaitResolved(DemoNode victim) throws StepFailure {
@@ -255,8 +254,8 @@ final class DemoScript {
             }
         }
         if (ofMachine > 0) {
-            narrator.seen("webhook, " + ofMachine + " alerts of daemons about themselves: "
-                    + mesh.nodes().size() + " are many for this machine's "
+            narrator.seen("webhook, " + ofMachine + " self-health alerts: "
+                    + mesh.nodes().size() + " daemons overload this machine's "
                     + Runtime.getRuntime().availableProcessors() + " processors, or its disk is nearly full");
         }
     }

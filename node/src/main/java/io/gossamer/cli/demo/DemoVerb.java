@@ -14,14 +14,15 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code demo}: a real mesh on this host, one death, one leader's death, and what the mesh says about it. */
+/** {@code demo}: a real mesh on this host, with node failures, an alert and a traced request. */
 @TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "demo",
         description = {
-            "Start real daemons on loopback, kill one and then the leader, and show what the mesh says.",
-            "Shipped timings, the public API, a real webhook. Exit code 0 only if every step happened in its time.",
-            "Nothing is left behind; Ctrl-C ends it at any moment."
+            "Run a mesh on loopback: kill a node and the leader, then trace a request across a slow link.",
+            "The exit code is 0 only if every step finishes within its time limit. No root is needed.",
+            "Ctrl-C stops it at any time and removes its files.",
+            "Example: gossamer demo --keep"
         })
 public final class DemoVerb extends Verb {
     private static final int NODES_MIN = 5;
@@ -32,17 +33,17 @@ public final class DemoVerb extends Verb {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "5",
-            description = "How many daemons, 5 or more (default: 5).")
+            description = "Number of daemons, 5 to 50 (default: 5). Two more join for the slow link.")
     int count;
 
-    @Option(names = "--keep", description = "Leave the mesh running afterwards, until Ctrl-C, to play with.")
+    @Option(names = "--keep", description = "Keep the mesh and the sample services running until Ctrl-C.")
     boolean keep;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "table (the story), json or yaml (one object on stdout, the story on stderr).")
+            description = "table, json or yaml. The last two print progress on stderr.")
     OutputFormat format;
 
     @Option(names = "--no-color", description = "No colour.")
@@ -82,21 +83,23 @@ public final class DemoVerb extends Verb {
             return failed(narrator, report, impossible);
         }
         try (WebhookReceiver webhook = new WebhookReceiver(loopback, narrator);
-                DemoMesh mesh = new DemoMesh(count, webhook.url(), loopback)) {
+                DemoMesh mesh = new DemoMesh(count, webhook.url(), loopback);
+                TracingDemo tracing = new TracingDemo(mesh, narrator, report)) {
             narrator.title("Gossamer demo: " + count + " real daemons on " + loopback.getHostAddress()
-                    + ", everything as shipped, files in " + mesh.directory());
+                    + ", default timings, files in " + mesh.directory());
             try {
                 new DemoScript(mesh, webhook, narrator, report).run();
+                tracing.run(loopback);
             } catch (StepFailure broken) {
                 failed(narrator, report, broken);
                 tellLogs(mesh, broken.getMessage(), narrator);
                 return false;
             }
-            narrator.seen("every step happened in its time");
+            narrator.seen("all steps finished within their time limits");
             if (keep) {
-                report.running(mesh.nodes());
+                report.running(mesh.nodes().subList(0, count));
                 print(narrator, report, true); // who reads it is to use the mesh while it is there
-                hold(mesh, narrator);
+                hold(mesh, tracing, narrator);
             }
             narrator.act("stopping the daemons and removing " + mesh.directory());
         } catch (StepFailure notSetUp) {
@@ -124,10 +127,11 @@ public final class DemoVerb extends Verb {
     }
 
     /** Until Ctrl-C, whose hook ends the daemons. */
-    private static void hold(DemoMesh mesh, Narrator narrator) {
+    private static void hold(DemoMesh mesh, TracingDemo tracing, Narrator narrator) {
         StringBuilder text = new StringBuilder("\nThe mesh keeps running until Ctrl-C here. In another terminal:\n\n");
         String at = mesh.nodes().get(0).grpcAddress();
-        for (String verb : new String[] {"status", "matrix --watch", "events -f"}) {
+        for (String verb :
+                new String[] {"status", "matrix --watch", "events -f", "services", "traces --verdict network"}) {
             text.append("  ./gossamer ")
                     .append(verb)
                     .append(" --at ")
@@ -148,7 +152,7 @@ public final class DemoVerb extends Verb {
         }
         narrator.block(text.toString());
         try {
-            new java.util.concurrent.CountDownLatch(1).await();
+            tracing.keepSending();
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

@@ -1,0 +1,206 @@
+package io.gossamer.cli.demo;
+
+import io.gossamer.cli.output.Page;
+import io.gossamer.cli.traces.Waterfall;
+import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.GetTraceReply;
+import io.gossamer.proto.GetTraceRequest;
+import io.gossamer.proto.MemberState;
+import io.gossamer.proto.TraceQueryGrpc;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The second half of the demo: requests through three instrumented services on three hosts, read from a fourth; then a slow link, and
+ * the trace that names it.
+ */
+final class TracingDemo implements AutoCloseable {
+    private static final long DELAY_MILLIS = 150;
+    private static final double STEP_SECONDS_MAX = 90;
+    private static final int SPANS_PER_REQUEST = 9;
+
+    private final DemoMesh mesh;
+    private final Narrator narrator;
+    private final DemoReport report;
+    private final Deque<Closeable> opened = new ArrayDeque<>();
+    private final DemoNode reader;
+    private DemoNode checkoutNode;
+    private DemoNode paymentsNode;
+    private Optional<SlowLink> link = Optional.empty();
+    private Optional<URI> shop = Optional.empty();
+    private volatile boolean flaky;
+
+    TracingDemo(DemoMesh mesh, Narrator narrator, DemoReport report) {
+        this.mesh = mesh;
+        this.narrator = narrator;
+        this.report = report;
+        checkoutNode = mesh.nodes().get(1);
+        paymentsNode = mesh.nodes().get(2);
+        reader = mesh.nodes().get(3);
+    }
+
+    void run(InetAddress loopback) throws IOException, StepFailure {
+        double began = narrator.seconds();
+        if (hasSpareAddresses(loopback)) {
+            addHostsBehindRelays();
+        }
+        startServices(loopback);
+        GetTraceReply healthy = sendUntil(
+                "trace assembled",
+                trace -> link.isEmpty()
+                        || trace.getSpansList().stream()
+                                .anyMatch(span -> span.getCall().getTo().equals(paymentsNode.name())
+                                        && span.getCall().hasBaselineRttSeconds()));
+        narrator.seen(reader.name() + ", which stores none of the spans, assembles a request's trace:");
+        show(healthy, "traceId");
+        report.step("trace assembled", narrator.seconds() - began, STEP_SECONDS_MAX);
+        if (link.isEmpty()) {
+            narrator.act("skipping the slow link: it needs more than one loopback address");
+            return;
+        }
+        began = narrator.seconds();
+        link.get().setDelay(DELAY_MILLIS);
+        narrator.act("added " + DELAY_MILLIS + " ms of delay from " + checkoutNode.name() + " to " + paymentsNode.name()
+                + "; the daemons are not told");
+        GetTraceReply slow = sendUntil("slow link identified", trace -> {
+            CallAttribution call = trace.getSummary().getNetworkCall();
+            return call.getCause().equals("delay")
+                    && call.getTo().equals(paymentsNode.name())
+                    && call.getDirection().equals("forward");
+        });
+        link.get().setDelay(0);
+        narrator.seen("requests are slow now, and the trace says why:");
+        show(slow, "slowTraceId");
+        report.step("slow link identified", narrator.seconds() - began, STEP_SECONDS_MAX);
+    }
+
+    /** Sends a request every second, a few of which fail, until interrupted. */
+    void keepSending() throws InterruptedException {
+        flaky = true;
+        while (true) {
+            Thread.sleep(1_000);
+            try {
+                SampleService.request(shop.orElseThrow());
+            } catch (IOException failed) {
+                narrator.failed("a sample request failed: " + failed.getMessage());
+            }
+        }
+    }
+
+    private static InetAddress address(int last) throws IOException {
+        return InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) last});
+    }
+
+    private static boolean hasSpareAddresses(InetAddress loopback) {
+        try (DatagramSocket probe = new DatagramSocket(0, address(2))) {
+            return probe.isBound() && loopback.equals(address(1));
+        } catch (IOException unavailable) {
+            return false;
+        }
+    }
+
+    private void addHostsBehindRelays() throws IOException, StepFailure {
+        SlowLink slow = new SlowLink(address(2), address(3));
+        opened.push(slow::close);
+        link = Optional.of(slow);
+        checkoutNode = addHost(slow, address(12), address(2));
+        paymentsNode = addHost(slow, address(13), address(3));
+        narrator.act("started " + checkoutNode.name() + " and " + paymentsNode.name()
+                + " behind a relay that can add delay, with 1 s probe windows");
+        Poll.until("new hosts joined", STEP_SECONDS_MAX, seen -> Optional.of(true)
+                .filter(joined -> Stream.of(checkoutNode, paymentsNode)
+                        .allMatch(node -> MeshViews.calls(reader, node.name(), MemberState.ALIVE))));
+    }
+
+    private DemoNode addHost(SlowLink slow, InetAddress outer, InetAddress inner) throws IOException, StepFailure {
+        DemoNode node = mesh.addRelayed(inner, outer);
+        slow.relayDaemon(outer, inner, node.portBase());
+        mesh.start(node);
+        return node;
+    }
+
+    private void startServices(InetAddress loopback) throws IOException {
+        InetSocketAddress payments = start("payments", loopback, paymentsNode, (service, request) -> {
+            service.work("authorize card", about(12));
+            if (flaky && ThreadLocalRandom.current().nextInt(50) == 0) {
+                throw new IOException("the card issuer is unavailable");
+            }
+            service.log("Payment authorized");
+        });
+        URI charge = SampleService.url(
+                link.isPresent() ? link.get().relayService(address(13), payments) : payments, "/charge");
+        InetSocketAddress checkout = start("checkout", loopback, checkoutNode, (service, request) -> {
+            service.work("load cart", about(6));
+            service.call(charge);
+            service.work("save order", about(8));
+            service.log("Order placed");
+        });
+        DemoNode shopNode = mesh.nodes().get(0);
+        shop = Optional.of(SampleService.url(
+                start("shop", loopback, shopNode, (service, request) -> {
+                    service.call(SampleService.url(checkout, "/order"));
+                    service.work("render page", about(5));
+                }),
+                "/buy"));
+        narrator.act("sending requests through three OpenTelemetry services: shop (" + shopNode.name()
+                + ") → checkout (" + checkoutNode.name() + ") → payments (" + paymentsNode.name() + ")");
+    }
+
+    private InetSocketAddress start(String name, InetAddress loopback, DemoNode node, SampleService.Handler handler)
+            throws IOException {
+        SampleService service =
+                new SampleService(name, new InetSocketAddress(loopback, 0), "http://" + node.httpAddress(), handler);
+        opened.push(service::close);
+        return service.address();
+    }
+
+    private static long about(long millis) {
+        return ThreadLocalRandom.current().nextLong(millis, 2 * millis);
+    }
+
+    /** Sends requests, and reads back the last of each few, until its trace is as wanted. */
+    private GetTraceReply sendUntil(String step, Predicate<GetTraceReply> wanted) throws StepFailure {
+        return Poll.until(step, STEP_SECONDS_MAX, seen -> {
+            GetTraceRequest.Builder request = GetTraceRequest.newBuilder();
+            try {
+                for (int i = 0; i < 3; i++) {
+                    request.setTraceId(SampleService.request(shop.orElseThrow()));
+                }
+            } catch (IOException failed) {
+                seen.is("a request failed: " + failed.getMessage());
+                return Optional.empty();
+            }
+            GetTraceReply trace = Poll.until(step, STEP_SECONDS_MAX, exported -> Optional.of(
+                            reader.client().call(TraceQueryGrpc.getGetTraceMethod(), request.build()))
+                    .filter(reply -> reply.getSpansCount() == SPANS_PER_REQUEST));
+            seen.is("verdict " + trace.getSummary().getVerdict() + " "
+                    + trace.getSummary().getNetworkCall().getEvidence());
+            return Optional.of(trace).filter(wanted);
+        });
+    }
+
+    private void show(GetTraceReply trace, String reportField) {
+        Page page = new Page(narrator.style(), Instant.now(), () -> 90, false);
+        Waterfall.print(trace, page, false);
+        narrator.block("\n" + page.text() + "\n");
+        report.put(reportField, trace.getSummary().getTraceId());
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.gossamer.cli.traces;
+
+import com.google.protobuf.Message;
+import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.output.Cell;
+import io.gossamer.cli.output.Page;
+import io.gossamer.cli.output.Style.Tone;
+import io.gossamer.cli.output.Table;
+import io.gossamer.cli.output.Units;
+import io.gossamer.proto.QueryCoverage;
+import io.gossamer.text.Escape;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** A command that queries the mesh's telemetry. It reports an incomplete result on standard error, in every output format. */
+abstract class QueryCommand<R extends Message> extends ReadVerb<R> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    final <Q, A> A query(
+            MeshClient mesh, MethodDescriptor<Q, A> method, Q request, Function<A, QueryCoverage> coverageOf) {
+        A reply = mesh.call(method, request, atLeast(TIMEOUT));
+        QueryCoverage coverage = coverageOf.apply(reply);
+        coverage.getMissingList()
+                .forEach(missing ->
+                        warn("partial result: " + missing.getNode() + " did not answer (" + missing.getReason() + ")"));
+        coverage.getWarningsList().forEach(this::warn);
+        return reply;
+    }
+
+    private void warn(String text) {
+        terminal().err().println("gossamer: " + Escape.line(text));
+    }
+
+    static void print(Page page, Table table, String ifEmpty, String nextPageToken) {
+        if (table.isEmpty()) {
+            page.line(ifEmpty);
+        } else {
+            page.table(table);
+        }
+        if (!nextPageToken.isEmpty()) {
+            page.line(Tone.FAINT, "For older results, add --page " + nextPageToken);
+        }
+    }
+
+    static Cell errorRate(long errors, long count) {
+        return Cell.of(Units.percent((double) errors / count), errors > 0 ? Tone.BAD : Tone.FAINT);
+    }
+
+    static Cell delay(double seconds) {
+        return Cell.of(Units.delay(seconds));
+    }
+
+    static Cell number(long value) {
+        return Cell.of(Long.toString(value));
+    }
+}

@@ -1,0 +1,33 @@
+package io.gossamer.tracing.alerts;
+
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.ServiceHealthReport.Requests;
+import java.util.List;
+
+/** The two conditions on a service's requests. */
+enum ServiceRule {
+    ERRORS("service_errors", "failed"),
+    LATENCY("service_latency", "were slow");
+
+    /** How many of a node's requests for a service were bad, with example trace ids. */
+    record Share(NodeId node, long bad, long total, List<String> examples) {}
+
+    final String ruleName;
+    /** Completes "3 of 10 requests …". */
+    final String phrase;
+
+    ServiceRule(String ruleName, String phrase) {
+        this.ruleName = ruleName;
+        this.phrase = phrase;
+    }
+
+    Share share(NodeId node, Requests requests) {
+        return this == ERRORS
+                ? new Share(node, requests.getFailed(), requests.getCount(), requests.getFailedTracesList())
+                : new Share(node, requests.getSlow(), requests.getTimed(), requests.getSlowTracesList());
+    }
+
+    double limit(ServiceAlertConfig.Thresholds thresholds) {
+        return this == ERRORS ? thresholds.errorRatio() : thresholds.slowRatio();
+    }
+}

@@ -1,0 +1,5 @@
+/** Alerts on services' errors and latency, and the services that a network alert affects. Nodes count locally and the leader decides. */
+@NullMarked
+package io.gossamer.tracing.alerts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package io.gossamer.tracing.api;
+
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Fanout;
+import io.gossamer.api.Replies;
+import io.gossamer.membership.MembershipModule;
+import io.gossamer.model.Capability;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.TraceShardGrpc;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.Shards;
+import io.gossamer.tracing.query.TraceFetcher;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads this node's shard directly and the others' by compressed gRPC. Members known to be down are reported without waiting for them. */
+final class MeshShards implements Shards {
+    private static final Duration BULK_TIMEOUT = Duration.ofSeconds(10);
+
+    private final MembershipModule membership;
+    private final LocalShard local;
+    private final Function<TraceId, Optional<Set<String>>> directory;
+
+    MeshShards(MembershipModule membership, LocalShard local, Function<TraceId, Optional<Set<String>>> directory) {
+        this.membership = membership;
+        this.local = local;
+        this.directory = directory;
+    }
+
+    /** By name. A reinstalled host is listed twice for a while; the live identity wins. */
+    private Map<String, Member> members() {
+        return membership.view().members().stream()
+                .filter(member ->
+                        member.state() != MemberState.LEFT && member.profile().supports(Capability.TRACE_QUERY))
+                .collect(Collectors.toMap(
+                        Member::name, member -> member, (a, b) -> a.state().isCounted() ? a : b));
+    }
+
+    @Override
+    public Set<String> nodes() {
+        return members().keySet();
+    }
+
+    @Override
+    public Replies ask(Set<String> nodes, ShardRequest request) {
+        Map<String, Member> members = members();
+        Replies replies = new Replies(new HashMap<>(), new HashMap<>());
+        List<NodeRef> peers = new ArrayList<>();
+        String self = null;
+        for (String name : nodes) {
+            Member member = members.get(name);
+            if (member == null) {
+                replies.failures().put(name, "no longer a member");
+            } else if (member.id().equals(membership.directory().self())) {
+                self = name;
+            } else if (member.state().isCounted()) {
+                peers.add(NodeRef.newBuilder()
+                        .setId(member.id().toString())
+                        .setName(name)
+                        .build());
+            } else {
+                replies.failures().put(name, member.state().name().toLowerCase(Locale.ROOT));
+            }
+        }
+        // Bulk reads follow a cheap round that has already ruled out silent nodes.
+        boolean bulk = request.hasScan()
+                || (request.hasFetch() && nodes.size() == 1 && request.getMaxBytes() > TraceFetcher.BATCH_BYTES);
+        Fanout fanout = bulk ? membership.fanout().withTimeout(BULK_TIMEOUT) : membership.fanout();
+        CompletableFuture<Fanout.Gathered<ShardReply>> pending =
+                fanout.all(peers, (channel, deadline, answer) -> TraceShardGrpc.newStub(channel)
+                        .withDeadline(deadline)
+                        .withCompression("gzip")
+                        .readShard(request, answer));
+        if (self != null) {
+            try {
+                replies.answers().put(self, local.read(request));
+            } catch (CallFailure failed) {
+                replies.failures().put(self, failed.sentence());
+            }
+        }
+        Fanout.Gathered<ShardReply> gathered = pending.join();
+        gathered.replies().forEach((node, reply) -> replies.answers().put(node.getName(), reply));
+        gathered.unreached()
+                .forEach(node -> replies.failures().put(node.getNode().getName(), node.getReason()));
+        return replies;
+    }
+
+    @Override
+    public Optional<Set<String>> holders(TraceId id) {
+        return directory.apply(id);
+    }
+
+    @Override
+    public Optional<String> nodeAt(String address) {
+        List<String> names = membership.view().members().stream()
+                .filter(member ->
+                        member.profile().host().equals(address) || member.name().equalsIgnoreCase(address))
+                .map(Member::name)
+                .distinct()
+                .toList();
+        return names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
+    }
+}

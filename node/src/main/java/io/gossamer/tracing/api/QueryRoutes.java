@@ -1,0 +1,106 @@
+package io.gossamer.tracing.api;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.Permission;
+import io.gossamer.api.WorkerPool;
+import io.gossamer.http.JsonApi;
+import io.gossamer.http.message.HttpCall;
+import io.gossamer.http.message.HttpReply;
+import io.gossamer.http.message.QueryParameters;
+import io.gossamer.module.Registry;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCallHandler;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.zip.GZIPOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Registers query RPCs for gRPC and JSON. A large trace exceeds the generic JSON route's size limit, so these replies are compressed
+ * while they are printed.
+ */
+final class QueryRoutes {
+    static final String JSON = "application/json; charset=utf-8";
+
+    private static final Logger LOG = LoggerFactory.getLogger(QueryRoutes.class);
+    private static final int COMPRESS_FROM_BYTES = 1_024;
+
+    private final Registry registry;
+    private final WorkerPool pool;
+
+    QueryRoutes(Registry registry, WorkerPool pool) {
+        this.registry = registry;
+        this.pool = pool;
+    }
+
+    <Q extends Message, A extends Message> void add(
+            String path, MethodDescriptor<Q, A> method, Function<Q, A> handler) {
+        registry.rpcs().grpcOnly(method, Permission.READ, compressed(pool, handler));
+        registry.http().add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
+            Q request = QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
+            return pool.submit(() -> json(call, handler.apply(request)));
+        });
+    }
+
+    /** Runs a blocking handler on the pool and compresses its reply if the client accepts gzip. */
+    static <Q, A extends Message> ServerCallHandler<Q, A> compressed(WorkerPool pool, Function<Q, A> handler) {
+        return ServerCalls.asyncUnaryCall((request, observer) -> {
+            ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
+            call.setCompression("gzip");
+            boolean accepted = pool.tryExecute(() -> {
+                try {
+                    if (!call.isCancelled()) {
+                        A reply = handler.apply(request);
+                        call.setMessageCompression(reply.getSerializedSize() >= COMPRESS_FROM_BYTES);
+                        call.onNext(reply);
+                        call.onCompleted();
+                    }
+                } catch (RuntimeException thrown) {
+                    CallFailure failure = CallFailure.of(thrown);
+                    if (failure.kind() == CallFailure.Kind.INTERNAL) {
+                        LOG.warn("Trace query failed", thrown);
+                    }
+                    call.onError(failure.toStatus().asRuntimeException());
+                }
+            });
+            if (!accepted) {
+                call.onError(new CallFailure(CallFailure.Kind.BUSY, "too many trace queries are waiting", "try again")
+                        .toStatus()
+                        .asRuntimeException());
+            }
+        });
+    }
+
+    private static HttpReply json(HttpCall call, Message reply) {
+        boolean gzip = call.acceptsGzip() && reply.getSerializedSize() >= COMPRESS_FROM_BYTES;
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (Writer text = new BufferedWriter(
+                new OutputStreamWriter(gzip ? new GZIPOutputStream(body) : body, StandardCharsets.UTF_8))) {
+            JsonFormat.printer()
+                    .alwaysPrintFieldsWithNoPresence()
+                    .omittingInsignificantWhitespace()
+                    .appendTo(reply, text);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return new HttpReply(
+                200,
+                JSON,
+                body.toByteArray(),
+                gzip ? Map.of("content-encoding", "gzip", "vary", "accept-encoding") : Map.of());
+    }
+}

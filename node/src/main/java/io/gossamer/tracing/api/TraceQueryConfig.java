@@ -1,0 +1,28 @@
+package io.gossamer.tracing.api;
+
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.ConfigSection;
+import io.gossamer.config.value.Plurals;
+import io.gossamer.config.value.Scalars;
+import java.util.List;
+
+/** Settings of trace queries. */
+public record TraceQueryConfig(List<String> autocompleteKeys) {
+    private static final ConfigKey<List<String>> AUTOCOMPLETE_KEYS = ConfigKey.of(
+                    "tracing.autocomplete_keys",
+                    Plurals.list(Scalars.line()),
+                    "[]",
+                    "Attributes whose values Zipkin clients offer for completion.")
+            .reloadable();
+
+    public static final ConfigSection<TraceQueryConfig> SECTION = ConfigSection.of(
+            List.of(AUTOCOMPLETE_KEYS), (values, context) -> new TraceQueryConfig(values.get(AUTOCOMPLETE_KEYS)));
+
+    /** Registers the section. */
+    public static final class Provider implements ConfigSection.Provider {
+        @Override
+        public ConfigSection<?> section() {
+            return SECTION;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.gossamer.tracing.api;
+
+import io.gossamer.api.Permission;
+import io.gossamer.api.WorkerPool;
+import io.gossamer.host.Niceness;
+import io.gossamer.membership.MembershipModule;
+import io.gossamer.module.NodeContext;
+import io.gossamer.module.NodeModule;
+import io.gossamer.module.Registry;
+import io.gossamer.proto.TraceQueryGrpc;
+import io.gossamer.proto.TraceShardGrpc;
+import io.gossamer.storage.history.LinkHistoryReader;
+import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.TraceQueries;
+
+/** Answers queries about traces, logs and application metrics. Its threads start with the first query and end when idle. */
+public final class TraceQueryModule implements NodeModule {
+    private final NodeContext context;
+    private final LocalShard shard;
+    private final TraceQueries queries;
+    private final WorkerPool coordinators;
+    /** A separate pool, or nodes whose coordinators wait for each other would deadlock. */
+    private final WorkerPool readers;
+
+    public TraceQueryModule(
+            NodeContext context, MembershipModule membership, TracingModule tracing, LinkHistoryReader history) {
+        this.context = context;
+        shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history));
+        queries = new TraceQueries(
+                new MeshShards(membership, shard, tracing::holders),
+                context.clock()::wallMillis,
+                context.clock()::monotonicNanos);
+        coordinators = new WorkerPool(Niceness.threads("gossamer-trace-query"), 4, context.apiTally());
+        readers = new WorkerPool(Niceness.threads("gossamer-trace-shard"), 3, context.apiTally());
+    }
+
+    @Override
+    public void register(Registry registry) {
+        QueryRoutes routes = new QueryRoutes(registry, coordinators);
+        routes.add("trace", TraceQueryGrpc.getGetTraceMethod(), queries::getTrace);
+        routes.add("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
+        routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);
+        routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), queries::serviceStats);
+        routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), queries::serviceDependencies);
+        routes.add("link-impact", TraceQueryGrpc.getLinkImpactMethod(), queries::linkImpact);
+        routes.add("logs", TraceQueryGrpc.getSearchLogsMethod(), queries::searchLogs);
+        routes.add("app-metrics", TraceQueryGrpc.getAppMetricsMethod(), queries::appMetrics);
+        registry.rpcs()
+                .grpcOnly(
+                        TraceShardGrpc.getReadShardMethod(),
+                        Permission.PEER,
+                        QueryRoutes.compressed(readers, shard::read));
+        new ZipkinApi(queries, context.clock()::wallMillis, () -> context.config()
+                        .section(TraceQueryConfig.SECTION)
+                        .autocompleteKeys())
+                .register(registry.http(), coordinators);
+    }
+
+    public TraceQueries queries() {
+        return queries;
+    }
+
+    @Override
+    public void close() {
+        coordinators.close();
+        readers.close();
+    }
+}

@@ -1,0 +1,112 @@
+package io.gossamer.tracing.query;
+
+import io.gossamer.proto.AppMetric;
+import io.gossamer.proto.AppMetricSeries;
+import io.gossamer.proto.AppMetricsReply;
+import io.gossamer.proto.AppMetricsRequest;
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.MetricPoint;
+import io.gossamer.storage.trace.MetricSeries;
+import io.gossamer.storage.trace.TraceStore;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Application metrics: listing them, and reading one metric's series from every shard. */
+final class MetricQuery {
+    private static final int SERIES_MAX = 100;
+    private static final int POINTS_MAX = 400;
+    /** Cumulative series are read from this long before the range, to have a value to subtract from the first point. */
+    private static final long LEAD_NANOS = 10 * TimeRange.MINUTE_NANOS;
+
+    private MetricQuery() {}
+
+    static AppMetricsReply.Builder run(QueryRun run, AppMetricsRequest request, TimeRange range) {
+        AppMetricsReply.Builder reply =
+                AppMetricsReply.newBuilder().setStepSeconds((int) (stepNanos(range) / 1_000_000_000));
+        Map<String, AppMetric> metrics = new TreeMap<>();
+        Set<String> holders = new HashSet<>();
+        ShardRequest.Builder read = range.request().setMetrics(request);
+        run.askAll(read)
+                .forEach((node, shard) -> shard.getMetrics().getMetricsList().forEach(metric -> {
+                    metrics.merge(metric.getName(), metric, MetricQuery::merge);
+                    holders.add(node);
+                }));
+        if (!request.getName().isEmpty() && !holders.isEmpty()) {
+            boolean allFit = metrics.values().stream().allMatch(metric -> metric.getSeries() <= SERIES_MAX);
+            run.ask(holders, read.setLimit(allFit ? SERIES_MAX : Math.max(1, SERIES_MAX / holders.size())))
+                    .forEach((node, shard) -> {
+                        shard.getMetrics()
+                                .getSeriesList()
+                                .forEach(series ->
+                                        reply.addSeries(series.toBuilder().setNode(node)));
+                        if (shard.getTruncated()) {
+                            run.warn("This metric has more than " + SERIES_MAX
+                                    + " series and some are left out. Choose a service to see others.");
+                        }
+                    });
+        }
+        return reply.addAllMetrics(metrics.values());
+    }
+
+    /** Lists the matching metrics, with the points of up to {@code seriesMax} series. */
+    static void read(TraceStore store, ShardRequest request, int seriesMax, ShardReply.Builder reply)
+            throws StorageException {
+        AppMetricsRequest wanted = request.getMetrics();
+        TimeRange range = new TimeRange(request.getFromNanos(), request.getToNanos());
+        AppMetricsReply.Builder out = reply.getMetricsBuilder();
+        Map<String, AppMetric> metrics = new TreeMap<>();
+        for (MetricSeries series : store.series()) {
+            if ((!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service()))
+                    || (!wanted.getName().isEmpty() && !wanted.getName().equals(series.name()))) {
+                continue;
+            }
+            AppMetric metric = AppMetric.newBuilder()
+                    .setName(series.name())
+                    .setType(MetricSteps.type(series))
+                    .setUnit(series.unit())
+                    .setDescription(series.description())
+                    .addServices(series.service())
+                    .setSeries(1)
+                    .build();
+            metrics.merge(series.name(), metric, MetricQuery::merge);
+            if (out.getSeriesCount() >= Math.min(SERIES_MAX, seriesMax)) {
+                reply.setTruncated(true);
+                continue;
+            }
+            List<MetricPoint> stored =
+                    store.points(series.id(), Math.max(0, range.fromNanos() - LEAD_NANOS), range.toNanos());
+            List<AppMetricSeries.Point> points =
+                    MetricSteps.of(series, stored, range.firstMinute() * TimeRange.MINUTE_NANOS, stepNanos(range));
+            if (!points.isEmpty()) {
+                AppMetricSeries.Builder plotted = out.addSeriesBuilder()
+                        .setService(series.service())
+                        .putAllAttributes(series.attributes())
+                        .addAllPoints(points);
+                Optional.ofNullable(series.resource().get("service.instance.id"))
+                        .ifPresent(id -> plotted.putAttributes("service.instance.id", id));
+            }
+        }
+        out.addAllMetrics(metrics.values());
+    }
+
+    private static long stepNanos(TimeRange range) {
+        return Math.min(120, 1 + (range.endMinute() - range.firstMinute()) / POINTS_MAX) * TimeRange.MINUTE_NANOS;
+    }
+
+    private static AppMetric merge(AppMetric a, AppMetric b) {
+        Set<String> services = new TreeSet<>(a.getServicesList());
+        services.addAll(b.getServicesList());
+        return a.toBuilder()
+                .clearServices()
+                .addAllServices(services)
+                .setSeries(a.getSeries() + b.getSeries())
+                .build();
+    }
+}

@@ -1,0 +1,140 @@
+package io.gossamer.tracing.query;
+
+import io.gossamer.api.CallFailure;
+import io.gossamer.proto.QueryCoverage;
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * The state of one query across its rounds of requests. A node that fails is not asked again, so it costs one timeout per query, and it
+ * is named in the reply. Confined to one thread.
+ */
+public final class QueryRun implements AutoCloseable {
+    /** After this long, a query returns what it has, with a warning. */
+    static final Duration BUDGET = Duration.ofSeconds(15);
+
+    private final Shards shards;
+    private final Semaphore largeQueries;
+    private final LongSupplier nanoTime;
+    private final long startedNanos;
+    private final Set<String> stores;
+    private final Set<String> asked = new HashSet<>();
+    private final Map<String, String> missing = new TreeMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean large;
+
+    QueryRun(Shards shards, Semaphore largeQueries, LongSupplier nanoTime) {
+        this.shards = shards;
+        this.largeQueries = largeQueries;
+        this.nanoTime = nanoTime;
+        startedNanos = nanoTime.getAsLong();
+        stores = new HashSet<>(shards.nodes());
+    }
+
+    Shards shards() {
+        return shards;
+    }
+
+    /** The nodes that may have telemetry and have not failed. */
+    Set<String> stores() {
+        return Set.copyOf(stores);
+    }
+
+    /** Those of {@link #stores} that this query has asked already. */
+    Set<String> askedStores() {
+        return stores.stream().filter(asked::contains).collect(Collectors.toSet());
+    }
+
+    void restrictTo(Set<String> nodes) {
+        stores.retainAll(nodes);
+    }
+
+    /** One node's share of a budget for all replies together. */
+    int share(int total, int least) {
+        return Math.max(least, total / Math.max(1, stores.size()));
+    }
+
+    Map<String, ShardReply> askAll(ShardRequest.Builder request) {
+        return ask(stores, request);
+    }
+
+    /** Returns the answers in order of node name. */
+    Map<String, ShardReply> ask(Collection<String> nodes, ShardRequest.Builder request) {
+        Set<String> targets = new HashSet<>(nodes);
+        targets.removeAll(missing.keySet());
+        if (targets.isEmpty()) {
+            return Map.of();
+        }
+        asked.addAll(targets);
+        Shards.Replies replies = shards.ask(targets, request.build());
+        missing.putAll(replies.failures());
+        stores.removeAll(replies.failures().keySet());
+        replies.answers().forEach((node, reply) -> {
+            if (reply.getNoStore()) {
+                stores.remove(node);
+            }
+        });
+        return new TreeMap<>(replies.answers());
+    }
+
+    /** Waits for the right to use tens of megabytes, which one query has at a time, and holds it until {@link #close}. */
+    public void reserveMemory() {
+        if (!large) {
+            acquire(largeQueries);
+            large = true;
+        }
+    }
+
+    static void acquire(Semaphore permits) {
+        try {
+            if (permits.tryAcquire(10, TimeUnit.SECONDS)) {
+                return;
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        throw new CallFailure(
+                CallFailure.Kind.UNAVAILABLE,
+                "this node is busy with other trace queries",
+                "try again, or ask another node");
+    }
+
+    boolean isOverdue() {
+        return nanoTime.getAsLong() - startedNanos > BUDGET.toNanos();
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    Set<String> missingNodes() {
+        return Set.copyOf(missing.keySet());
+    }
+
+    public QueryCoverage coverage() {
+        QueryCoverage.Builder coverage =
+                QueryCoverage.newBuilder().setAsked(asked.size()).addAllWarnings(warnings);
+        missing.forEach(
+                (node, reason) -> coverage.addMissingBuilder().setNode(node).setReason(reason));
+        return coverage.build();
+    }
+
+    @Override
+    public void close() {
+        if (large) {
+            large = false;
+            largeQueries.release();
+        }
+    }
+}

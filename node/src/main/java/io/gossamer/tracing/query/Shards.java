@@ -1,0 +1,30 @@
+package io.gossamer.tracing.query;
+
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.trace.TraceId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The mesh as a query sees it: one shard per node, identified by the node's name. Implementations are thread-safe. */
+public interface Shards {
+    /** Every node that was asked is in one of the two maps; {@code failures} gives the reason. */
+    record Replies(Map<String, ShardReply> answers, Map<String, String> failures) {}
+
+    /** Every node that may hold data, including this one and those that are down. */
+    Set<String> nodes();
+
+    /** Sends one request to several nodes and waits until each has answered or failed. */
+    Replies ask(Set<String> nodes, ShardRequest request);
+
+    /** The nodes likely to hold a trace; empty if all must be asked. */
+    default Optional<Set<String>> holders(TraceId id) {
+        return Optional.empty();
+    }
+
+    /** The one node that has this address or host name. */
+    default Optional<String> nodeAt(String address) {
+        return Optional.empty();
+    }
+}

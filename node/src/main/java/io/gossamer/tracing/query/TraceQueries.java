@@ -1,0 +1,253 @@
+package io.gossamer.tracing.query;
+
+import com.google.protobuf.Timestamp;
+import io.gossamer.api.CallFailure;
+import io.gossamer.proto.AppMetricsReply;
+import io.gossamer.proto.AppMetricsRequest;
+import io.gossamer.proto.GetTraceReply;
+import io.gossamer.proto.GetTraceRequest;
+import io.gossamer.proto.LinkImpactReply;
+import io.gossamer.proto.LinkImpactRequest;
+import io.gossamer.proto.SearchLogsReply;
+import io.gossamer.proto.SearchLogsRequest;
+import io.gossamer.proto.SearchTracesReply;
+import io.gossamer.proto.SearchTracesRequest;
+import io.gossamer.proto.ServiceDependenciesReply;
+import io.gossamer.proto.ServiceNamesReply;
+import io.gossamer.proto.ServiceNamesRequest;
+import io.gossamer.proto.ServiceStatsReply;
+import io.gossamer.proto.ServiceStatsRequest;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.TraceSummary;
+import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.text.Escape;
+import io.gossamer.tracing.blame.Attribution;
+import io.gossamer.tracing.blame.ProbeHistory;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The handlers of the {@code TraceQuery} service. They block, and any thread may call them. */
+public final class TraceQueries {
+    private static final Pattern TRACEPARENT =
+            Pattern.compile("\\p{XDigit}{2}-(\\p{XDigit}{32})-\\p{XDigit}{16}-\\p{XDigit}{2}");
+
+    private final Shards shards;
+    private final LongSupplier wallMillis;
+    private final LongSupplier nanoTime;
+    private final ServiceQueries services = new ServiceQueries();
+    private final Semaphore queries = new Semaphore(4, true);
+    private final Semaphore largeQueries = new Semaphore(1, true);
+
+    public TraceQueries(Shards shards, LongSupplier wallMillis, LongSupplier nanoTime) {
+        this.shards = shards;
+        this.wallMillis = wallMillis;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Runs one query under this node's concurrency limit. */
+    public <R> R run(Function<QueryRun, R> query) {
+        QueryRun.acquire(queries);
+        try (QueryRun run = new QueryRun(shards, largeQueries, nanoTime)) {
+            return query.apply(run);
+        } finally {
+            queries.release();
+        }
+    }
+
+    public ServiceQueries services() {
+        return services;
+    }
+
+    /** Accepts hex digits, a UUID or a W3C traceparent. */
+    public static TraceId parseId(String text) {
+        Matcher traceparent = TRACEPARENT.matcher(text.strip());
+        try {
+            return TraceId.parse(
+                    traceparent.matches() ? traceparent.group(1) : text.strip().replace("-", ""));
+        } catch (IllegalArgumentException malformed) {
+            throw CallFailure.invalid(
+                    "'" + Escape.truncate(text, 64) + "' is not a trace id", "a trace id has up to 32 hex digits");
+        }
+    }
+
+    /** Distinguishes a trace that does not exist from one that may be on a node that did not answer. */
+    public static CallFailure notFound(QueryRun run, TraceId id) {
+        Set<String> missing = new TreeSet<>(run.missingNodes());
+        return new CallFailure(
+                CallFailure.Kind.NOT_FOUND,
+                "trace " + id + " was not found",
+                missing.isEmpty()
+                        ? "it may have expired or not been exported yet"
+                        : "it may be on a node that did not answer: "
+                                + Escape.truncate(String.join(", ", missing), 1_000));
+    }
+
+    public GetTraceReply getTrace(GetTraceRequest request) {
+        TraceId id = parseId(request.getTraceId());
+        return run(run -> {
+            AssembledTrace trace = TraceFetcher.one(run, id).orElseThrow(() -> notFound(run, id));
+            TraceView view =
+                    new TraceView(trace, new FetchedProbes(run, List.of(trace)), shards, request.getRawTimes());
+            GetTraceReply.Builder reply = GetTraceReply.newBuilder().setSummary(view.summary(Set.of()));
+            if (request.getOtlp()) {
+                Otlp.resourceSpans(trace.records()).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
+            } else {
+                view.describe(reply);
+                addLogs(run, reply);
+            }
+            return reply.setCoverage(run.coverage()).build();
+        });
+    }
+
+    private static void addLogs(QueryRun run, GetTraceReply.Builder reply) {
+        SearchLogsRequest request = SearchLogsRequest.newBuilder()
+                .setTraceId(reply.getSummary().getTraceId())
+                .setLimit(PageTokens.LIMIT_MAX)
+                .build();
+        SearchLogsReply.Builder logs = LogSearch.page(run, run.askedStores(), request, TimeRange.ALL);
+        for (int i = logs.getLogsCount() - 1; i >= 0; i--) {
+            reply.addLogs(logs.getLogs(i));
+        }
+        if (!logs.getNextPageToken().isEmpty()) {
+            run.warn("Only the newest " + logs.getLogsCount()
+                    + " log records are shown. Search logs by trace id for the rest.");
+        }
+    }
+
+    public SearchTracesReply searchTraces(SearchTracesRequest request) {
+        TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        int limit = PageTokens.limit(request.getLimit(), 20);
+        List<ShardRequest.Find> conditions =
+                SearchConditions.of(request, SearchConditions.parseAttributes(request.getAttributes()));
+        Set<String> link = parseLink(request.getLink());
+        String verdict = request.getVerdict();
+        if (!List.of("", Attribution.NETWORK, Attribution.APPLICATION, Attribution.UNKNOWN)
+                .contains(verdict)) {
+            throw CallFailure.invalid(
+                    "'" + Escape.truncate(verdict, 64) + "' is not a verdict", "use network, application or unknown");
+        }
+        return run(run -> {
+            TraceSearch.Results<TraceSummary> page =
+                    TraceSearch.page(run, conditions, range, limit, request.getPageToken(), traces -> {
+                        Map<TraceId, TraceSummary> summaries = summarize(run, traces, link);
+                        summaries
+                                .values()
+                                .removeIf(summary -> verdict.isEmpty()
+                                        ? !link.isEmpty()
+                                                && summary.getVerdict().isEmpty()
+                                        : !summary.getVerdict().equals(verdict));
+                        return summaries;
+                    });
+            return SearchTracesReply.newBuilder()
+                    .addAllTraces(page.traces())
+                    .setNextPageToken(page.nextPageToken())
+                    .setCoverage(run.coverage())
+                    .build();
+        });
+    }
+
+    /** Summarizes those of the given traces that exist. With a link, only the spans on its two nodes are read. */
+    public List<TraceSummary> summaries(List<TraceId> ids, Set<String> link) {
+        return run(run -> {
+            if (!link.isEmpty()) {
+                run.restrictTo(link);
+            }
+            List<TraceSummary> summaries = new ArrayList<>();
+            TraceFetcher.many(
+                    run,
+                    ids,
+                    traces -> summaries.addAll(summarize(run, traces, link).values()));
+            return summaries;
+        });
+    }
+
+    private Map<TraceId, TraceSummary> summarize(QueryRun run, List<AssembledTrace> traces, Set<String> link) {
+        ProbeHistory probes = new FetchedProbes(run, traces);
+        Map<TraceId, TraceSummary> summaries = new LinkedHashMap<>();
+        traces.forEach(trace -> summaries.put(trace.id(), new TraceView(trace, probes, shards, false).summary(link)));
+        return summaries;
+    }
+
+    private Set<String> parseLink(String text) {
+        if (text.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> ends =
+                Stream.of(text.split(",|->|→", -1)).map(String::strip).collect(Collectors.toSet());
+        if (ends.size() != 2) {
+            throw CallFailure.invalid("a link is two different node names", "write it like n1,n2");
+        }
+        for (String end : ends) {
+            if (!shards.nodes().contains(end)) {
+                throw CallFailure.noMember(end);
+            }
+        }
+        return ends;
+    }
+
+    public ServiceNamesReply serviceNames(ServiceNamesRequest request) {
+        return run(run -> services.names(run, request.getService())
+                .setCoverage(run.coverage())
+                .build());
+    }
+
+    public ServiceStatsReply serviceStats(ServiceStatsRequest request) {
+        TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        return run(run -> services.stats(run, request.getService(), range, wallMillis.getAsLong() * 1_000_000)
+                .setCoverage(run.coverage())
+                .build());
+    }
+
+    public ServiceDependenciesReply serviceDependencies(ServiceStatsRequest request) {
+        TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        return run(run -> ServiceDependenciesReply.newBuilder()
+                .addAllDependencies(services.dependencies(run, request.getService(), range))
+                .setCoverage(run.coverage())
+                .build());
+    }
+
+    public LinkImpactReply linkImpact(LinkImpactRequest request) {
+        TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        List<String> ends = Stream.of(request.getFrom(), request.getTo())
+                .filter(end -> !end.isEmpty())
+                .toList();
+        return run(run -> LinkImpactReply.newBuilder()
+                .addAllCalls(services.crossings(run, ends, range))
+                .setCoverage(run.coverage())
+                .build());
+    }
+
+    public SearchLogsReply searchLogs(SearchLogsRequest request) {
+        boolean unbounded = !request.getTraceId().isEmpty()
+                && !request.hasStart()
+                && !request.hasEnd()
+                && request.getLookbackSeconds() == 0;
+        TimeRange range =
+                unbounded ? TimeRange.ALL : range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        return run(run -> LogSearch.page(run, run.stores(), request, range)
+                .setCoverage(run.coverage())
+                .build());
+    }
+
+    public AppMetricsReply appMetrics(AppMetricsRequest request) {
+        TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        return run(run ->
+                MetricQuery.run(run, request, range).setCoverage(run.coverage()).build());
+    }
+
+    private TimeRange range(Timestamp start, Timestamp end, double lookbackSeconds) {
+        return TimeRange.of(start, end, lookbackSeconds, wallMillis.getAsLong());
+    }
+}

@@ -1,0 +1,218 @@
+package io.gossamer.tracing.query;
+
+import io.gossamer.proto.QueryCursor;
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest.Find;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.TraceId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * One page of a search whose conditions may be met by different spans on different nodes.
+ *
+ * <p>The rarest condition, the driver, supplies candidates in descending order of their matching span's start. Each candidate is
+ * assembled and checked as a whole. A trace starts no later than any of its spans, so a result's position is final once it starts after
+ * the next unchecked candidate's span.
+ *
+ * @param <T> what is kept of a matching trace
+ */
+public final class TraceSearch<T> {
+    /** Newest first; the token is empty on the last page. */
+    public record Results<T>(List<T> traces, String nextPageToken) {}
+
+    private record Position(long nanos, TraceId id) {}
+
+    private record Match<T>(T value, long hitNanos) {}
+
+    /** Every hit down to {@code frontierNanos}, newest first. */
+    private record Hits(List<Position> hits, long frontierNanos) {}
+
+    private static final Comparator<Position> NEWEST_FIRST =
+            Comparator.comparingLong(Position::nanos).reversed().thenComparing(Position::id);
+    private static final long EXHAUSTED = -1;
+    private static final int BATCH_MAX = 256;
+    private static final int HITS_MAX = 20_000;
+    private static final int CHECKED_MAX = 100_000;
+
+    private final QueryRun run;
+    private final List<Find> conditions;
+    private final int limit;
+    private final QueryCursor.Builder cursor;
+    private final TimeRange range;
+    private final Function<List<AssembledTrace>, Map<TraceId, T>> select;
+    private final Set<TraceId> checked = new HashSet<>();
+    /** For conditions whose hits are all known: candidates outside these sets need not be assembled. */
+    private final Map<Find, Set<TraceId>> complete = new HashMap<>();
+
+    private final NavigableMap<Position, Match<T>> matches = new TreeMap<>(NEWEST_FIRST);
+    /** The newest hit among matches that did not fit on this page. */
+    private long overflowNanos = EXHAUSTED;
+
+    private TraceSearch(
+            QueryRun run,
+            List<Find> conditions,
+            int limit,
+            QueryCursor cursor,
+            Function<List<AssembledTrace>, Map<TraceId, T>> select) {
+        this.run = run;
+        this.conditions = conditions;
+        this.limit = limit;
+        this.cursor = cursor.toBuilder();
+        this.select = select;
+        range = new TimeRange(cursor.getFromNanos(), cursor.getToNanos());
+        if (cursor.getDriver() >= conditions.size()) {
+            throw PageTokens.invalid();
+        }
+    }
+
+    /** Runs a search. {@code select} maps traces that meet the conditions to results, and may leave some out. */
+    public static <T> Results<T> page(
+            QueryRun run,
+            List<Find> conditions,
+            TimeRange range,
+            int limit,
+            String token,
+            Function<List<AssembledTrace>, Map<TraceId, T>> select) {
+        return new TraceSearch<>(run, conditions, limit, PageTokens.read(token, range), select).search(token.isEmpty());
+    }
+
+    private Results<T> search(boolean firstPage) {
+        int wanted = 2 * limit + 10;
+        int batch = Math.min(BATCH_MAX, limit + 2);
+        Hits round = firstPage
+                ? chooseDriver(wanted)
+                : find(conditions.get(cursor.getDriver()), cursor.getResumeNanos(), wanted);
+        for (int rounds = 1; ; rounds++) {
+            List<Position> candidates = round.hits().stream()
+                    .filter(hit -> complete.values().stream().allMatch(ids -> ids.contains(hit.id())))
+                    .toList();
+            int next = 0;
+            do {
+                int end = Math.min(candidates.size(), next + batch);
+                check(candidates.subList(next, end));
+                next = end;
+                batch = Math.min(BATCH_MAX, 2 * batch);
+                long unchecked = next < candidates.size()
+                        ? candidates.get(next).nanos()
+                        : Math.max(EXHAUSTED, round.frontierNanos() - 1);
+                if (unchecked == EXHAUSTED
+                        || (matches.size() == limit && matches.lastKey().nanos() > unchecked)) {
+                    return results(unchecked);
+                }
+                if (run.isOverdue() || checked.size() > CHECKED_MAX) {
+                    run.warn("The search stopped early, after checking " + checked.size()
+                            + " traces. Load the next page or narrow the search.");
+                    return results(unchecked);
+                }
+            } while (next < candidates.size());
+            Find driver = conditions.get(cursor.getDriver());
+            int most = run.share(HITS_MAX, 100);
+            if (rounds == 2) {
+                conditions.stream()
+                        .filter(other -> !other.equals(driver) && !complete.containsKey(other))
+                        .toList()
+                        .forEach(other -> find(other, range.toNanos(), most));
+            }
+            wanted = Math.min(most, 4 * wanted);
+            round = find(driver, round.frontierNanos(), wanted);
+        }
+    }
+
+    private Hits chooseDriver(int wanted) {
+        Hits best = find(conditions.get(0), range.toNanos(), wanted);
+        for (int i = 1; i < conditions.size() && best.frontierNanos() != EXHAUSTED; i++) {
+            Hits hits = find(conditions.get(i), range.toNanos(), wanted);
+            if (hits.frontierNanos() < best.frontierNanos()) {
+                best = hits;
+                cursor.setDriver(i);
+            }
+        }
+        return best;
+    }
+
+    private Hits find(Find condition, long belowNanos, int wanted) {
+        List<Position> hits = new ArrayList<>();
+        long frontier = EXHAUSTED;
+        int perNode = Math.min(wanted, run.share(HITS_MAX, 100));
+        for (ShardReply reply : run.askAll(range.request()
+                        .setToNanos(belowNanos)
+                        .setFind(condition)
+                        .setLimit(perNode))
+                .values()) {
+            reply.getHitsList()
+                    .forEach(hit -> hits.add(new Position(hit.getStartNanos(), TraceId.of(hit.getTraceId()))));
+            if (reply.getTruncated()) {
+                frontier = Math.max(
+                        frontier, reply.getHits(reply.getHitsCount() - 1).getStartNanos());
+            }
+        }
+        long known = frontier;
+        Set<TraceId> ids = new HashSet<>();
+        hits.sort(NEWEST_FIRST);
+        hits.removeIf(hit -> hit.nanos() < known || !ids.add(hit.id()));
+        if (frontier == EXHAUSTED && belowNanos == range.toNanos()) {
+            complete.put(condition, ids);
+        }
+        return new Hits(hits, frontier);
+    }
+
+    private void check(List<Position> candidates) {
+        Map<TraceId, Long> hitNanos = new LinkedHashMap<>();
+        candidates.stream().filter(hit -> checked.add(hit.id())).forEach(hit -> hitNanos.put(hit.id(), hit.nanos()));
+        TraceFetcher.many(run, List.copyOf(hitNanos.keySet()), traces -> {
+            Map<TraceId, T> selected =
+                    select.apply(traces.stream().filter(this::meetsConditions).toList());
+            for (AssembledTrace trace : traces) {
+                T value = selected.get(trace.id());
+                long hit = hitNanos.getOrDefault(trace.id(), 0L);
+                Position position = new Position(Math.min(hit, trace.startNanos(hit)), trace.id());
+                if (value != null && !wasReturned(position)) {
+                    matches.put(position, new Match<>(value, hit));
+                }
+                if (matches.size() > limit) {
+                    overflowNanos = Math.max(
+                            overflowNanos, matches.pollLastEntry().getValue().hitNanos());
+                }
+            }
+        });
+    }
+
+    private boolean meetsConditions(AssembledTrace trace) {
+        List<SpanRecord> spans = trace.records().stream()
+                .filter(span -> span.startNanos() == 0 || range.contains(span.startNanos()))
+                .toList();
+        return conditions.stream()
+                .allMatch(condition -> spans.stream().anyMatch(span -> SearchConditions.matches(condition, span)));
+    }
+
+    private boolean wasReturned(Position position) {
+        return !cursor.getLastTraceId().isEmpty()
+                && NEWEST_FIRST.compare(
+                                position, new Position(cursor.getLastStartNanos(), TraceId.of(cursor.getLastTraceId())))
+                        <= 0;
+    }
+
+    /** A search that stopped early also returns matches whose position is not final; a later page may repeat those. */
+    private Results<T> results(long uncheckedNanos) {
+        for (Position position : matches.keySet()) {
+            if (position.nanos() > uncheckedNanos) {
+                cursor.setLastStartNanos(position.nanos())
+                        .setLastTraceId(position.id().bytes());
+            }
+        }
+        long resume = Math.max(uncheckedNanos, overflowNanos);
+        return new Results<>(
+                matches.values().stream().map(Match::value).toList(),
+                resume == EXHAUSTED ? "" : PageTokens.write(cursor.setResumeNanos(resume + 1)));
+    }
+}

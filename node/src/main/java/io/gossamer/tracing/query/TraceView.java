@@ -1,0 +1,232 @@
+package io.gossamer.tracing.query;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.GetTraceReply;
+import io.gossamer.proto.TraceSpan;
+import io.gossamer.proto.TraceSummary;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.blame.Attribution;
+import io.gossamer.tracing.blame.ClockOffset;
+import io.gossamer.tracing.blame.ProbeHistory;
+import io.gossamer.tracing.blame.RemoteCall;
+import io.gossamer.tracing.tree.CriticalPath;
+import io.gossamer.tracing.tree.SpanNode;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A trace as the API presents it: on one clock, with its critical path and a verdict on each cross-host call. */
+final class TraceView {
+    private static final int ANCESTORS_MAX = 100;
+    private static final Comparator<CallAttribution> WORST =
+            Comparator.comparing(Attribution::isFault).thenComparingDouble(CallAttribution::getNetworkSeconds);
+
+    private final AssembledTrace trace;
+    private final List<SpanNode> spans;
+    private final boolean rawTimes;
+    private final Map<String, ClockOffset> clocks;
+    private final Map<SpanNode, CallAttribution> calls = new LinkedHashMap<>();
+    private final Map<SpanNode, Long> offsets = new HashMap<>();
+    private final long originNanos;
+
+    TraceView(AssembledTrace trace, ProbeHistory probes, Shards shards, boolean rawTimes) {
+        this.trace = trace;
+        this.rawTimes = rawTimes;
+        spans = trace.tree().spans();
+        clocks = rawTimes ? Map.of() : ClockOffset.ofHosts(trace.tree(), probes);
+        originNanos = spans.stream()
+                .filter(span -> span.timed)
+                .mapToLong(span -> corrected(span, span.startNanos))
+                .min()
+                .orElse(0);
+        for (SpanNode span : spans) {
+            offsets.put(
+                    span,
+                    span.timed
+                            ? corrected(span, span.startNanos) - originNanos
+                            : offsets.getOrDefault(span.parent(), 0L));
+            RemoteCall.of(span, shards::nodeAt)
+                    .ifPresent(call -> calls.put(span, withEffect(span, Attribution.judge(call, probes))));
+        }
+        explainWaitingServers();
+    }
+
+    private static CallAttribution withEffect(SpanNode client, CallAttribution call) {
+        if (!call.getVerdict().equals(Attribution.NETWORK)) {
+            return call;
+        }
+        Set<String> waiting = new LinkedHashSet<>();
+        for (SpanNode span = client;
+                span != null && client.depth() - span.depth() < ANCESTORS_MAX;
+                span = span.parent()) {
+            waiting.add(span.service);
+        }
+        return call.toBuilder()
+                .addAllWaitingServices(waiting)
+                .setFailedInTransit(client.error && client.children().stream().noneMatch(server -> server.error))
+                .build();
+    }
+
+    private void explainWaitingServers() {
+        Map<SpanNode, CallAttribution> worstBelow = new HashMap<>();
+        for (int i = spans.size() - 1; i >= 0; i--) {
+            SpanNode span = spans.get(i);
+            CallAttribution below = worstBelow.get(span);
+            CallAttribution own = calls.get(span);
+            if (own != null && below != null) {
+                calls.put(span, Attribution.withDownstream(own, below));
+            }
+            CallAttribution slowed = own != null && own.getVerdict().equals(Attribution.NETWORK) ? own : below;
+            SpanNode parent = span.parent();
+            if (slowed != null && parent != null) {
+                worstBelow.merge(parent, slowed, (a, b) -> WORST.compare(a, b) >= 0 ? a : b);
+            }
+        }
+    }
+
+    private long corrected(SpanNode span, long nanos) {
+        return nanos - clocks.getOrDefault(span.host, ClockOffset.ZERO).nanos();
+    }
+
+    private long offset(SpanNode span) {
+        return offsets.getOrDefault(span, 0L);
+    }
+
+    /** The verdict covers the calls between the two nodes of {@code link}, or all calls if that is empty. */
+    TraceSummary summary(Set<String> link) {
+        SpanNode root = trace.tree().root();
+        TraceSummary.Builder summary = TraceSummary.newBuilder()
+                .setTraceId(trace.id().toString())
+                .setService(root.service)
+                .setOperation(root.operation)
+                .setDurationSeconds(spans.stream()
+                                .mapToLong(span -> offset(span) + span.durationNanos)
+                                .max()
+                                .orElse(0)
+                        / 1e9)
+                .setStart(Timestamps.fromNanos(trace.startNanos(0)))
+                .setSpans(spans.size())
+                .setErrors((int) spans.stream().filter(span -> span.error).count())
+                .setMissingParents(
+                        (int) spans.stream().filter(SpanNode::isParentMissing).count())
+                .addAllServices(
+                        spans.stream().map(span -> span.service).distinct().toList())
+                .addAllNodes(spans.stream().map(span -> span.host).distinct().toList());
+        Map<String, List<CallAttribution>> byVerdict = calls.values().stream()
+                .filter(call -> link.isEmpty() || (link.contains(call.getFrom()) && link.contains(call.getTo())))
+                .collect(Collectors.groupingBy(CallAttribution::getVerdict));
+        Stream.of(Attribution.NETWORK, Attribution.UNKNOWN, Attribution.APPLICATION)
+                .filter(byVerdict::containsKey)
+                .findFirst()
+                .ifPresent(summary::setVerdict);
+        byVerdict.getOrDefault(Attribution.NETWORK, List.of()).stream()
+                .max(WORST)
+                .ifPresent(summary::setNetworkCall);
+        return summary.build();
+    }
+
+    void describe(GetTraceReply.Builder reply) {
+        Map<SpanNode, List<CriticalPath.Section>> critical = CriticalPath.of(
+                        trace.tree().root(), this::offset)
+                .stream()
+                .collect(Collectors.groupingBy(CriticalPath.Section::span));
+        Map<Origin, Integer> resources = new LinkedHashMap<>();
+        for (SpanNode span : spans) {
+            TraceSpan.Builder out = describe(span)
+                    .setResource(resources.computeIfAbsent(span.records.get(0).origin(), absent -> resources.size()));
+            for (CriticalPath.Section section : critical.getOrDefault(span, List.of())) {
+                out.addCriticalPathBuilder()
+                        .setOffsetSeconds(section.fromNanos() / 1e9)
+                        .setDurationSeconds((section.toNanos() - section.fromNanos()) / 1e9);
+            }
+            reply.addSpans(out);
+        }
+        for (Origin origin : resources.keySet()) {
+            reply.addResourcesBuilder()
+                    .putAllAttributes(texts(origin.resource().getAttributesList()))
+                    .setScope((origin.scope().getName() + " " + origin.scope().getVersion()).strip());
+        }
+        if (!rawTimes) {
+            spans.stream().map(span -> span.host).distinct().forEach(host -> {
+                ClockOffset offset = clocks.getOrDefault(host, ClockOffset.ZERO);
+                reply.addClocksBuilder()
+                        .setNode(host)
+                        .setMeasured(clocks.containsKey(host))
+                        .setOffsetSeconds(offset.nanos() / 1e9)
+                        .setErrorBoundSeconds(offset.boundNanos() / 1e9);
+            });
+        }
+    }
+
+    private TraceSpan.Builder describe(SpanNode span) {
+        TraceSpan.Builder out = TraceSpan.newBuilder()
+                .setSpanId(HexFormat.of().toHexDigits(span.id))
+                .setParentSpanId(span.parentId == 0 ? "" : HexFormat.of().toHexDigits(span.parentId))
+                .setParentMissing(span.isParentMissing())
+                .setDepth(span.depth())
+                .setService(span.service)
+                .setOperation(span.operation)
+                .setKind(
+                        span.isLocal()
+                                ? "internal"
+                                : span.kind.name().replace("SPAN_KIND_", "").toLowerCase(Locale.ROOT))
+                .setNode(span.host)
+                .setOffsetSeconds(offset(span) / 1e9)
+                .setDurationSeconds(span.durationNanos / 1e9)
+                .setError(span.error);
+        if (span.timed) {
+            out.setStart(Timestamps.fromNanos(span.startNanos));
+        }
+        Optional.ofNullable(calls.get(span)).ifPresent(out::setCall);
+        for (SpanRecord record : span.records) {
+            Span part = record.span();
+            out.putAllAttributes(texts(part.getAttributesList()));
+            if (out.getStatusMessage().isEmpty()) {
+                out.setStatusMessage(part.getStatus().getMessage());
+            }
+            for (Span.Event event : part.getEventsList()) {
+                long at = event.getTimeUnixNano() == 0 || originNanos == 0
+                        ? offset(span)
+                        : corrected(span, event.getTimeUnixNano()) - originNanos;
+                out.addEventsBuilder()
+                        .setName(event.getName())
+                        .setOffsetSeconds(at / 1e9)
+                        .putAllAttributes(texts(event.getAttributesList()));
+            }
+            for (Span.Link link : part.getLinksList()) {
+                out.addLinksBuilder()
+                        .setTraceId(hex(link.getTraceId()))
+                        .setSpanId(hex(link.getSpanId()))
+                        .putAllAttributes(texts(link.getAttributesList()));
+            }
+        }
+        return out;
+    }
+
+    static String hex(ByteString id) {
+        return id.size() == 16 ? TraceId.of(id).toString() : HexFormat.of().formatHex(id.toByteArray());
+    }
+
+    static Map<String, String> texts(List<KeyValue> attributes) {
+        Map<String, String> texts = new TreeMap<>();
+        attributes.forEach(attribute -> texts.put(attribute.getKey(), Attributes.text(attribute.getValue())));
+        return texts;
+    }
+}

@@ -1,0 +1,24 @@
+// @ts-check
+// A panel on the link page: the service calls that cross this link, with example traces.
+import { html } from "../ui.js";
+import { useGet } from "../api.js";
+import { href } from "../route.js";
+import { duration } from "../words.js";
+import { Outcome, Service, TraceLink, keepRange, rangeOf, whole } from "./shared.js";
+
+/** @param {import("./shared.js").ViewProps} properties */
+export default function LinkImpact({ args: [from, to], query }) {
+  const result = useGet("link-impact", { ...rangeOf(query), from, to }, { refreshSeconds: 30 });
+  if (!result.data?.calls.length) return null;
+  return html`<section class="card stack tracing" id="link-impact">
+    <div class="row apart"><h2>Services that use this link</h2>
+      <a href=${href("traces", [], { ...keepRange(query), link: from + "," + to, verdict: "network" })}>Traces slowed by this link</a></div>
+    <${Outcome} of=${result} />
+    <div class="scroll"><table><thead><tr><th>Call</th><th>Hosts</th>${["Calls", "Errors", "Median transit", "Longest transit"].map((label) => html`<th class="number">${label}</th>`)}<th>Example traces</th></tr></thead>
+      <tbody>${result.data.calls.map((/** @type {any} */ row) => html`<tr>
+        <td><${Service} name=${row.caller} />→ <${Service} name=${row.callee} /></td><td>${row.from} → ${row.to}</td>
+        ${[whole(row.calls), whole(row.errors), duration(row.transitP50Seconds), duration(row.transitMaxSeconds)].map((text) => html`<td class="number">${text}</td>`)}
+        <td>${row.exampleTraceIds.map((/** @type {string} */ id) => html`<${TraceLink} id=${id} />${" "}`)}</td></tr>`)}</tbody></table></div>
+    <p class="soft small">Transit is the client span's duration minus the server span's.</p>
+  </section>`;
+}

@@ -1,0 +1,113 @@
+package io.gossamer.tracing.blame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.gossamer.model.DelayRise;
+import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.ProbeWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Verdicts and clock offsets for a call at second 25, given six windows of ten probes. */
+final class AttributionTest {
+    private static final long MILLI = 1_000_000;
+    private static final long AT = 25_000 * MILLI;
+
+    private final List<ProbeWindow.Builder> windows = LongStream.range(0, 6)
+            .mapToObj(i -> ProbeWindow.newBuilder()
+                    .setStartNanos(i * 10_000 * MILLI)
+                    .setEndNanos((i + 1) * 10_000 * MILLI)
+                    .setSent(10)
+                    .setRttNanos(MILLI)
+                    .setRttMaxNanos(2 * MILLI)
+                    .setBaselineNanos(MILLI))
+            .collect(Collectors.toCollection(ArrayList::new));
+    private String measuredBy = "a";
+
+    private List<ProbeWindow> built() {
+        return windows.stream().map(ProbeWindow.Builder::build).toList();
+    }
+
+    private String judge(long clientMillis, long serverMillis) {
+        CallAttribution call = Attribution.judge(
+                new RemoteCall("a", "b", AT, clientMillis * MILLI, AT, serverMillis * MILLI, serverMillis > 0),
+                (from, to, at) -> from.equals(measuredBy) ? built() : List.of());
+        assertThat(call.getServerSeconds() + call.getNetworkSeconds() + call.getOtherSeconds())
+                .isCloseTo(clientMillis / 1e3, within(1e-9));
+        return (call.getVerdict() + " " + call.getCause() + " " + call.getDirection()).strip();
+    }
+
+    @Test
+    void aHealthyLinkIsNeverBlamed() {
+        assertThat(judge(155, 153)).isEqualTo("application server");
+        assertThat(judge(400, 5)).isEqualTo("application host");
+        assertThat(judge(212, 5)).isEqualTo("unknown inconclusive");
+        assertThat(judge(3_000, 0)).isEqualTo("unknown inconclusive");
+    }
+
+    @Test
+    void delayIsBlamedOnlyForCallsThatItExplains() {
+        windows.get(2).setRttNanos(150 * MILLI).setRttMaxNanos(151 * MILLI).setRise(DelayRise.FORWARD.code());
+        assertThat(judge(157, 5)).isEqualTo("network delay forward");
+        assertThat(judge(460, 5)).as("with handshakes").isEqualTo("network delay forward");
+        assertThat(judge(2_150, 2_000)).isEqualTo("application server");
+        assertThat(judge(4_000, 5)).isEqualTo("application host");
+        measuredBy = "b";
+        assertThat(judge(157, 5)).isEqualTo("network delay reverse");
+    }
+
+    @Test
+    void aDelayThatBeginsLateInTheWindowCounts() {
+        windows.get(3).setRttNanos(150 * MILLI);
+        assertThat(judge(157, 5)).isEqualTo("application host");
+        windows.get(2).setRttMaxNanos(150 * MILLI);
+        assertThat(judge(157, 5)).isEqualTo("network delay");
+    }
+
+    @Test
+    void aLongLinkIsDistanceAndNoFault() {
+        windows.forEach(window -> window.setRttNanos(80 * MILLI).setBaselineNanos(79 * MILLI));
+        assertThat(judge(86, 5)).isEqualTo("network distance");
+    }
+
+    @Test
+    void lossNeedsAStallAndProbesThatNeverCameBack() {
+        windows.get(1).setLost(3).setLostReverse(3);
+        assertThat(judge(212, 5)).isEqualTo("network loss reverse");
+        assertThat(judge(212, 210)).isEqualTo("application server");
+        windows.get(2).setSelfImpaired(true);
+        assertThat(judge(412, 5)).isEqualTo("unknown inconclusive");
+        windows.get(3).setLate(3);
+        assertThat(judge(412, 5)).isEqualTo("application host");
+    }
+
+    @Test
+    void aFailedCallOverADownLinkIsAnOutage() {
+        windows.get(2).setLost(10).setDown(true).clearRttNanos();
+        assertThat(judge(3, 0)).isEqualTo("network down");
+    }
+
+    @Test
+    void theLinkIsNotClearedBeforeItsWindowCloses() {
+        windows.subList(2, 6).clear();
+        assertThat(judge(157, 5)).isEqualTo("unknown unmeasured");
+        windows.clear();
+        assertThat(judge(157, 5)).isEqualTo("unknown unmeasured");
+    }
+
+    @Test
+    void theClockBoundCoversStepsAndDrift() {
+        assertThat(ClockOffset.estimate(built(), AT)).isEmpty();
+        windows.forEach(window -> window.setOffsetLowNanos(-MILLI).setOffsetHighNanos(2 * MILLI));
+        assertThat(ClockOffset.estimate(built(), AT)).contains(new ClockOffset(0, 2 * MILLI));
+        windows.forEach(window -> window.setOffsetLowNanos(499 * MILLI).setOffsetHighNanos(501 * MILLI));
+        assertThat(ClockOffset.estimate(built(), AT)).contains(new ClockOffset(500 * MILLI, MILLI));
+        assertThat(ClockOffset.estimate(built(), 60_000 * MILLI)).contains(new ClockOffset(500 * MILLI, 8 * MILLI));
+        windows.get(3).setOffsetLowNanos(699 * MILLI).setOffsetHighNanos(701 * MILLI);
+        assertThat(ClockOffset.estimate(built(), AT)).contains(new ClockOffset(600 * MILLI, 101 * MILLI));
+    }
+}

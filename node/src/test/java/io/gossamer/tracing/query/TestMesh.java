@@ -1,0 +1,82 @@
+package io.gossamer.tracing.query;
+
+import io.gossamer.api.Replies;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.StoreLimits;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.codec.ZipkinMapper;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Real stores and the real query engine, joined by direct calls. */
+final class TestMesh implements Shards, AutoCloseable {
+    static final long NOW_MILLIS = 1_800_000_000_000L;
+
+    final Map<String, TraceStore> stores = new TreeMap<>();
+    final Set<String> down = new HashSet<>();
+    final TraceQueries queries = new TraceQueries(this, () -> NOW_MILLIS, () -> 0);
+    int scans;
+
+    TestMesh(Path directory, int nodes) throws StorageException {
+        for (int i = 1; i <= nodes; i++) {
+            stores.put("n" + i, TraceStore.open(directory.resolve("n" + i), StoreLimits.DEFAULT, () -> NOW_MILLIS));
+        }
+    }
+
+    /** Sends each span to a random node, and one in ten to a second node as a retry would. */
+    void scatter(List<zipkin2.Span> spans, Random random) throws StorageException {
+        Map<String, List<zipkin2.Span>> parts = new TreeMap<>();
+        for (zipkin2.Span span : spans) {
+            for (int copies = random.nextInt(10) == 0 ? 2 : 1; copies > 0; copies--) {
+                parts.computeIfAbsent("n" + (1 + random.nextInt(stores.size())), absent -> new ArrayList<>())
+                        .add(span);
+            }
+        }
+        for (Map.Entry<String, List<zipkin2.Span>> part : parts.entrySet()) {
+            stores.get(part.getKey()).appendSpans(ZipkinMapper.fromZipkin(part.getValue()));
+        }
+    }
+
+    void send(String node, zipkin2.Span.Builder... spans) throws StorageException {
+        stores.get(node)
+                .appendSpans(ZipkinMapper.fromZipkin(
+                        Stream.of(spans).map(zipkin2.Span.Builder::build).toList()));
+    }
+
+    @Override
+    public Set<String> nodes() {
+        return stores.keySet();
+    }
+
+    @Override
+    public Replies ask(Set<String> nodes, ShardRequest request) {
+        scans += request.hasScan() ? 1 : 0;
+        Replies replies = new Replies(new HashMap<>(), new HashMap<>());
+        for (String node : nodes) {
+            if (down.contains(node)) {
+                replies.failures().put(node, "down");
+            } else {
+                replies.answers()
+                        .put(
+                                node,
+                                new LocalShard(() -> Optional.of(stores.get(node)), minute -> List.of()).read(request));
+            }
+        }
+        return replies;
+    }
+
+    @Override
+    public void close() {
+        stores.values().forEach(TraceStore::close);
+    }
+}
