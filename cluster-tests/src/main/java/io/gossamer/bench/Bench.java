@@ -10,6 +10,7 @@ import io.gossamer.bench.daemon.LeaderOf500Bench;
 import io.gossamer.bench.daemon.MembersLatencyBench;
 import io.gossamer.bench.daemon.SerfBench;
 import io.gossamer.bench.daemon.StartOrdersBench;
+import io.gossamer.bench.daemon.TlsCostBench;
 import io.gossamer.bench.measure.CapacityBench;
 import io.gossamer.bench.measure.DirectionBench;
 import io.gossamer.bench.measure.LabSwitchBench;
@@ -71,6 +72,7 @@ public final class Bench {
         Map<String, Measurement> all = new LinkedHashMap<>();
         all.put("start-orders", StartOrdersBench::run);
         all.put("footprint", FootprintBench::run);
+        all.put("tls-cost", TlsCostBench::run);
         all.put("connects", ConnectBench::run);
         all.put("members-latency", MembersLatencyBench::run);
         all.put("leader-of-500", LeaderOf500Bench::run);

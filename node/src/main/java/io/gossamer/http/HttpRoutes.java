@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -24,6 +25,8 @@ public final class HttpRoutes {
 
     private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
 
+    private BiConsumer<HttpCall, Integer> changes = (call, status) -> {};
+
     record Match(HttpRoute route, Map<String, String> variables) {}
 
     /** Adds a route for GET and HEAD that replies at once. */
@@ -33,6 +36,31 @@ public final class HttpRoutes {
 
     /** Adds a route that replies later. */
     public HttpRoute add(
+            HttpMethod method,
+            String pattern,
+            Permission permission,
+            Function<HttpCall, CompletableFuture<HttpReply>> handler) {
+        return addUnobserved(
+                method, pattern, permission, permission.isChange() ? call -> observed(call, handler) : handler);
+    }
+
+    /** Sets who sees each finished request with a changing permission, and its status. RPCs are observed in their own registry. */
+    public void observeChanges(BiConsumer<HttpCall, Integer> observer) {
+        changes = observer;
+    }
+
+    private CompletableFuture<HttpReply> observed(
+            HttpCall call, Function<HttpCall, CompletableFuture<HttpReply>> handler) {
+        return CompletableFuture.completedFuture(call)
+                .thenCompose(handler)
+                .exceptionally(call::failed)
+                .thenApply(reply -> {
+                    changes.accept(call, reply.status());
+                    return reply;
+                });
+    }
+
+    HttpRoute addUnobserved(
             HttpMethod method,
             String pattern,
             Permission permission,

@@ -36,7 +36,7 @@ public final class JsonApi {
             if (rpc instanceof Rpc.Unary<?, ?> unary && isRead) {
                 routes.add(HttpMethod.GET, path, rpc.permission(), call -> get(rpcs, unary, call));
             } else if (rpc instanceof Rpc.Unary<?, ?> unary && rpc.permission() != Permission.PEER) {
-                routes.add(HttpMethod.POST, path, rpc.permission(), call -> post(unary, call));
+                routes.addUnobserved(HttpMethod.POST, path, rpc.permission(), call -> post(unary, call));
             } else if (rpc instanceof Rpc.Streaming<?, ?> streaming && isRead) {
                 routes.stream(path, rpc.permission(), new ReportClients<>(streaming, tally));
             }

@@ -8,11 +8,13 @@ import io.gossamer.api.Fanout;
 import io.gossamer.api.Permission;
 import io.gossamer.api.Rpc;
 import io.gossamer.api.RpcRegistry;
+import io.gossamer.http.message.HttpCall;
 import io.gossamer.membership.MembershipModule;
 import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.module.NodeContext;
+import io.gossamer.module.Registry;
 import io.gossamer.proto.AuditEntry;
 import io.gossamer.proto.AuditReply;
 import io.gossamer.proto.AuditRequest;
@@ -68,7 +70,9 @@ final class AuditService {
         files = new AuditFiles(context.dataDirectory().resolve("audit"), FILE_BYTES_MAX);
     }
 
-    void register(RpcRegistry rpcs) {
+    void register(Registry registry) {
+        RpcRegistry rpcs = registry.rpcs();
+        registry.http().observeChanges(this::onHttpChange);
         rpcs.observeChanges(this::onChange);
         rpcs.async(SecurityGrpc.getAuditMethod(), Permission.READ, (request, caller) -> readMesh(request));
         rpcs.async(SecurityPeerGrpc.getReadAuditMethod(), Permission.PEER, (request, caller) -> readLocal(request));
@@ -87,14 +91,7 @@ final class AuditService {
         if (request instanceof ListTokensRequest) {
             return; // Needs the admin role, but changes nothing.
         }
-        String address =
-                caller.remote() instanceof InetSocketAddress socket ? NetUtil.toAddressString(socket.getAddress()) : "";
-        String claimed = caller.header("x-forwarded-for")
-                .map(client -> " (for " + Escape.truncate(client, 100) + ")")
-                .orElse("");
-        record(AuditEntry.newBuilder()
-                .setPrincipal(caller.principal().orElse("anonymous"))
-                .setAddress(address + claimed)
+        record(by(caller)
                 .setAction(rpc.path())
                 .setDetail(RequestSummary.of(request))
                 .setOutcome(
@@ -105,6 +102,24 @@ final class AuditService {
                                         .getCode()
                                         .name()
                                         .toLowerCase(Locale.ROOT)));
+    }
+
+    private void onHttpChange(HttpCall call, int status) {
+        record(by(call.caller())
+                .setAction(call.method() + " " + Escape.truncate(call.path(), 200))
+                .setDetail(RequestSummary.ofJson(call.body()))
+                .setOutcome(status < 400 ? "ok" : "http_" + status));
+    }
+
+    private static AuditEntry.Builder by(Caller caller) {
+        String address =
+                caller.remote() instanceof InetSocketAddress socket ? NetUtil.toAddressString(socket.getAddress()) : "";
+        String claimed = caller.header("x-forwarded-for")
+                .map(client -> " (for " + Escape.truncate(client, 100) + ")")
+                .orElse("");
+        return AuditEntry.newBuilder()
+                .setPrincipal(caller.principal().orElse("anonymous"))
+                .setAddress(address + claimed);
     }
 
     void record(AuditEntry.Builder change) {

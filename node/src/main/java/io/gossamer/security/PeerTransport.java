@@ -37,7 +37,7 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
 
     private final Map<String, NodeId> verifiedProofs = new ConcurrentHashMap<>();
     private final boolean firstStart;
-    private volatile boolean raftPlaintext;
+    private volatile Optional<Boolean> raftTls = Optional.empty();
     private volatile long nextLogNanos;
     private final NodeContext context;
     private final Supplier<MembershipView> views;
@@ -82,7 +82,7 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
 
     PeerTransportReply report() {
         return PeerTransportReply.newBuilder()
-                .setRaftPlaintext(raftPlaintext)
+                .setRaftPlaintext(!raftTls.orElse(true))
                 .setRollingBack(mode() == PeerMode.OPTIONAL && !isEnforced())
                 .build();
     }
@@ -103,8 +103,15 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
     }
 
     @Override
-    public void onPlaintextDialing(boolean running) {
-        raftPlaintext = running;
+    public void onRaftTransport(Optional<Boolean> usesTls) {
+        raftTls = usesTls;
+    }
+
+    /** The stage as users see it: it is mixed only once an older voter could be reached. */
+    PeerTlsStage effectiveStage() {
+        return stage() == PeerTlsStage.PEER_TLS_MIXED && raftTls.orElse(false)
+                ? PeerTlsStage.PEER_TLS_SWITCHING
+                : stage();
     }
 
     @Override

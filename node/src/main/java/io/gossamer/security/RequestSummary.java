@@ -2,7 +2,12 @@ package io.gossamer.security;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
+import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.MeshJson;
 import io.gossamer.http.message.HttpReply;
 import io.gossamer.text.Escape;
 import java.net.URL;
@@ -16,7 +21,7 @@ final class RequestSummary {
     private static final int LENGTH_MAX = 1000;
     private static final String MASK = "***";
     private static final Pattern SENSITIVE_FIELD = Pattern.compile(
-            "secret|password|token|credential|auth|header|metadata|body|send|payload|_key|pem|yaml|content|document");
+            "(?i)secret|password|token|credential|auth|header|metadata|body|send|payload|_key|pem|yaml|content|document");
     private static final Pattern URL_FIELD = Pattern.compile("url|proxy");
     private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]{0,20}://\\S+");
     private static final Pattern ORIGIN = Pattern.compile(
@@ -31,24 +36,42 @@ final class RequestSummary {
         return Escape.truncate(text.toString().strip(), LENGTH_MAX);
     }
 
+    /** Empty unless the body is a JSON object. */
+    static String ofJson(String body) {
+        try {
+            Struct.Builder object = Struct.newBuilder();
+            MeshJson.merge(body, object);
+            return of(object.build());
+        } catch (CallFailure malformed) {
+            return "";
+        }
+    }
+
+    private static String join(String path, Object name) {
+        return path.isEmpty() ? name.toString() : path + "." + name;
+    }
+
     private static void append(StringBuilder text, String prefix, Message message) {
+        boolean json = message instanceof Struct || message instanceof Value || message instanceof ListValue;
         message.getAllFields().forEach((field, values) -> {
             for (Object value : field.isRepeated() ? (List<?>) values : List.of(values)) {
                 if (text.length() <= LENGTH_MAX) {
-                    appendValue(text, prefix + field.getName(), field, value);
+                    appendValue(text, json ? prefix : join(prefix, field.getName()), field, value);
                 }
             }
         });
     }
 
     private static void appendValue(StringBuilder text, String name, FieldDescriptor field, Object value) {
-        if (SENSITIVE_FIELD.matcher(name).find() || value instanceof ByteString) {
+        if (SENSITIVE_FIELD.matcher(name).find()
+                || value instanceof ByteString
+                || field.getOptions().getDebugRedact()) {
             text.append(' ').append(name).append('=').append(MASK);
         } else if (value instanceof Message entry && field.isMapField()) {
             List<FieldDescriptor> pair = field.getMessageType().getFields();
-            appendValue(text, name + "." + entry.getField(pair.get(0)), pair.get(1), entry.getField(pair.get(1)));
+            appendValue(text, join(name, entry.getField(pair.get(0))), pair.get(1), entry.getField(pair.get(1)));
         } else if (value instanceof Message nested) {
-            append(text, name + ".", nested);
+            append(text, name, nested);
         } else {
             String plain = URL_FIELD.matcher(name).find()
                     ? origin(value.toString())

@@ -79,7 +79,7 @@ public final class SecurityModule implements NodeModule {
                     refreshCertificates();
                 })
                 .register(rpcs);
-        audit.register(rpcs);
+        audit.register(registry);
         rpcs.async(SecurityGrpc.getEvictMethod(), Permission.ADMIN, evictions::evict);
         rpcs.unary(SecurityGrpc.getSecurityStatusMethod(), Permission.READ, (request, caller) -> status.reply());
         rpcs.unary(
@@ -123,6 +123,7 @@ public final class SecurityModule implements NodeModule {
         }
         return () -> {
             installDatagramKeys();
+            refreshCertificates();
             // Also covers SIGHUP, which no RPC announces.
             audit.record(AuditEntry.newBuilder()
                     .setPrincipal("daemon")

@@ -41,7 +41,7 @@ final class SecurityStatus {
         if (security.certificates.isEmpty()) {
             return "off";
         }
-        return TlsRollout.label(security.transport.stage());
+        return TlsRollout.label(security.transport.effectiveStage());
     }
 
     List<String> warnings() {

@@ -19,8 +19,8 @@ public interface RaftSecurity {
         return false;
     }
 
-    /** Reports whether a Raft server that dials in plaintext is running. */
-    default void onPlaintextDialing(boolean running) {}
+    /** Reports whether the running Raft server dials with TLS; empty when none runs. */
+    default void onRaftTransport(Optional<Boolean> tls) {}
 
     default boolean acceptsPlaintextRaft(InetAddress source) {
         return true;

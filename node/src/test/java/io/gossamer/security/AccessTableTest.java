@@ -12,6 +12,7 @@ import io.gossamer.http.HttpRoute;
 import io.gossamer.identity.NodeKeys;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.NodePorts;
+import io.gossamer.proto.AuditRequest;
 import io.gossamer.proto.ConsensusGrpc;
 import io.gossamer.proto.CreateTokenRequest;
 import io.gossamer.proto.Event;
@@ -26,6 +27,7 @@ import io.gossamer.tls.MeshAuthority;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,12 +42,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds every registered RPC and route of a real node to the access table in docs/security.md. */
+@Tag("daemons")
 class AccessTableTest {
     private static final String SECRET = "the secret of the test mesh";
 
@@ -99,23 +103,28 @@ class AccessTableTest {
         Map<Permission, String> overGrpc = documented(credential);
         Map<Permission, String> overHttp = documented(credential.endsWith("certificate") ? "none" : credential);
         try (TestClient client = client(credential)) {
-            assertThat(node.registry().rpcs().all()).hasSizeGreaterThan(40).allSatisfy(rpc -> assertThat(
-                            client.grpc(rpc.method()))
-                    .as(rpc.method().getFullMethodName())
-                    .isEqualTo(overGrpc.get(rpc.permission())));
+            assertThat(node.registry().rpcs().all()).hasSizeGreaterThan(40);
+            for (Rpc<?, ?> rpc : node.registry().rpcs().all()) {
+                assertThat(client.grpc(rpc.method()))
+                        .as(rpc.method().getFullMethodName())
+                        .isEqualTo(overGrpc.get(rpc.permission()));
+            }
             assertThat(client.grpc(HealthGrpc.getCheckMethod())).isEqualTo(overGrpc.get(Permission.PUBLIC));
             assertThat(client.grpc(ServerReflectionGrpc.getServerReflectionInfoMethod()))
                     .isEqualTo(overGrpc.get(Permission.READ));
-            assertThat(node.registry().http().all()).hasSizeGreaterThan(40).allSatisfy(route -> assertThat(
-                            client.http(route.method().name(), route.pattern().replaceAll("\\{\\w+}|\\*", "x")))
-                    .as(route.method() + " " + route.pattern())
-                    .isEqualTo(overHttp.get(route.permission())));
+            assertThat(node.registry().http().all()).hasSizeGreaterThan(40);
+            for (HttpRoute route : node.registry().http().all()) {
+                assertThat(client.http(route.method().name(), route.pattern().replaceAll("\\{\\w+}|\\*", "x")))
+                        .as(route.method() + " " + route.pattern())
+                        .isEqualTo(overHttp.get(route.permission()));
+            }
         }
     }
 
     @Test
     void onlyTheDocumentedEndpointsArePublic() {
         assertThat(node.registry().http().only(Permission.PUBLIC).all())
+                .filteredOn(route -> !route.method().equals(HttpMethod.OPTIONS))
                 .extracting(HttpRoute::pattern)
                 .containsOnly("/", "/*", "/livez", "/readyz", "/api/v1/session", "/auth/logout");
         assertThat(node.registry().rpcs().all())
@@ -125,15 +134,27 @@ class AccessTableTest {
     }
 
     @Test
-    void everyChangeIsAUnaryRpcAndSoReachesTheAuditLog() {
-        List<Rpc<?, ?>> changes = node.registry().rpcs().all().stream()
-                .filter(rpc -> rpc.permission().isChange())
-                .toList();
-        assertThat(changes).allMatch(Rpc.Unary.class::isInstance);
-        assertThat(node.registry().http().all())
-                .filteredOn(route -> route.permission().isChange())
-                .extracting(HttpRoute::pattern)
-                .isSubsetOf(changes.stream().map(rpc -> "/api/v1/" + rpc.path()).toList());
+    void changesByRpcAndByPlainRouteReachTheAuditLogOnce() throws Exception {
+        assertThat(node.registry().rpcs().all())
+                .filteredOn(rpc -> rpc.permission().isChange())
+                .allMatch(Rpc.Unary.class::isInstance);
+        try (TestClient client = new TestClient(node.ports(), tls(), bearer(token("audited", "operator")))) {
+            assertThat(client.http("POST", "/api/v1/drain", "{\"forSeconds\": 60}"))
+                    .isEqualTo("200");
+            assertThat(client.http("POST", "/api/v2/silences", "{\"comment\": \"incomplete\"}"))
+                    .isEqualTo("400");
+        }
+        await().untilAsserted(() -> assertThat(cli.call(
+                                SecurityGrpc.getAuditMethod(),
+                                AuditRequest.newBuilder()
+                                        .setContains("token:audited")
+                                        .build())
+                        .getEntriesList())
+                .extracting(entry ->
+                        String.join(" ", entry.getAddress(), entry.getAction(), entry.getDetail(), entry.getOutcome()))
+                .containsExactly(
+                        "127.0.0.1 POST /api/v2/silences comment=incomplete http_400",
+                        "127.0.0.1 drain for_seconds=60.0 ok"));
     }
 
     @Test

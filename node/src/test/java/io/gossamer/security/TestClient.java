@@ -73,23 +73,32 @@ final class TestClient implements AutoCloseable {
         return switch (status.getCode()) {
             case UNAUTHENTICATED -> "401";
             case PERMISSION_DENIED -> "403";
-            case OK, INTERNAL -> "yes";
+            case OK, INTERNAL, INVALID_ARGUMENT -> "yes";
             default -> status.toString();
         };
     }
 
     /** Announces a body that no route takes, which is rejected only after authorisation. */
     String http(String method, String path) throws IOException {
+        return send(method, path, 2_000_000_000, "");
+    }
+
+    /** Sends a whole request, which does run the handler. */
+    String http(String method, String path, String json) throws IOException {
+        return send(method, path, json.length(), json);
+    }
+
+    private String send(String method, String path, int length, String body) throws IOException {
         try (Socket socket = tls.isPresent()
                 ? tls.get().getSocketFactory().createSocket("127.0.0.1", ports.http())
                 : new Socket("127.0.0.1", ports.http())) {
             socket.setSoTimeout(60_000);
             socket.setTcpNoDelay(true);
-            StringBuilder head = new StringBuilder(
-                    method + " " + path
-                            + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 2000000000\r\n");
+            StringBuilder head = new StringBuilder(method + " " + path
+                    + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: " + length
+                    + "\r\n");
             headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
-            socket.getOutputStream().write((head + "\r\n").getBytes(UTF_8));
+            socket.getOutputStream().write((head + "\r\n" + body).getBytes(UTF_8));
             String status = new String(socket.getInputStream().readNBytes(12), UTF_8).substring(9);
             socket.setSoTimeout(1); // Closing a TLS socket waits this long for the other side.
             return status.equals("413") ? "yes" : status;

@@ -19,6 +19,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -115,10 +116,12 @@ public record ClientCredentials(
 
     private Optional<LocalCredential> localCredential(SessionReply session) {
         try {
-            if (!session.getCredentialFile().isEmpty()) {
-                return readable(Path.of(session.getCredentialFile()));
+            Path offered = Path.of(session.getCredentialFile());
+            // Another user could plant a file with their own CA, to collect a token that does not come from that file.
+            if (offered.isAbsolute() && (token.isEmpty() || isOwnedByThisUser(offered))) {
+                return readable(offered);
             }
-            if (!session.getAuthenticationRequired()) {
+            if (!session.getAuthenticationRequired() && token.isEmpty()) {
                 return Optional.empty();
             }
             GossamerConfig config = ConfigLoader.load(ConfigLoader.find(environment), environment, Map.of());
@@ -126,6 +129,14 @@ public record ClientCredentials(
                     SecurityConfig.of(config).credentialPath(config.node().dataDir()));
         } catch (ConfigException | InvalidPathException unusable) {
             return Optional.empty();
+        }
+    }
+
+    private static boolean isOwnedByThisUser(Path file) {
+        try {
+            return Files.getOwner(file).getName().equals(System.getProperty("user.name"));
+        } catch (IOException inaccessible) {
+            return false;
         }
     }
 

@@ -77,6 +77,12 @@ final class DaemonChannel extends Channel implements AutoCloseable {
                 throw failed;
             }
         }
+        if (encrypted && !credentials.usesTls()) {
+            close();
+            throw Status.UNAUTHENTICATED
+                    .withDescription("the daemon no longer offers TLS; refusing to continue in plaintext")
+                    .asRuntimeException();
+        }
         encrypted = credentials.usesTls();
         if (encrypted) {
             close();

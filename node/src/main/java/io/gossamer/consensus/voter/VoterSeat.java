@@ -227,7 +227,7 @@ public final class VoterSeat {
         wasVoter = false;
         problem = "";
         division = Optional.of(started);
-        setup.security().onPlaintextDialing(!dialsTls);
+        setup.security().onRaftTransport(Optional.of(dialsTls));
         changed.run();
     }
 
@@ -388,7 +388,7 @@ public final class VoterSeat {
 
     public void stop() {
         Optional<RatisDivision> running = division;
-        setup.security().onPlaintextDialing(false);
+        setup.security().onRaftTransport(Optional.empty());
         division = Optional.empty();
         wasVoter = false;
         running.ifPresent(dying -> {

@@ -16,7 +16,9 @@ public record IngestGate(
             throw new Refusal(
                     Refusal.Reason.FORBIDDEN, "This node does not accept telemetry: tracing.enabled is false");
         }
-        if (!caller.isLocal()
+        // A token with the ingest permission is good from any address.
+        if (caller.principal().isEmpty()
+                && (!caller.isLocal() || caller.isForwarded())
                 && !(caller.remote() instanceof InetSocketAddress remote
                         && settings.allowFrom().stream().anyMatch(network -> network.contains(remote.getAddress())))) {
             throw new Refusal(

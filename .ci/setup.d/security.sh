@@ -1,0 +1,3 @@
+# shellcheck shell=bash
+apt_install curl openssl prometheus tcpdump
+conda_install grpcurl

@@ -1,0 +1,62 @@
+package io.gossamer.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.ConfigLoader;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.model.Endpoint;
+import io.gossamer.security.SecurityConfig;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InitCommandTest {
+    @TempDir
+    Path home;
+
+    private RecordingTerminal init(String... options) {
+        return new RecordingTerminal()
+                .with("GOSSAMER_CONFIG", file().toString())
+                .run(Stream.concat(Stream.of("init", "--bind", "127.0.0.1"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private Path file() {
+        return home.resolve("etc/gossamer.yaml");
+    }
+
+    private GossamerConfig written() throws ConfigException {
+        return ConfigLoader.load(Optional.of(file()), Map.of(), Map.of());
+    }
+
+    @Test
+    void theFileIsPrivateLeavesNothingOpenAndIsNotOverwritten() throws Exception {
+        String printed = init("--cluster", "prod", "--tag", "role=db").out();
+        assertThat(SecurityConfig.exposures(written())).isEmpty();
+        assertThat(written().node().tags()).containsEntry("role", "db");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
+                .isEqualTo("rw-------");
+        assertThat(init().err()).contains("already exists");
+        assertThat(printed).contains(written().network().secret(), "127.0.0.1:7401", "--cluster");
+    }
+
+    @Test
+    void joiningKeepsTheGivenSecretExactly() throws Exception {
+        assertThat(init("--join", "a").err()).contains("needs the mesh's secret");
+        assertThat(file()).doesNotExist();
+        String secret = "[a \"secret\": #é\\ <🔑> $HOME]";
+        Path secretFile = Files.writeString(home.resolve("secret"), secret + "\r\n", StandardCharsets.UTF_16);
+        assertThat(init("--join", "a,[::1]:9", "--secret-file", secretFile.toString())
+                        .code())
+                .isZero();
+        assertThat(written().network().secret()).isEqualTo(secret);
+        assertThat(written().network().join()).containsExactly(new Endpoint("a", 7401), new Endpoint("::1", 9));
+    }
+}
