@@ -21,6 +21,7 @@ export const VIEWS = [
   { name: "mesh", label: "Matrix", group: "Network", key: "m" },
   { name: "link", under: "mesh" },
   { name: "graph", label: "Graph", group: "Network", key: "g" },
+  { name: "targets", label: "Targets", group: "Network", load: () => import("./targets.js"), css: "targets.css" },
   { name: "nodes", label: "Nodes", group: "Network", key: "n" },
   { name: "node", under: "nodes" },
 

@@ -75,7 +75,7 @@ class TargetIT extends ClusterTest {
 
             server.stop(0);
             Await.until("it is told", 60, () -> told(n1).size() == 1);
-            assertThat(told(n1).get(0).getSummary()).contains("web is down").contains("the port refuses");
+            assertThat(told(n1).get(0).getSummary()).contains("web is down").contains("connection refused");
 
             DaemonProcess leader = mesh.leader().orElseThrow();
             leader.kill();

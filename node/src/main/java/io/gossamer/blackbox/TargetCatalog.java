@@ -5,17 +5,22 @@ import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.api.CallFailure;
 import io.gossamer.api.Replies;
 import io.gossamer.control.Commands;
-import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.target.TargetJudgement;
 import io.gossamer.events.EventLog;
 import io.gossamer.membership.MemberMapper;
+import io.gossamer.membership.MemberNames;
+import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
+import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AddTargetReply;
 import io.gossamer.proto.AddTargetRequest;
+import io.gossamer.proto.ApplyTargetsReply;
+import io.gossamer.proto.ApplyTargetsRequest;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.RemoveTargetRequest;
+import io.gossamer.proto.TargetChanges;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetStatus;
 import io.gossamer.proto.TargetSummaryRecord;
@@ -24,12 +29,21 @@ import io.gossamer.proto.TargetVerdict;
 import io.gossamer.proto.TargetsReply;
 import io.gossamer.proto.TargetsRequest;
 import io.gossamer.replication.Decisions;
+import io.gossamer.targets.InvalidTargetException;
+import io.gossamer.targets.TargetDefinitions;
+import io.gossamer.targets.TargetRedaction;
+import io.gossamer.targets.TargetUrl;
 import io.gossamer.targets.VantageRule;
+import io.gossamer.text.Escape;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Targets outside the mesh as people see and change them. */
 final class TargetCatalog {
@@ -104,6 +118,7 @@ final class TargetCatalog {
                 .setSent(summary.getSent())
                 .setLost(summary.getLost())
                 .setError(summary.getLastError())
+                .setNote(summary.getNote())
                 .setSelfImpaired(summary.getSelfImpaired())
                 .setCertificateSubject(summary.getCertificateSubject())
                 .setAgeSeconds(evidence.ageNanos() / 1e9);
@@ -125,7 +140,9 @@ final class TargetCatalog {
     private static TargetStatus.Builder described(TargetRecord target) {
         TargetStatus.Builder status = TargetStatus.newBuilder()
                 .setName(target.getName())
-                .setUrl(target.getUrl())
+                .setUrl(maskedUrl(target))
+                .putAllOptions(TargetRedaction.options(target.getOptions()))
+                .putAllLabels(target.getLabelsMap())
                 .setFrom(target.getFrom())
                 .setEverySeconds(target.getEveryNanos() / 1e9)
                 .setTimeoutSeconds(target.getTimeoutNanos() / 1e9)
@@ -138,71 +155,140 @@ final class TargetCatalog {
         return status;
     }
 
-    /** The request is checked and complete. */
     CompletableFuture<AddTargetReply> add(AddTargetRequest request) {
+        TargetRecord target = define(request);
         ControlView view = control.get();
-        if (view.targets().containsKey(request.getName())
-                || view.targets().size() >= ControlLimits.SHIPPED.targetsMax()) {
-            throw refused(view, request.getName());
+        if (view.targets().containsKey(target.getName())) {
+            throw refused(view, target.getName());
         }
-        TargetRecord target = TargetRecord.newBuilder()
-                .setName(request.getName())
-                .setUrl(request.getUrl())
-                .setFrom(request.getFrom())
-                .setEveryNanos((long) (request.getEverySeconds() * 1e9))
-                .setTimeoutNanos((long) (request.getTimeoutSeconds() * 1e9))
-                .setExpectStatus(request.getExpectStatus())
-                .setRttNanosMax((long) (request.getRttSecondsMax() * 1e9))
-                .setAnyCertificate(request.getAnyCertificate())
-                .setBy(request.getBy())
+        TargetChanges creation = TargetPlan.of(view.targets(), List.of(target), false).batches().get(0).toBuilder()
+                .setCreateOnly(true)
                 .build();
         MeshPicture now = picture.get();
-        AddTargetReply.Builder reply = AddTargetReply.newBuilder();
         TargetStatus.Builder status = described(target).setVerdict(TargetVerdict.TARGET_UNKNOWN);
-        VantageRule.parse(request.getFrom())
-                .choose(now.membership().members(), request.getName())
+        VantageRule.parse(target.getFrom())
+                .choose(now.membership().members(), target.getName())
                 .forEach(node -> status.addVantages(at(now, node).setReach("unknown")));
-        return decisions.decide(stamp -> Commands.addTarget(stamp, target)).thenApply(after -> {
-            TargetRecord taken = after.targets().getOrDefault(target.getName(), TargetRecord.getDefaultInstance());
-            if (!taken.toBuilder().clearAt().build().equals(target)) {
-                throw refused(after, target.getName()); // another node was asked for one at the same time
+        CompletableFuture<ControlView> decided = TargetDefinitions.isExtended(target)
+                ? change(creation)
+                : decisions.decide(stamp -> Commands.addTarget(stamp, target));
+        return decided.thenApply(after -> {
+            if (!TargetPlan.isIn(after.targets(), target)) {
+                throw refused(after, target.getName()); // a concurrent request came first
             }
-            return reply.setTarget(status).build();
+            return AddTargetReply.newBuilder().setTarget(status).build();
         });
+    }
+
+    CompletableFuture<ApplyTargetsReply> apply(ApplyTargetsRequest request) {
+        List<TargetRecord> wanted = new ArrayList<>();
+        for (AddTargetRequest target : request.getTargetsList()) {
+            try {
+                wanted.add(define(target.toBuilder().setBy(request.getBy()).build()));
+            } catch (InvalidTargetException wrong) {
+                throw CallFailure.invalid(
+                        "target " + (wanted.size() + 1) + ": " + wrong.getMessage(), "nothing was changed");
+            }
+        }
+        if (request.getDryRun()) {
+            TargetPlan plan = TargetPlan.of(control.get().targets(), wanted, request.getPrune());
+            return CompletableFuture.completedFuture(
+                    plan.summary().toBuilder().setDryRun(true).build());
+        }
+        // The tick brings this node up to date, so that a stale list cannot make a change look unnecessary.
+        return decisions
+                .decide(Commands::tick)
+                .thenCompose(view -> execute(TargetPlan.of(view.targets(), wanted, request.getPrune()), view));
+    }
+
+    private CompletableFuture<ApplyTargetsReply> execute(TargetPlan plan, ControlView before) {
+        CompletableFuture<ControlView> state = CompletableFuture.completedFuture(before);
+        for (TargetChanges batch : plan.batches()) {
+            state = state.thenCompose(previous -> change(batch));
+        }
+        return state.thenApply(after -> {
+            if (!plan.put().stream().allMatch(target -> TargetPlan.isIn(after.targets(), target))) {
+                throw new CallFailure(
+                        CallFailure.Kind.CONFLICT, "the target list was changed concurrently", "apply it again");
+            }
+            return plan.summary();
+        });
+    }
+
+    /** Non-voters apply commands too and may be chosen to probe, so every member must understand this one. */
+    private CompletableFuture<ControlView> change(TargetChanges changes) {
+        List<String> older =
+                Capability.TARGET_OPTIONS.membersLacking(picture.get().membership());
+        if (!older.isEmpty()) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "target options, labels, credentials and lists need support on every node",
+                    "upgrade " + String.join(", ", older));
+        }
+        return decisions.decide(stamp -> Commands.changeTargets(stamp, changes));
+    }
+
+    /** Spells {@code node=} names as the members do, since each node compares them exactly. Unknown ones may join later. */
+    private TargetRecord define(AddTargetRequest request) {
+        TargetRecord target = TargetDefinitions.toRecord(request);
+        VantageRule from = VantageRule.parse(target.getFrom());
+        if (from.kind() != VantageRule.Kind.NODE) {
+            return target;
+        }
+        MembershipView members = picture.get().membership();
+        String names = Stream.of(from.operand().split(","))
+                .map(String::strip)
+                .map(name -> MemberNames.spelling(members, name))
+                .collect(Collectors.joining(","));
+        return target.toBuilder().setFrom("node=" + names).build();
     }
 
     private static CallFailure refused(ControlView view, String name) {
         return view.targets().containsKey(name)
                 ? new CallFailure(
                         CallFailure.Kind.CONFLICT,
-                        "there is a target '" + name + "' already",
-                        "give this one another --name, or remove that: gossamer target rm " + name)
+                        "a target named '" + name + "' already exists",
+                        "choose another --name, or run: gossamer target rm " + Escape.shell(name))
                 : new CallFailure(
-                        CallFailure.Kind.BUSY,
-                        "there are " + view.targets().size() + " targets, and no room for more",
-                        "`gossamer target rm` removes one");
+                        CallFailure.Kind.BUSY, "the target list is full", "remove one with `gossamer target rm`");
     }
 
     /** Under which a target's windows lie in the history of each node that probes it. */
     NodeId historyId(String name) {
-        return TargetScheduler.historyId(name, known(name).getAt().getStateNanos());
+        TargetRecord target = known(name);
+        return TargetScheduler.historyId(target.getName(), target.getAt().getStateNanos());
     }
 
-    private TargetRecord known(String name) {
-        TargetRecord target = control.get().targets().get(name);
-        if (target == null) {
+    /** Finds a target by its name, or else by its URL or its name in another letter case if that is unique. */
+    TargetRecord known(String name) {
+        Map<String, TargetRecord> targets = control.get().targets();
+        TargetRecord exact = targets.get(name);
+        if (exact != null) {
+            return exact;
+        }
+        // Masked URLs are compared, so that a lookup cannot confirm a guessed password.
+        String masked = TargetRedaction.url(Escape.truncate(name, TargetUrl.TEXT_MAX));
+        List<TargetRecord> similar = targets.values().stream()
+                .filter(target -> target.getName().equalsIgnoreCase(name)
+                        || maskedUrl(target).equals(masked))
+                .toList();
+        if (similar.size() != 1) {
             throw new CallFailure(
                     CallFailure.Kind.NOT_FOUND,
-                    "no target has the name '" + name + "'",
+                    "no target is named '" + masked + "'",
                     "`gossamer target ls` lists them");
         }
-        return target;
+        return similar.get(0);
+    }
+
+    private static String maskedUrl(TargetRecord target) {
+        return TargetRedaction.url(TargetDefinitions.fullUrl(target));
     }
 
     CompletableFuture<ChangeReply> remove(RemoveTargetRequest request) {
-        known(request.getName());
+        String name = known(request.getName()).getName();
         return decisions
-                .decide(stamp -> Commands.removeTarget(stamp, request.getName(), request.getBy()))
-                .thenApply(after -> Replies.changed(request.getName() + " is no longer probed"));
+                .decide(stamp -> Commands.removeTarget(stamp, name, request.getBy()))
+                .thenApply(after -> Replies.changed("Removed target " + name));
     }
 }

@@ -91,11 +91,15 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
             return;
         }
         chosen = List.copyOf(mine);
+        meter().use(chosen);
+    }
+
+    synchronized TargetMeter meter() {
         if (meter.isEmpty()) {
             meter = Optional.of(new TargetMeter(
                     loop, names, clock, new Random(new SecureRandom().nextLong()), selfImpaired, this, tally));
         }
-        meter.get().use(chosen);
+        return meter.get();
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class TargetsModule implements NodeModule {
                 links.shipper()::shipTargets);
         this.catalog = new TargetCatalog(
                 links.pictures()::takeOfTargets, replication.control()::view, replication.decisions());
-        this.service = new TargetService(catalog, membership.fanout(), replication::votersToAsk);
+        this.service = new TargetService(catalog, scheduler, membership.fanout(), replication::votersToAsk);
     }
 
     @Override

@@ -17,9 +17,9 @@ import picocli.CommandLine.Help.Ansi;
 /** Entry point of the command line: finds the verb, runs it, turns failures into one line and an exit code. */
 @Command(
         name = "gossamer",
-        synopsisSubcommandLabel = "VERB",
-        description = {"A peer-to-peer mesh that watches the network between hosts.", ""},
-        footer = {"", "`gossamer VERB --help` says more.", "", "Exit codes:"})
+        synopsisSubcommandLabel = "COMMAND",
+        description = {"A peer-to-peer mesh for network monitoring and distributed tracing.", ""},
+        footer = {"", "Run `gossamer COMMAND --help` for options and an example.", "", "Exit codes:"})
 public final class Main extends Verb {
     private Main() {}
 
@@ -32,7 +32,7 @@ public final class Main extends Verb {
         Terminal terminal = Terminal.ofProcess();
         int code = run(terminal, args);
         if (terminal.isOutputLost()) {
-            terminal.err().println("gossamer: what was to be said could not be written to standard output");
+            terminal.err().println("gossamer: cannot write to standard output");
             code = ExitCode.FAILED.code();
         }
         terminal.err().flush();
@@ -48,7 +48,18 @@ public final class Main extends Verb {
         if (first.equals("help")) {
             return run(terminal, helpFor(args));
         }
-        return commandLine(terminal, first).execute(args);
+        return commandLine(terminal, first).execute(literalValues(args));
+    }
+
+    /** Picocli replaces {@code @FILE} with the arguments in that file. An option's value, as in {@code -m @oncall}, stays text. */
+    private static String[] literalValues(String[] args) {
+        String[] literal = args.clone();
+        for (int i = 1; i < args.length; i++) {
+            if (args[i].matches("(?s)@.+") && args[i - 1].matches("-[^=]+")) {
+                literal[i] = "@" + args[i];
+            }
+        }
+        return literal;
     }
 
     /** {@code help VERB …} is {@code VERB … --help}. */
@@ -70,6 +81,7 @@ public final class Main extends Verb {
         for (Verb verb : index.find(first).map(List::of).orElseGet(index::all)) {
             root.addSubcommand(command(verb, terminal));
         }
+        GroupedCommandList.install(root);
         return root;
     }
 
@@ -106,7 +118,7 @@ public final class Main extends Verb {
                 lines.add("  " + each.code() + "  " + each.meaning());
             }
             lines.add("");
-            lines.add("$" + ConnectionOptions.AT_VARIABLE + " names the daemon to ask; $NO_COLOR turns colour off.");
+            lines.add("$" + ConnectionOptions.AT_VARIABLE + " sets the daemon address; $NO_COLOR disables colour.");
         }
         return lines.toArray(String[]::new);
     }

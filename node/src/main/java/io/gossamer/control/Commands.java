@@ -18,6 +18,7 @@ import io.gossamer.proto.RuleRecord;
 import io.gossamer.proto.RuleSet;
 import io.gossamer.proto.SilenceRecord;
 import io.gossamer.proto.StateStamp;
+import io.gossamer.proto.TargetChanges;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.Tick;
 import java.util.ArrayList;
@@ -135,6 +136,10 @@ public final class Commands {
     /** One of a name that is taken changes nothing. */
     public static Command addTarget(StateStamp stamp, TargetRecord target) {
         return stamped(stamp).setAddTarget(target).build();
+    }
+
+    public static Command changeTargets(StateStamp stamp, TargetChanges changes) {
+        return stamped(stamp).setChangeTargets(changes).build();
     }
 
     public static Command removeTarget(StateStamp stamp, String name, String by) {

@@ -106,6 +106,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case RULES -> operators.setRules(command.getRules());
             case NOTIFIED -> command.getNotified().getOutcomesList().forEach(outcome -> alerts.settle(outcome, now));
             case ADD_TARGET -> targets.add(command.getAddTarget(), now);
+            case CHANGE_TARGETS -> targets.change(command.getChangeTargets(), now);
             case REMOVE_TARGET -> targets.remove(command.getRemoveTarget().getName());
             case SECURITY -> security = SecurityTable.apply(security, command.getSecurity());
             case TICK -> {
@@ -137,6 +138,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                         .addAllRules(operators.rules().values())
                         .addAllReceivers(operators.receivers()))
                 .putAllCounts(counts.copy())
+                .setUsesTargetChanges(targets.usesChanges())
                 .addAllTargets(targets.byName().values())
                 .build();
         return deterministicBytes(
@@ -183,7 +185,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                 .forEach(gone ->
                         operators.departures().put(NodeId.of(gone.getNode().toByteArray()), gone));
         operators.setRules(snapshot.getRules());
-        targets.restore(snapshot.getTargetsList());
+        targets.restore(snapshot.getTargetsList(), snapshot.getUsesTargetChanges());
         publish();
     }
 

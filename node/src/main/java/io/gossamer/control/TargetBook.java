@@ -1,6 +1,7 @@
 package io.gossamer.control;
 
 import io.gossamer.proto.StateMoment;
+import io.gossamer.proto.TargetChanges;
 import io.gossamer.proto.TargetRecord;
 import java.util.List;
 import java.util.TreeMap;
@@ -8,11 +9,12 @@ import java.util.TreeMap;
 /** Which targets outside the mesh are probed, by name. Deterministic; one thread. */
 final class TargetBook {
     /** Of one target, in bytes. */
-    static final int RECORD_BYTES_MAX = 4_096;
+    static final int RECORD_BYTES_MAX = TargetLimits.BASIC_BYTES_MAX;
 
     private final ControlLimits limits;
     private final Counts counts;
     private final TreeMap<String, TargetRecord> targets = new TreeMap<>();
+    private boolean usesChanges;
 
     TargetBook(ControlLimits limits, Counts counts) {
         this.limits = limits;
@@ -24,17 +26,14 @@ final class TargetBook {
         return new TreeMap<>(targets);
     }
 
-    void restore(List<TargetRecord> records) {
+    void restore(List<TargetRecord> records, boolean usedChanges) {
+        usesChanges = usedChanges;
         targets.clear();
         records.forEach(target -> targets.put(target.getName(), target));
     }
 
     void add(TargetRecord target, StateMoment now) {
-        if (target.getName().isEmpty()
-                || target.getUrl().isEmpty()
-                || target.getEveryNanos() <= 0
-                || target.getTimeoutNanos() <= 0
-                || target.getSerializedSize() > RECORD_BYTES_MAX) {
+        if (isMalformed(target, RECORD_BYTES_MAX)) {
             counts.add("target_malformed");
         } else if (targets.containsKey(target.getName())) {
             counts.add("target_repeated");
@@ -49,5 +48,42 @@ final class TargetBook {
         if (targets.remove(name) == null) {
             counts.add("target_unknown");
         }
+    }
+
+    void change(TargetChanges changes, StateMoment now) {
+        usesChanges = true;
+        changes.getRemoveList().forEach(this::remove);
+        int bytes = targets.values().stream().mapToInt(TargetLimits::bytes).sum();
+        for (TargetRecord target : changes.getPutList()) {
+            TargetRecord old = targets.get(target.getName());
+            int growth = TargetLimits.bytes(target) - (old == null ? 0 : TargetLimits.bytes(old));
+            if (isMalformed(target, TargetLimits.EXTENDED_BYTES_MAX)) {
+                counts.add("target_malformed");
+            } else if (old != null && changes.getCreateOnly()) {
+                counts.add("target_repeated");
+            } else if ((old == null && targets.size() >= limits.targetsMax())
+                    || (growth > 0 && bytes + growth > TargetLimits.TOTAL_BYTES_MAX)) {
+                counts.add("targets_full");
+            } else {
+                bytes += growth;
+                targets.put(
+                        target.getName(),
+                        target.toBuilder()
+                                .setAt(old == null ? now : old.getAt())
+                                .build());
+            }
+        }
+    }
+
+    boolean usesChanges() {
+        return usesChanges;
+    }
+
+    private static boolean isMalformed(TargetRecord target, int bytesMax) {
+        return target.getName().isEmpty()
+                || target.getUrl().isEmpty()
+                || target.getEveryNanos() <= 0
+                || target.getTimeoutNanos() <= 0
+                || target.getSerializedSize() > bytesMax;
     }
 }

@@ -24,7 +24,7 @@ final class FormerNode {
     static Optional<NodeRef> of(MembershipView view, ControlView control, String nameOrId) {
         return MemberMapper.resolve(view, nameOrId)
                 .or(() -> view.members().stream()
-                        .filter(member -> member.name().equals(nameOrId))
+                        .filter(member -> member.name().equalsIgnoreCase(nameOrId))
                         .map(Member::id)
                         .map(id -> MemberMapper.ref(view, id))
                         .findFirst())

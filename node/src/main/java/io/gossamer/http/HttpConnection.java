@@ -95,6 +95,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void readHead(ChannelHandlerContext context, HttpRequest head) {
+        if (head.protocolVersion().equals(HttpVersion.HTTP_1_0)
+                && !head.headers().contains("Host")) {
+            // Optional in HTTP/1.0, and health checks omit it. Browsers, which the Host check is for, always send it.
+            head.headers().set("Host", "localhost");
+        }
         HttpCall call;
         try {
             call = HttpCall.of(head, context.channel());

@@ -20,6 +20,7 @@ import io.gossamer.module.NodeModule;
 import io.gossamer.module.Registry;
 import io.gossamer.probe.LinkMeter;
 import io.gossamer.probe.Neighbours;
+import io.gossamer.probe.reflector.ReflectorConfig;
 import io.gossamer.proto.LinksRequest;
 import io.gossamer.proto.PeerCheckRecord;
 import io.gossamer.relay.PeerService;
@@ -86,6 +87,7 @@ public final class LinksModule implements NodeModule {
                 Addresses.bind(config.network().bind(), config.network().ports().stamp()),
                 new MeterEvents(node::view, context.events(), this::onWindow, this::publishRowSoon));
 
+        meter.configureReflector(config.section(ReflectorConfig.SECTION));
         this.neighbours = new Neighbours(self, config.probe(), meter, new SplittableRandom());
         this.rows = new LinkRows(self, epoch, meter::periodNanos);
         this.shipper = new SummaryShipper(
@@ -157,6 +159,11 @@ public final class LinksModule implements NodeModule {
         scheduler.every(TICK, "summary delivery", shipper::tick);
         scheduler.every(EXPIRY_PERIOD, "link expiry", () -> intake.matrix()
                 .expire(context.clock().monotonicNanos()));
+    }
+
+    @Override
+    public Runnable prepareReload(GossamerConfig config) {
+        return () -> meter.configureReflector(config.section(ReflectorConfig.SECTION));
     }
 
     private void onWindow(List<LinkSummary> window, Optional<Arrivals> arrivals) {

@@ -13,6 +13,7 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
+import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -94,13 +95,15 @@ public final class LogOutput extends ContextAwareBase implements Configurator {
             line.append(' ').append(level).append(" ".repeat(Math.max(0, 5 - level.length())));
             String logger = event.getLoggerName();
             line.append(' ').append(logger, logger.lastIndexOf('.') + 1, logger.length());
-            line.append(" - ").append(event.getFormattedMessage());
+            line.append(" - ").append(Escape.line(String.valueOf(event.getFormattedMessage())));
             if (leftOut.getAsInt() > 0) {
-                line.append(" (").append(leftOut.getAsInt()).append(" more like it were left out)");
+                line.append(" (").append(leftOut.getAsInt()).append(" similar messages suppressed)");
             }
             line.append(CoreConstants.LINE_SEPARATOR);
             if (event.getThrowableProxy() != null) {
-                line.append(ThrowableProxyUtil.asString(event.getThrowableProxy()));
+                // Indented, so that a line break in an exception message cannot forge a log entry.
+                line.append(Escape.lines(ThrowableProxyUtil.asString(event.getThrowableProxy()))
+                        .replaceAll("\n(?!\t|Caused by: |\\z)", "\n\t"));
             }
             return line.toString();
         }

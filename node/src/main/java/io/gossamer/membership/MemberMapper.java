@@ -121,15 +121,6 @@ public final class MemberMapper {
 
     /** By exact name, by id, or by an id prefix of at least four digits that only one member has. */
     public static Optional<NodeRef> resolve(MembershipView view, String nameOrId) {
-        List<Member> byPrefix = new ArrayList<>();
-        for (Member member : view.members()) {
-            if (member.name().equals(nameOrId) && member.state() != MemberState.LEFT) {
-                return Optional.of(ref(view, member.id()));
-            }
-            if (nameOrId.length() >= 4 && member.id().toString().startsWith(nameOrId)) {
-                byPrefix.add(member);
-            }
-        }
-        return byPrefix.size() == 1 ? Optional.of(ref(view, byPrefix.get(0).id())) : Optional.empty();
+        return MemberNames.find(view, nameOrId).map(member -> ref(view, member.id()));
     }
 }

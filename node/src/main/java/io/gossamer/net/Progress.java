@@ -22,6 +22,7 @@ public final class Progress {
         PROXY("waiting for the proxy"),
         TLS("during the TLS handshake"),
         FIRST_BYTE("waiting for a response"),
+        TCP_RETRY("retrying a truncated reply over TCP"),
         BODY("reading the response");
 
         private final String activity;

@@ -22,6 +22,7 @@ import io.gossamer.probe.packet.StampReply;
 import io.gossamer.probe.path.PathTrace;
 import io.gossamer.probe.path.TracedPath;
 import io.gossamer.probe.reflector.InboundPeers;
+import io.gossamer.probe.reflector.ReflectorConfig;
 import io.gossamer.probe.reflector.StampReflector;
 import io.gossamer.time.Clock;
 import io.gossamer.wire.stamp.StampTrust;
@@ -62,6 +63,7 @@ public final class LinkMeter implements AutoCloseable {
     private volatile Optional<ProbeLoop> loop = Optional.empty();
 
     private volatile StampTrust trust = StampTrust.OPEN;
+    private volatile ReflectorConfig reflectorConfig = ReflectorConfig.DEFAULT;
     private final LiveProbes live;
     private PathTrials trials = PathTrials.NONE;
     private volatile long periodNanos;
@@ -129,7 +131,7 @@ public final class LinkMeter implements AutoCloseable {
 
     /** Decided once: a daemon whose figures change their meaning while it runs would be hard to believe. */
     private ProbeLoop newLoop() {
-        StampReflector reflector = new StampReflector(clock, inbound, tally);
+        StampReflector reflector = new StampReflector(clock, inbound, tally, () -> reflectorConfig);
         if (config.kernelStamps()) {
             try {
                 StampCheck.require(clock::wallNanos);
@@ -248,6 +250,10 @@ public final class LinkMeter implements AutoCloseable {
             started().trace(new ProbeLoop.TraceOrder(to.node(), address, flow, settings), done);
         }
         return done;
+    }
+
+    public void configureReflector(ReflectorConfig wanted) {
+        reflectorConfig = wanted;
     }
 
     /** The reflector's port, once started. */

@@ -10,6 +10,7 @@ import io.gossamer.control.ControlView;
 import io.gossamer.membership.ChangeOrders;
 import io.gossamer.membership.MemberDirectory;
 import io.gossamer.membership.MemberMapper;
+import io.gossamer.membership.MemberNames;
 import io.gossamer.membership.MembershipModule;
 import io.gossamer.membership.MembershipNode;
 import io.gossamer.model.Member;
@@ -137,7 +138,8 @@ final class MemberService {
     }
 
     private CompletableFuture<ChangeReply> forget(ForgetRequest request) {
-        Optional<NodeRef> member = members.find(named(request.getNode()));
+        Optional<NodeRef> member = MemberNames.find(members.view(), named(request.getNode()), false)
+                .map(found -> members.ref(found.id()));
         if (member.isEmpty()) {
             // A node that is no longer listed may still be known by its alert.
             return forget(GoneNode.of(replication.control().view(), request.getNode())

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * What became of one probe.
  *
  * @param rttNanos present when it was answered as expected: for icmp and tcp one round trip, else until the answer was whole
- * @param words why it was not answered, or why nobody can tell; else empty
+ * @param words why it was not answered, or why nobody can tell; if it was answered, the addresses that failed first
  * @param phaseNanos how long each step took, as far as it came: lookup, connect, tls, first_byte, whole
  * @param certificate what a TLS server showed, also where it was not accepted
  */
@@ -48,6 +48,13 @@ public record Outcome(
     /** This host cannot tell: the target may be well. */
     public static Outcome unknown(String words) {
         return new Outcome(Kind.UNKNOWN, OptionalLong.empty(), words, Collections.emptySortedMap(), Optional.empty());
+    }
+
+    /** A complete reply, which counts as answered unless it has a {@code problem}. */
+    public static Outcome checked(Optional<String> problem, long nanos) {
+        return problem.map(Outcome::failed)
+                .orElseGet(() -> answered(nanos))
+                .with(Map.of("whole", nanos), Optional.empty());
     }
 
     public Outcome with(Map<String, Long> phases, Optional<Certificate> shown) {

@@ -2,6 +2,7 @@ package io.gossamer.targets;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Which HTTP status codes are well: {@code 200}, {@code 2xx,301}; nothing said is 2xx and 3xx. */
 public record StatusCodes(List<String> patterns) {
@@ -19,9 +20,9 @@ public record StatusCodes(List<String> patterns) {
         }
         List<String> patterns = new ArrayList<>();
         for (String part : text.split(",")) {
-            String pattern = part.strip();
+            String pattern = part.strip().toLowerCase(Locale.ROOT);
             if (!pattern.matches("[1-5]([0-9][0-9]|xx)") || patterns.size() == PATTERNS_MAX) {
-                throw new IllegalArgumentException("'" + text + "' is no status: such as 200, or 2xx,301");
+                throw new IllegalArgumentException("'" + text + "' is not a list of statuses such as 200 or 2xx,301");
             }
             patterns.add(pattern);
         }

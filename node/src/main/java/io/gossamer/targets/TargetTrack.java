@@ -3,6 +3,7 @@ package io.gossamer.targets;
 import io.gossamer.proto.TargetReach;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
+import io.gossamer.text.Escape;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -26,6 +27,7 @@ public final class TargetTrack {
     private TargetReach reach = TargetReach.REACH_UNKNOWN;
     private long reachSinceUnixMillis;
     private String lastError = "";
+    private String note = "";
     private Optional<Outcome> newest = Optional.empty();
 
     public TargetTrack(TargetRecord target) {
@@ -48,9 +50,9 @@ public final class TargetTrack {
     /** Is {@code true} when it changed whether the target answers. */
     public boolean take(Outcome outcome, long nowUnixMillis) {
         sent++;
-        lastError = outcome.words().length() <= WORDS_MAX
-                ? outcome.words()
-                : outcome.words().substring(0, WORDS_MAX - 1) + "…";
+        String words = Escape.truncate(outcome.words(), WORDS_MAX);
+        lastError = outcome.kind() == Outcome.Kind.ANSWERED ? "" : words;
+        note = outcome.kind() == Outcome.Kind.ANSWERED ? words : "";
         switch (outcome.kind()) {
             case ANSWERED -> {
                 failuresInARow = 0;
@@ -97,6 +99,7 @@ public final class TargetTrack {
                 .setReach(reach)
                 .setReachSinceUnixMillis(reachSinceUnixMillis)
                 .setLastError(lastError)
+                .setNote(note)
                 .setSelfImpaired(selfImpaired);
         if (answered > 0) {
             long[] sorted = Arrays.copyOf(rttNanos, answered);

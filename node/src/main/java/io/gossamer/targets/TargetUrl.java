@@ -1,11 +1,14 @@
 package io.gossamer.targets;
 
-import java.net.URI;
-import java.net.URISyntaxException;
+import io.gossamer.text.HostNames;
+import io.gossamer.text.PercentEncoding;
+import io.gossamer.text.Url;
+import io.netty.util.NetUtil;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.xbill.DNS.ReverseMap;
 
 /**
  * What is probed, and how.
@@ -16,11 +19,11 @@ import java.util.stream.Collectors;
  * @param recordType dns only, such as AAAA; else empty
  */
 public record TargetUrl(Scheme scheme, String host, int port, String path, String recordType) {
-    public static final int TEXT_MAX = 512;
+    public static final int TEXT_MAX = 2048;
 
-    /** Record types that can be asked for (RFC 1035 §3.2.2, RFC 3596). */
+    /** Record types that can be asked for. */
     public static final List<String> RECORD_TYPES =
-            List.of("A", "AAAA", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT");
+            List.of("A", "AAAA", "CAA", "CNAME", "DNSKEY", "DS", "HTTPS", "MX", "NS", "PTR", "SOA", "SRV", "TXT");
 
     /** The kinds of probes. */
     public enum Scheme {
@@ -30,7 +33,8 @@ public record TargetUrl(Scheme scheme, String host, int port, String path, Strin
         TLS(0),
         DNS(53),
         ICMP(0),
-        GRPC(0);
+        GRPC(0),
+        GRPCS(443);
 
         private final int portDefault;
 
@@ -48,83 +52,92 @@ public record TargetUrl(Scheme scheme, String host, int port, String path, Strin
         }
     }
 
-    /** Throws IllegalArgumentException with a sentence for a person. */
+    /** Throws IllegalArgumentException with a message that does not repeat credentials. */
     public static TargetUrl parse(String text) {
-        if (text.length() > TEXT_MAX) {
-            throw new IllegalArgumentException("a target has at most " + TEXT_MAX + " characters");
+        Url url = locate(text);
+        Scheme scheme = scheme(url);
+        if (scheme == Scheme.ICMP && url.explicitPort() != -1) {
+            throw invalid(scheme, "ICMP has no ports");
         }
-        URI uri;
-        try {
-            uri = new URI(text.strip());
-        } catch (URISyntaxException wrong) {
-            throw new IllegalArgumentException("'" + text + "' is not a URL: " + wrong.getReason(), wrong);
+        if (scheme.needsPort() && url.explicitPort() == -1) {
+            throw invalid(scheme, "a port is required");
         }
-        Scheme scheme = scheme(text, uri);
-        if (uri.getHost() == null || uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
-            throw new IllegalArgumentException("'" + text + "' names no host: " + example(scheme));
+        if (!url.userInfo().isEmpty() && !TargetSpec.applies("headers", scheme)) {
+            throw invalid(scheme, "this kind of target takes no user or password");
         }
-        if (scheme == Scheme.ICMP ? uri.getPort() != -1 : scheme.needsPort() && uri.getPort() == -1) {
-            throw new IllegalArgumentException(
-                    (scheme == Scheme.ICMP ? "icmp has no ports: " : "'" + text + "' names no port: ")
-                            + example(scheme));
+        int port = url.explicitPort() == -1 ? scheme.portDefault : url.explicitPort();
+        if (scheme == Scheme.DNS) {
+            String type = recordType(url);
+            return new TargetUrl(scheme, url.host(), port, queryName(text, url, type), type);
         }
-        int port = uri.getPort() == -1 ? scheme.portDefault : uri.getPort();
-        if (port > 65_535 || (port == 0 && scheme != Scheme.ICMP)) {
-            throw new IllegalArgumentException("port " + port + " is not from 1 to 65535");
-        }
-        String host = uri.getHost().replaceAll("^\\[|\\]$", "");
-        return new TargetUrl(scheme, host, port, path(scheme, uri, text), recordType(scheme, uri));
+        return new TargetUrl(scheme, url.host(), port, path(scheme, url), "");
     }
 
-    private static Scheme scheme(String text, URI uri) {
+    /** Text without a scheme is a web address, unless it is only a host and port. */
+    static Url locate(String text) {
+        if (text.length() > TEXT_MAX) {
+            throw new IllegalArgumentException("a target's URL may have at most " + TEXT_MAX + " characters");
+        }
+        if (Url.hasScheme(text)) {
+            return Url.parse(text);
+        }
+        if (text.matches("[^/@?]+:\\d+")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is ambiguous: write tcp://" + text + " or http://" + text);
+        }
+        return Url.http(text);
+    }
+
+    private static Scheme scheme(Url url) {
         for (Scheme scheme : Scheme.values()) {
-            if (scheme.word().equalsIgnoreCase(uri.getScheme())) {
+            if (scheme.word().equals(url.scheme())) {
                 return scheme;
             }
         }
         String all =
                 Arrays.stream(Scheme.values()).map(each -> each.word() + "://").collect(Collectors.joining(", "));
-        throw new IllegalArgumentException("'" + text + "' begins with none of " + all);
+        throw new IllegalArgumentException("unsupported scheme '" + url.scheme() + "'; use one of " + all);
     }
 
-    private static String path(Scheme scheme, URI uri, String text) {
-        String path = uri.getRawPath() == null ? "" : uri.getRawPath();
-        String bare = path.startsWith("/") ? path.substring(1) : path;
-        switch (scheme) {
-            case HTTP, HTTPS -> {
-                return (path.isEmpty() ? "/" : path) + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
-            }
-            case DNS -> {
-                if (bare.isEmpty() || bare.contains("/")) {
-                    throw new IllegalArgumentException("'" + text + "' asks for no name: " + example(scheme));
-                }
-                return bare;
-            }
-            case GRPC -> {
-                return bare;
-            }
+    private static String path(Scheme scheme, Url url) {
+        return switch (scheme) {
+            case HTTP, HTTPS -> url.requestTarget();
+            case GRPC, GRPCS -> PercentEncoding.decode(url.path().substring(1));
             default -> {
-                if (!bare.isEmpty() || uri.getRawQuery() != null) {
-                    throw new IllegalArgumentException("'" + text + "' has a path: " + example(scheme));
+                if (!url.requestTarget().equals("/")) {
+                    throw invalid(scheme, "this kind of target takes no path");
                 }
-                return "";
+                yield "";
             }
-        }
+        };
     }
 
-    private static String recordType(Scheme scheme, URI uri) {
-        if (scheme != Scheme.DNS) {
-            return "";
+    private static String queryName(String text, Url url, String type) {
+        String name = PercentEncoding.decode(url.path().substring(1));
+        if (name.isEmpty() && text.matches(".*/\\.(\\?.*)?")) {
+            return "."; // the root zone, which URL normalization takes for a dot segment
         }
-        if (uri.getRawQuery() == null) {
-            return "A";
+        if (!name.matches("[^/\\\\\\s\\p{Cc}]+")) {
+            throw invalid(Scheme.DNS, "the path must be the name to look up");
         }
-        String type = uri.getRawQuery().replaceFirst("^type=", "").toUpperCase(Locale.ROOT);
-        if (!uri.getRawQuery().startsWith("type=") || !RECORD_TYPES.contains(type)) {
-            throw new IllegalArgumentException("'" + uri.getRawQuery() + "' is no record type: ?type= and one of "
-                    + String.join(", ", RECORD_TYPES));
+        byte[] address = type.equals("PTR") ? NetUtil.createByteArrayFromIpAddressString(name) : null;
+        return address == null
+                ? HostNames.dnsName(name)
+                : ReverseMap.fromAddress(address).toString();
+    }
+
+    private static String recordType(Url url) {
+        String type = url.query().isEmpty()
+                ? "A"
+                : url.query().toUpperCase(Locale.ROOT).replaceFirst("^\\?TYPE=", "");
+        if (!RECORD_TYPES.contains(type)) {
+            throw invalid(Scheme.DNS, "the query must be ?type= and one of " + String.join(", ", RECORD_TYPES));
         }
         return type;
+    }
+
+    private static IllegalArgumentException invalid(Scheme scheme, String problem) {
+        return new IllegalArgumentException(problem + "; for example " + example(scheme));
     }
 
     private static String example(Scheme scheme) {
@@ -132,7 +145,7 @@ public record TargetUrl(Scheme scheme, String host, int port, String path, Strin
             case HTTP, HTTPS -> scheme.word() + "://example.org/path";
             case DNS -> "dns://9.9.9.9/example.org?type=AAAA";
             case ICMP -> "icmp://192.0.2.1";
-            case GRPC -> "grpc://db1:7000/service";
+            case GRPC, GRPCS -> scheme.word() + "://db1:7000/service";
             case TCP, TLS -> scheme.word() + "://example.org:8443";
         };
     }

@@ -64,7 +64,7 @@ public record VantageRule(Kind kind, String operand, int count) {
         }
         return any(rule)
                 .orElseThrow(() -> new IllegalArgumentException("'" + text
-                        + "' names no vantage points: all, zone=PATH, tag=KEY=VALUE, node=NAME or N any, with N up to "
+                        + "' is not a node selector; use all, zone=PATH, tag=KEY=VALUE, node=NAME or N any, with N up to "
                         + ANY_MAX));
     }
 

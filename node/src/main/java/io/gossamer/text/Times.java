@@ -75,6 +75,9 @@ public final class Times {
     }
 
     private static void rejectAmbiguous(String text) {
+        if (text.matches("[-+][\\d.]+")) {
+            throw invalid(text, "is ambiguous: add a unit, as in " + text + "m");
+        }
         if (text.matches("(19|20)\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])")) {
             String date = text.substring(0, 4) + "-" + text.substring(4, 6) + "-" + text.substring(6);
             throw invalid(

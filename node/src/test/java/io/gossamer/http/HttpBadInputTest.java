@@ -78,7 +78,7 @@ final class HttpBadInputTest {
                 "step_seconds=0.001",
                 "step_seconds=NaN",
                 "step_seconds=1e300",
-                "start=yesterday",
+                "start=someday",
                 "start=2000&end=1000",
                 "start=1&end=99999999999",
                 "start=0001-01-01T00:00:00Z&end=9999-12-31T23:59:59Z",

@@ -98,7 +98,8 @@ final class JsonApiTest {
         for (String bad : List.of("evil.example", "127.0.0.1.evil.example:7405", "[evil]", "localhost.evil.example")) {
             assertThat(host(bad)).as(bad).startsWith("HTTP/1.1 403").contains("\"hint\"");
         }
-        assertThat(RawHttp.ask(port, "GET /api/v1/status HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(RawHttp.ask(port, "GET /api/v1/status HTTP/1.1\r\nConnection: close\r\n\r\n"))
+                .startsWith("HTTP/1.1 400");
     }
 
     private String host(String host) throws IOException {

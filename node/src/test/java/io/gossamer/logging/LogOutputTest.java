@@ -60,7 +60,7 @@ class LogOutputTest {
                 .contains("another sort");
         assertThat(line.doLayout(event(
                         "org.apache.ratis.grpc.server.GrpcLogAppender", "Timed out, errorCount={}", 720, 180_000)))
-                .endsWith("errorCount=720 (235 more like it were left out)" + System.lineSeparator());
+                .endsWith("errorCount=720 (235 similar messages suppressed)" + System.lineSeparator());
     }
 
     @Test

@@ -10,6 +10,10 @@ import org.junit.jupiter.api.Test;
 class TargetUrlTest {
     @Test
     void everySchemeIsRead() {
+        assertThat(TargetUrl.parse("example.org")).isEqualTo(TargetUrl.parse("https://example.org"));
+        assertThat(TargetUrl.parse("dns://192.0.2.1/.?type=NS").path()).isEqualTo(".");
+        assertThat(TargetUrl.parse("dns://192.0.2.1/bücher.test").path()).isEqualTo("xn--bcher-kva.test");
+        assertThat(TargetUrl.parse("dns://192.0.2.1/192.0.2.7?type=PTR").path()).isEqualTo("7.2.0.192.in-addr.arpa.");
         assertThat(TargetUrl.parse("https://example.org"))
                 .isEqualTo(new TargetUrl(Scheme.HTTPS, "example.org", 443, "/", ""));
         assertThat(TargetUrl.parse("http://[::1]:8080/a?b=c"))
@@ -26,14 +30,16 @@ class TargetUrlTest {
     @Test
     void nonsenseIsRefusedWithAnExample() {
         for (String text : List.of(
-                "example.org",
+                "db:5432",
+                "dns://192.0.2.1/a..test",
+                "dns://192.0.2.1/" + "a".repeat(64),
                 "ftp://example.org",
                 "tcp://example.org",
                 "icmp://host:1",
                 "dns://9.9.9.9",
                 "dns://9.9.9.9/x?type=ANY",
                 "tcp://host:1/path",
-                "https://user@host/",
+                "tcp://user@host:1",
                 "http://host:70000/")) {
             assertThatThrownBy(() -> TargetUrl.parse(text))
                     .as(text)

@@ -110,7 +110,7 @@ class VantageRuleTest {
         for (String text : List.of("some", "0 any", "65 any", "zone=", "tag=role", "colour=red")) {
             assertThatThrownBy(() -> VantageRule.parse(text))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("vantage points");
+                    .hasMessageContaining("is not a node selector");
         }
     }
 }

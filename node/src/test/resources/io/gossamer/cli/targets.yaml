@@ -22,6 +22,9 @@ targets:
     phaseSeconds: {}
     certificateSubject: ""
     ageSeconds: 1
+    note: ""
+  options: {}
+  labels: {}
 - name: "shop"
   url: "https://shop.example.org/"
   from: "3 any"
@@ -55,6 +58,7 @@ targets:
     certificateEnds: "2026-03-10T12:00:00Z"
     certificateSubject: "CN=shop.example.org"
     ageSeconds: 4
+    note: ""
   - node:
       id: "00000000000000000000000000000d86"
       name: "n4"
@@ -68,6 +72,7 @@ targets:
     phaseSeconds: {}
     certificateSubject: ""
     ageSeconds: 7.5
+    note: ""
   - node:
       id: "00000000000000000000000000000d87"
       name: "n5"
@@ -79,4 +84,7 @@ targets:
     selfImpaired: false
     phaseSeconds: {}
     certificateSubject: ""
+    note: ""
+  options: {}
+  labels: {}
 unreached: []

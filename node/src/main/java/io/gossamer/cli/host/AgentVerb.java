@@ -9,6 +9,7 @@ import io.gossamer.config.LoadedConfig;
 import io.gossamer.daemon.Daemon;
 import io.gossamer.daemon.ground.StartException;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,12 +34,12 @@ public final class AgentVerb extends Verb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        LoadedConfig loaded = settings.load(terminal());
-        loaded.warnings().forEach(warning -> terminal().err().println("gossamer: " + warning));
+        GossamerConfig config = load();
+
         // Before the start, which takes seconds: an unheard hang-up ends the process.
         CompletableFuture<Daemon> started = new CompletableFuture<>();
         HangUp.onEach(() -> started.thenAccept(Daemon::reload));
-        Daemon daemon = start(loaded.config());
+        Daemon daemon = start(config);
         Thread stop = new Thread(daemon::stop, "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         started.complete(daemon);
@@ -46,9 +47,17 @@ public final class AgentVerb extends Verb {
         return ExitCode.OK;
     }
 
+    /** At startup and on every reload. */
+    private GossamerConfig load() {
+        LoadedConfig loaded = settings.load(terminal());
+        loaded.warnings().forEach(warning -> LoggerFactory.getLogger(GossamerConfig.class)
+                .warn("{}", warning));
+        return loaded.config();
+    }
+
     private Daemon start(GossamerConfig config) {
         try {
-            return Daemon.start(config, () -> settings.load(terminal()).config());
+            return Daemon.start(config, this::load);
         } catch (StartException failed) {
             throw new CommandException(ExitCode.NOT_STARTED, failed.getMessage(), failed);
         }

@@ -76,7 +76,7 @@ public final class Page {
     }
 
     public String paint(Style.Tone tone, String piece) {
-        String coloured = style.paint(tone, Escape.line(piece));
+        String coloured = style.paint(tone, piece);
         painted.add(coloured);
         return coloured;
     }

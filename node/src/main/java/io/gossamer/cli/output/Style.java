@@ -1,5 +1,7 @@
 package io.gossamer.cli.output;
 
+import io.gossamer.text.Escape;
+
 /** Colour or none: what a terminal shows is decided once, here. */
 public enum Style {
     PLAIN,
@@ -21,7 +23,8 @@ public enum Style {
         }
     }
 
-    public String paint(Tone tone, String text) {
+    public String paint(Tone tone, String given) {
+        String text = Escape.line(given);
         if (this == PLAIN || tone == Tone.NONE || text.isEmpty()) {
             return text;
         }

@@ -6,36 +6,44 @@ import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.proto.AddTargetReply;
 import io.gossamer.proto.AddTargetRequest;
+import io.gossamer.proto.ApplyTargetsRequest;
+import io.gossamer.proto.TargetAdminGrpc;
 import io.gossamer.proto.TargetStatus;
+import io.gossamer.text.Escape;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code target add}. */
 @Command(
         name = "add",
+        abbreviateSynopsis = true,
+        sortOptions = false,
         description = {
-            "Probe something outside the mesh from several nodes, and alert when it does not answer.",
-            "  https://HOST/PATH  http://…    status and phases; redirects are not followed",
-            "  tcp://HOST:PORT                one connect",
-            "  tls://HOST:PORT                connect and handshake; when the certificate ends",
-            "  dns://SERVER/NAME?type=AAAA    one query over UDP",
-            "  icmp://HOST                    one echo",
-            "  grpc://HOST:PORT/SERVICE       grpc.health.v1, without TLS",
+            "Probe a service from several nodes and alert when it fails.",
+            "  https://HOST/PATH  http://…    HTTP request",
+            "  tcp://HOST:PORT                TCP connection",
+            "  tls://HOST:PORT                TLS handshake and certificate expiry",
+            "  dns://SERVER/NAME?type=AAAA    DNS query",
+            "  icmp://HOST                    ping",
+            "  grpc://HOST:PORT/SERVICE       gRPC health check; grpcs:// uses TLS",
             "Example: gossamer target add https://example.org --from zone=edge --every 10s"
         })
 public final class TargetAddVerb extends ChangeVerb<AddTargetReply> {
     @Parameters(paramLabel = "URL", description = "What to probe.")
     String url;
 
-    @Option(names = "--name", paramLabel = "NAME", defaultValue = "", description = "Its name (default: the URL).")
+    @Option(names = "--name", paramLabel = "NAME", defaultValue = "", description = "Target name (default: the URL).")
     String name;
 
     @Option(
             names = "--from",
-            paramLabel = "WHO",
+            paramLabel = "NODES",
             defaultValue = "",
             description = "all, zone=PATH, tag=KEY=VALUE, node=NAME[,NAME…], or 'N any' (default: '3 any').")
     String from;
@@ -44,58 +52,39 @@ public final class TargetAddVerb extends ChangeVerb<AddTargetReply> {
             names = "--every",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "How often each of them probes, 1s to 1h (default: 10s).")
+            description = "Interval between probes from each node, 1s to 1h (default: 10s).")
     Duration every;
 
     @Option(
-            names = "--wait",
-            paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "How long an answer may take (default: a third of --every, 1s to 5s).")
-    Duration wait;
+            names = "--label",
+            paramLabel = "KEY=VALUE",
+            description = "Label for its alerts, used in routes and silences; repeatable.")
+    Map<String, String> labels = new TreeMap<>();
 
-    @Option(
-            names = "--expect-status",
-            paramLabel = "CODES",
-            defaultValue = "",
-            description = "Of http and https, such as 200 or 2xx,301 (default: 2xx,3xx).")
-    String expectStatus;
-
-    @Option(
-            names = "--max-rtt",
-            paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "A slower answer counts as none.")
-    Duration maxRtt;
-
-    @Option(
-            names = "--any-certificate",
-            description = "Do not check who signed the certificate and for which name; when it ends still is.")
-    boolean anyCertificate;
-
-    @Option(names = "--by", paramLabel = "NAME", description = "Who (default: $USER).")
+    @Option(names = "--by", paramLabel = "NAME", description = "Author of the change (default: $USER).")
     String by;
+
+    @Mixin
+    ProbeFlags probe;
 
     @Override
     protected AddTargetReply change(MeshClient mesh) {
         OptionRange.check("--every", every, "1s", "1h");
-        OptionRange.check("--wait", wait, "100ms", "30s");
-        AddTargetRequest request = AddTargetRequest.newBuilder()
+        AddTargetRequest request = probe.request()
                 .setUrl(url)
                 .setName(name)
                 .setFrom(from)
-                .setEverySeconds(seconds(every))
-                .setTimeoutSeconds(seconds(wait))
-                .setExpectStatus(expectStatus)
-                .setRttSecondsMax(seconds(maxRtt))
-                .setAnyCertificate(anyCertificate)
+                .setEverySeconds(ProbeFlags.seconds(every))
+                .putAllLabels(labels)
                 .setBy(author(by))
                 .build();
+        if (request.hasOptions() || !labels.isEmpty()) {
+            // An older daemon would silently ignore these fields, but it rejects this call.
+            mesh.call(
+                    TargetAdminGrpc.getApplyTargetsMethod(),
+                    ApplyTargetsRequest.newBuilder().setDryRun(true).build());
+        }
         return mesh.ask(stub -> stub.addTarget(request));
-    }
-
-    private static double seconds(Duration given) {
-        return given == null ? 0 : given.toMillis() / 1e3;
     }
 
     @Override
@@ -106,9 +95,10 @@ public final class TargetAddVerb extends ChangeVerb<AddTargetReply> {
                 .limit(8)
                 .collect(Collectors.joining(", "));
         String more = target.getVantagesCount() > 8 ? " and " + (target.getVantagesCount() - 8) + " more" : "";
-        return who.isEmpty()
-                ? target.getName() + " is kept, and no node is to probe it: " + target.getFrom() + " fits none now"
-                : target.getName() + " is probed from " + who + more + "; `gossamer target show " + target.getName()
-                        + "` says how it is";
+        return "Added target " + target.getName()
+                + (who.isEmpty()
+                        ? ", but no live node matches " + target.getFrom() + " yet"
+                        : ", probed from " + who + more + "; see `gossamer target show "
+                                + Escape.shell(target.getName()) + "`");
     }
 }

@@ -13,12 +13,14 @@ import io.gossamer.proto.TargetsReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 
 /** How targets are shown: the list, and one with each of its vantage points. */
 final class TargetPage {
-    private static final List<String> PHASES = List.of("lookup", "connect", "tls", "first_byte", "body");
+    private static final List<String> PHASES = List.of("lookup", "connect", "proxy", "tls", "first_byte", "body");
 
     private TargetPage() {}
 
@@ -33,7 +35,7 @@ final class TargetPage {
                     certificate(target, page.now()));
         }
         if (table.isEmpty()) {
-            page.line("nothing outside the mesh is probed; `gossamer target add URL` begins");
+            page.line("No targets. Add one with `gossamer target add URL`.");
         } else {
             page.table(table);
         }
@@ -59,13 +61,20 @@ final class TargetPage {
         facts.row(Cell.faint("probe"), Cell.of(target.getUrl()));
         facts.row(
                 Cell.faint("from"),
-                Cell.of(target.getFrom() + ", each every " + Units.delay(target.getEverySeconds()) + ", waiting up to "
+                Cell.of(target.getFrom() + ", every " + Units.delay(target.getEverySeconds()) + ", timeout "
                         + Units.delay(target.getTimeoutSeconds())));
         if (!target.getExpectStatus().isEmpty()) {
             facts.row(Cell.faint("expects"), Cell.of("status " + target.getExpectStatus()));
         }
         if (target.hasRttSecondsMax()) {
-            facts.row(Cell.faint("expects"), Cell.of("an answer within " + Units.delay(target.getRttSecondsMax())));
+            facts.row(Cell.faint("expects"), Cell.of("a response within " + Units.delay(target.getRttSecondsMax())));
+        }
+        new TreeMap<>(target.getOptionsMap()).forEach((name, value) -> facts.row(Cell.faint(name), Cell.of(value)));
+        new TreeMap<>(target.getLabelsMap())
+                .forEach((name, value) -> facts.row(Cell.faint("label"), Cell.of(name + "=" + value)));
+        Cell certificate = certificate(target, page.now());
+        if (!certificate.text().isEmpty()) {
+            facts.row(Cell.faint("certificate"), certificate);
         }
         if (!target.getCreatedBy().isEmpty()) {
             facts.row(Cell.faint("added by"), Cell.of(target.getCreatedBy()));
@@ -75,7 +84,7 @@ final class TargetPage {
         Table table = new Table()
                 .left("FROM", "STATE", "ZONE")
                 .right("LOST", "MIN", "P50", "MAX", "AGE")
-                .left("PHASES", "WHY");
+                .left("PHASES", "ERROR");
         target.getVantagesList()
                 .forEach(vantage -> table.row(
                         Cell.of(Words.name(vantage.getNode())),
@@ -86,19 +95,19 @@ final class TargetPage {
                         vantage.hasRttSecondsP50() ? Cell.of(Units.delay(vantage.getRttSecondsP50())) : Cell.unknown(),
                         vantage.hasRttSecondsMax() ? Cell.of(Units.delay(vantage.getRttSecondsMax())) : Cell.unknown(),
                         vantage.hasAgeSeconds() ? Cell.of(Units.age(vantage.getAgeSeconds())) : Cell.unknown(),
-                        Cell.of(phases(vantage)),
-                        Cell.of(vantage.getError())));
+                        Cell.of(phases(vantage.getPhaseSecondsMap())),
+                        Cell.of(vantage.getNote().isEmpty() ? vantage.getError() : vantage.getNote())));
         page.table(table);
     }
 
-    private static String phases(TargetVantage vantage) {
+    static String phases(Map<String, Double> seconds) {
         StringBuilder text = new StringBuilder();
         for (String phase : PHASES) {
-            if (vantage.containsPhaseSeconds(phase)) {
+            if (seconds.containsKey(phase)) {
                 text.append(text.isEmpty() ? "" : ", ")
                         .append(phase.replace('_', ' '))
                         .append(' ')
-                        .append(Units.delay(vantage.getPhaseSecondsOrThrow(phase)));
+                        .append(Units.delay(seconds.get(phase)));
             }
         }
         return text.toString();
@@ -106,19 +115,19 @@ final class TargetPage {
 
     private static Cell reach(TargetVantage vantage) {
         if (vantage.getSelfImpaired()) {
-            return Cell.of("itself late", Tone.WARN);
+            return Cell.of("overloaded", Tone.WARN);
         }
         return switch (vantage.getReach()) {
-            case "answers" -> Cell.of("answers", Tone.GOOD);
-            case "fails" -> Cell.of("fails", Tone.BAD);
-            default -> Cell.of(vantage.hasAgeSeconds() ? "unknown" : "not heard yet", Tone.WARN);
+            case "answers" -> Cell.of("up", Tone.GOOD);
+            case "fails" -> Cell.of("down", Tone.BAD);
+            default -> Cell.of(vantage.hasAgeSeconds() ? "unknown" : "pending", Tone.WARN);
         };
     }
 
     private static Cell verdict(TargetVerdict verdict) {
         return switch (verdict) {
-            case TARGET_ANSWERS -> Cell.of("answers", Tone.GOOD);
-            case TARGET_PARTLY -> Cell.of("partly", Tone.BAD);
+            case TARGET_ANSWERS -> Cell.of("up", Tone.GOOD);
+            case TARGET_PARTLY -> Cell.of("partial", Tone.BAD);
             case TARGET_DOWN -> Cell.of("down", Tone.BAD);
             default -> Cell.of("unknown", Tone.WARN);
         };
@@ -153,7 +162,7 @@ final class TargetPage {
         }
         Duration left = Duration.between(now, ends.get());
         return left.isNegative()
-                ? Cell.of("has ended", Tone.BAD)
-                : Cell.of("ends in " + Units.age(left.toMillis() / 1e3), left.toDays() < 14 ? Tone.WARN : Tone.GOOD);
+                ? Cell.of("expired", Tone.BAD)
+                : Cell.of("expires in " + Units.age(left.toMillis() / 1e3), left.toDays() < 14 ? Tone.WARN : Tone.GOOD);
     }
 }

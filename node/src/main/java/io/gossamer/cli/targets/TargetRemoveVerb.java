@@ -8,9 +8,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code target rm}. */
-@Command(name = "rm", description = "Probe a target no longer; its alerts resolve, its history stays.")
+@Command(
+        name = "rm",
+        description = {"Remove a target and resolve its alerts.", "Example: gossamer target rm shop"})
 public final class TargetRemoveVerb extends ChangeVerb<ChangeReply> {
-    @Parameters(paramLabel = "NAME", description = "The target, as `target ls` names it.")
+    @Parameters(paramLabel = "NAME", description = "Target name.")
     String name;
 
     @Override

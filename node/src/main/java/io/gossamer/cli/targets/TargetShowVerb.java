@@ -8,9 +8,12 @@ import picocli.CommandLine.Parameters;
 /** {@code target show}: what each vantage point says of one target. */
 @Command(
         name = "show",
-        description = "Show what each vantage point says of one target. Exit code 1: it does not answer them all.")
+        description = {
+            "Show a target's results from each node. Exit code 1: it fails from at least one.",
+            "Example: gossamer target show shop"
+        })
 public final class TargetShowVerb extends TargetReading {
-    @Parameters(paramLabel = "NAME", description = "The target, as `target ls` names it.")
+    @Parameters(paramLabel = "NAME", description = "Target name.")
     String name;
 
     @Override

@@ -8,12 +8,25 @@ import picocli.CommandLine.Command;
 @Command(
         name = "target",
         description = {
-            "Things outside the mesh that its nodes probe (the same as `target ls`).",
-            "Exit code 1: at least one does not answer."
+            "Monitor web sites, ports, DNS servers and other services.",
+            "Without a subcommand, list the targets. Exit code 1: at least one is failing.",
+            "Example: gossamer target add https://example.org"
         },
-        subcommands = {TargetVerb.Listing.class, TargetShowVerb.class, TargetAddVerb.class, TargetRemoveVerb.class})
+        subcommands = {
+            TargetVerb.Listing.class,
+            TargetShowVerb.class,
+            TargetAddVerb.class,
+            TargetApplyVerb.class,
+            TargetTestVerb.class,
+            TargetRemoveVerb.class
+        })
 public final class TargetVerb extends TargetReading {
     /** {@code target ls}. */
-    @Command(name = "ls", description = "List the targets. Exit code 1: at least one does not answer.")
+    @Command(
+            name = "ls",
+            description = {
+                "List the targets. Exit code 1: at least one is failing.",
+                "Example: gossamer target ls --watch"
+            })
     public static final class Listing extends TargetReading {}
 }

@@ -64,7 +64,7 @@ public final class CertificateDetector implements Detector {
     private Finding finding(MeshPicture picture, TargetRecord target, TargetEvidence first) {
         long days = Duration.ofMillis(Math.abs(leftMillis(picture, first))).toDays();
         String when = leftMillis(picture, first) < 0 ? "ended " + days + " days ago" : "ends in " + days + " days";
-        TreeMap<String, String> labels = new TreeMap<>();
+        TreeMap<String, String> labels = new TreeMap<>(target.getLabelsMap());
         labels.put("target", target.getName());
         return new Finding(
                 rule(),

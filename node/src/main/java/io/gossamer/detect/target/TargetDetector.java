@@ -54,7 +54,7 @@ public final class TargetDetector implements Detector {
     }
 
     private Finding finding(MeshPicture picture, TargetRecord target, TargetJudgement judgement) {
-        TreeMap<String, String> labels = new TreeMap<>();
+        TreeMap<String, String> labels = new TreeMap<>(target.getLabelsMap());
         labels.put("target", target.getName());
         if (partly) {
             TreeSet<String> zones = new TreeSet<>();

@@ -6,7 +6,10 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.api.CallFailure;
-import java.text.ParseException;
+import io.gossamer.text.Durations;
+import io.gossamer.text.Times;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -70,7 +73,7 @@ public final class QueryParameters {
                 case BOOLEAN -> bool(text);
                 case INT -> Integer.parseUnsignedInt(text);
                 case LONG -> Long.parseUnsignedLong(text);
-                case DOUBLE -> finite(Double.parseDouble(text));
+                case DOUBLE -> number(field, text);
                 case MESSAGE -> time(text);
                 case ENUM ->
                     field.getEnumType().getValues().stream()
@@ -79,9 +82,11 @@ public final class QueryParameters {
                             .orElseThrow(() -> new IllegalArgumentException(text));
                 default -> throw new IllegalArgumentException("it cannot be given in a URL");
             };
-        } catch (IllegalArgumentException | ParseException malformed) {
+        } catch (IllegalArgumentException malformed) {
             String shown = text.length() > 64 ? text.substring(0, 64) + "…" : text;
-            throw CallFailure.invalid("'" + field.getName() + "' cannot be '" + shown + "'", "it takes " + kind(field));
+            String cause = String.valueOf(malformed.getMessage());
+            String hint = cause.contains("is ambiguous") ? cause : "it takes " + kind(field);
+            throw CallFailure.invalid("'" + field.getName() + "' cannot be '" + shown + "'", hint);
         }
     }
 
@@ -100,8 +105,19 @@ public final class QueryParameters {
         return value;
     }
 
-    private static Timestamp time(String text) throws ParseException {
-        return text.matches("[0-9]{1,11}") ? Timestamps.fromSeconds(Long.parseLong(text)) : Timestamps.parse(text);
+    /** A bare number is Unix seconds, unless it also reads as a date. Times without an offset are UTC. */
+    private static Timestamp time(String text) {
+        boolean unix = text.matches("\\d{1,11}") && !text.matches("20\\d\\d[01]\\d[0-3]\\d");
+        // The plus sign of an offset that was not percent-encoded arrives as a space.
+        String written = text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) (?=\\d\\d:?\\d\\d$)", "+");
+        Instant time = Times.parse(unix ? "@" + text : written, Instant.now(), ZoneOffset.UTC);
+        return Timestamps.checkValid(
+                Timestamp.newBuilder().setSeconds(time.getEpochSecond()).setNanos(time.getNano()));
+    }
+
+    private static double number(FieldDescriptor field, String text) {
+        boolean duration = field.getName().contains("seconds") && !text.matches("[-+.\\deE]+");
+        return duration ? Durations.parse(text).toNanos() / 1e9 : finite(Double.parseDouble(text));
     }
 
     private static String kind(FieldDescriptor field) {
@@ -109,7 +125,7 @@ public final class QueryParameters {
             case BOOLEAN -> "true or false";
             case INT, LONG -> "a whole number, 0 or more";
             case DOUBLE -> "a number";
-            case MESSAGE -> "a time: RFC 3339 (2030-01-31T23:59:00Z) or Unix seconds";
+            case MESSAGE -> "a time: RFC 3339 (2030-01-31T23:59:00Z), Unix seconds or an age such as 2h";
             case ENUM -> "one of " + field.getEnumType().getValues();
             default -> "text";
         };

@@ -79,7 +79,7 @@ public final class DatagramBatch {
     /** Big-endian, for reading and writing in place; valid until the next call fills the batch. */
     public ByteBuffer payload(int index) {
         int length = Math.min(payloadBytes, block.bytes().getInt(index * HEADER_BYTES + 56));
-        return block.bytes().slice(payloadAt(index), length).order(ByteOrder.BIG_ENDIAN);
+        return block.bytes().slice(payloadAt(index), payloadBytes).limit(length).order(ByteOrder.BIG_ENDIAN);
     }
 
     long payloadAddress(int index) {

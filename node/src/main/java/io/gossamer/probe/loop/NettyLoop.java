@@ -13,6 +13,7 @@ import io.gossamer.wire.stamp.StampPacket;
 import io.gossamer.wire.stamp.StampTrust;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -25,6 +26,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,12 +123,19 @@ public final class NettyLoop implements ProbeLoop {
             ByteBuf content = datagram.content();
             StampReflector.Receipt receipt = new StampReflector.Receipt(
                     clock.monotonicNanos(), clock.wallNanos(), StampPacket.TTL_UNKNOWN, OptionalInt.empty());
-            Optional<StampReflector.Answer> answer = reflector.reflect(content.nioBuffer(), datagram.sender(), receipt);
+            boolean mayGrow = content.readableBytes() < StampPacket.BYTES;
+            ByteBuffer packet = mayGrow
+                    ? ByteBuffer.allocate(StampPacket.BYTES)
+                            .put(content.nioBuffer())
+                            .flip()
+                    : content.nioBuffer();
+            Optional<StampReflector.Answer> answer = reflector.reflect(packet, datagram.sender(), receipt);
             if (answer.isEmpty()) {
                 return;
             }
             answer.get().stamp(0);
-            context.write(new DatagramPacket(content.retain(), datagram.sender()))
+            context.write(new DatagramPacket(
+                            mayGrow ? Unpooled.wrappedBuffer(packet) : content.retain(), datagram.sender()))
                     .addListener(written -> {
                         if (!written.isSuccess()) {
                             reflector.writeFailed();

@@ -44,6 +44,9 @@ final class ReflectorSessions {
         private final ReplayWindow window = new ReplayWindow();
         private int requests;
         private int replies;
+        private boolean highestSeen;
+        private int highestSequence;
+        private long highestTimestamp;
         private Optional<StampExtensions.Departure> lastReply = Optional.empty();
         private long usedNanos;
 
@@ -66,6 +69,26 @@ final class ReflectorSessions {
         void requested(long nowNanos) {
             usedNanos = nowNanos;
             requests++;
+        }
+
+        /**
+         * Counts from zero again when an outside sender starts a new test, which it would otherwise report as negative loss. A new test
+         * has an earlier number with a later timestamp; a duplicate or reordered packet does not. Call after {@link #requested}.
+         */
+        void followRestart(int sequence, long timestamp) {
+            int ahead = sequence - highestSequence;
+            boolean unstamped = timestamp == 0 && sequence == 0 && ahead < 0;
+            if (highestSeen && ahead <= 0) {
+                if (timestamp - highestTimestamp <= 0 && !unstamped) {
+                    return;
+                }
+                requests = 1;
+                replies = 0;
+                lastReply = Optional.empty();
+            }
+            highestSeen = true;
+            highestSequence = sequence;
+            highestTimestamp = timestamp;
         }
 
         /** With the one that is being answered. */

@@ -1,11 +1,14 @@
 package io.gossamer.probe.reflector;
 
+import java.util.OptionalLong;
+
 /**
  * Which authenticated requests of one session were seen: a sliding window over their sequence numbers (RFC 4303 §3.4.3), with T1 to
  * tell a sender that began anew, at a random number, from a recording of an earlier one. Pure.
  *
  * <pre>
  * number             T1            verdict
+ * seen, or 0         latest ever   fresh: the sender restarted; nothing older is admitted afterwards
  * in the window      any           fresh if not seen yet
  * ahead              newer         fresh
  * ahead, up to 64    older         fresh: the sender's clock was set back
@@ -22,12 +25,29 @@ final class ReplayWindow {
     private boolean known;
     private int highest;
     private long newest;
+    private long latestEver;
+    private OptionalLong beforeRestart = OptionalLong.empty();
 
     /** Bit i: whether the number i below the highest was seen. */
     private long seen;
 
     /** Call only for a request whose HMAC is good. {@code t1} is in the format of the wire. False: replayed. */
     boolean admit(int sequence, long t1) {
+        if (beforeRestart.isPresent() && t1 - beforeRestart.getAsLong() <= 0) {
+            return false;
+        }
+        if (!known || t1 - latestEver > 0) {
+            int behind = highest - sequence;
+            if (known && behind >= 0 && (sequence == 0 || (behind < NUMBERS && (seen & 1L << behind) != 0))) {
+                beforeRestart = OptionalLong.of(latestEver);
+                known = false;
+            }
+            latestEver = t1;
+        }
+        return slide(sequence, t1);
+    }
+
+    private boolean slide(int sequence, long t1) {
         int ahead = sequence - highest; // differences, not comparisons: numbers and NTP's eras wrap
         boolean newer = t1 - newest > 0;
         if (!known || ((ahead >= NUMBERS || ahead <= -NUMBERS) && newer)) {

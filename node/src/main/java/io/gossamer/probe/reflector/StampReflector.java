@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /**
  * The Session-Reflector of STAMP (RFC 8762 §4.3), stateful, in both modes: turns each good request into its answer, in the buffer
@@ -26,6 +27,8 @@ public final class StampReflector {
     private static final int STAMP_PORT = 862;
 
     private static final int EPHEMERAL_PORT_MIN = 32_768;
+    private static final int TWAMP_REPLY_BYTES = 41;
+    private static final int AFTER_SESSION_ID = 16;
 
     /** RFC 3168 §5. */
     private static final int ECN_MASK = 3;
@@ -37,6 +40,8 @@ public final class StampReflector {
     private final Tally tally;
     private final ReflectorSessions sessions = new ReflectorSessions();
     private final SourceLimiter limiter;
+    private final Supplier<ReflectorConfig> config;
+    private final SenderLog log = new SenderLog();
     private int ownPort;
     private StampTrust trust = StampTrust.OPEN;
 
@@ -122,6 +127,11 @@ public final class StampReflector {
     public record Receipt(long monotonicNanos, long wallNanos, int ttl, OptionalInt trafficClass) {}
 
     public StampReflector(Clock clock, InboundPeers peers, Tally tally) {
+        this(clock, peers, tally, () -> ReflectorConfig.DEFAULT);
+    }
+
+    public StampReflector(Clock clock, InboundPeers peers, Tally tally, Supplier<ReflectorConfig> config) {
+        this.config = config;
         this.clock = clock;
         this.peers = peers;
         this.tally = tally;
@@ -137,7 +147,7 @@ public final class StampReflector {
         trust = wanted;
     }
 
-    /** Empty for a request that is not to be answered, which is counted. */
+    /** Empty for a request that is not to be answered, which is counted. The buffer needs room for a base packet: its limit may grow. */
     public Optional<Answer> reflect(ByteBuffer packet, InetSocketAddress source, Receipt receipt) {
         if (!limiter.admits(source.getAddress(), receipt.monotonicNanos())) {
             tally.count("reflector_dropped", "rate");
@@ -145,12 +155,14 @@ public final class StampReflector {
         }
         if (isReflector(source)) {
             tally.count("reflector_dropped", "from_reflector");
+            log.dropped(source, "from_reflector", receipt.monotonicNanos());
             return Optional.empty();
         }
         try {
             return Optional.of(answer(packet, source, receipt));
         } catch (MalformedPacketException malformed) {
             tally.count("reflector_dropped", malformed.reason());
+            log.dropped(source, malformed.reason(), receipt.monotonicNanos());
             return Optional.empty();
         }
     }
@@ -160,7 +172,8 @@ public final class StampReflector {
         Optional<StampKey> key = trust.vouchedBy(packet);
         StampFormat format = StampTrust.format(key);
         StampPacket.Request request = StampPacket.readRequest(format, packet);
-        Optional<Session> session = sessions.of(source, request.sessionId(), receipt.monotonicNanos());
+        boolean twamp = key.isEmpty() && hasRandomPadding(packet) && !peers.isSender(source);
+        Optional<Session> session = sessions.of(source, twamp ? 0 : request.sessionId(), receipt.monotonicNanos());
         if (session.isPresent()) {
             admit(session.get(), request, key.isPresent(), receipt.monotonicNanos());
         } else {
@@ -169,6 +182,13 @@ public final class StampReflector {
         // what follows the base is judged while the request is still as it came
         Optional<StampExtensions> extensions = extensions(packet, format, key);
         boolean peer = peers.requested(request.sessionId(), request.sequence(), source, receipt.monotonicNanos());
+        boolean toPeer = peer || peers.isSender(source);
+        if (!toPeer && session.isPresent()) {
+            session.get().followRestart(request.sequence(), request.timestamp());
+        }
+        if (packet.remaining() < StampPacket.BYTES) {
+            sizeShortReply(packet, source, receipt);
+        }
         StampPacket.replaceByReply(
                 format,
                 new StampPacket.Reply(
@@ -182,9 +202,23 @@ public final class StampReflector {
         OptionalInt dscp =
                 extensions.isEmpty() ? OptionalInt.empty() : extensions.get().answer(facts(session, receipt, peer));
         tally.count("reflected");
-        boolean toPeer = peer || peers.isSender(source);
         int trafficClass = dscp.isEmpty() ? 0 : dscp.getAsInt() << 2 | echoedEcn(receipt);
         return new Answer(packet, key, session, receipt, toPeer, trafficClass);
+    }
+
+    /** RFC 8762 §4.6 answers a short request with a base packet, which a forged source could use for amplification. */
+    private void sizeShortReply(ByteBuffer packet, InetSocketAddress source, Receipt receipt) {
+        if (config.get().trusts(source.getAddress())) {
+            packet.limit(packet.position() + StampPacket.BYTES);
+        } else if (packet.remaining() < TWAMP_REPLY_BYTES) {
+            log.truncated(source, packet.remaining(), receipt.monotonicNanos());
+        }
+    }
+
+    /** TWAMP Light may pad with random bytes, starting where STAMP has its session id. STAMP sends zeros after the id. */
+    private static boolean hasRandomPadding(ByteBuffer packet) {
+        return packet.remaining() >= AFTER_SESSION_ID + Long.BYTES
+                && packet.getLong(packet.position() + AFTER_SESSION_ID) != 0;
     }
 
     /** A probe that came as able to bear congestion marks goes back so: each way shows by itself who clears them. */

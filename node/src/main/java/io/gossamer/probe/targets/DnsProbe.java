@@ -1,163 +1,171 @@
 package io.gossamer.probe.targets;
 
+import io.gossamer.net.NetworkException;
+import io.gossamer.net.Progress;
 import io.gossamer.probe.loop.DatagramChannels;
-import io.gossamer.proto.TargetRecord;
 import io.gossamer.targets.Outcome;
 import io.gossamer.targets.TargetUrl;
+import io.gossamer.text.HostNames;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.dns.DatagramDnsQuery;
-import io.netty.handler.codec.dns.DatagramDnsQueryEncoder;
-import io.netty.handler.codec.dns.DatagramDnsResponse;
-import io.netty.handler.codec.dns.DatagramDnsResponseDecoder;
-import io.netty.handler.codec.dns.DefaultDnsQuestion;
-import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponseCode;
-import io.netty.handler.codec.dns.DnsSection;
+import io.netty.channel.socket.DatagramPacket;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.LengthFieldPrepender;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.nio.channels.ClosedChannelException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 
 /**
- * Asks one name server for one name over UDP (RFC 1035 §4). It is well when it answers NOERROR with at least one record. A port and
- * an id of its own for each question, as a resolver that minds forgeries does (RFC 5452).
+ * Sends one query to one address of a name server: over UDP, then over TCP if the reply is truncated (RFC 7766). Each query has its
+ * own port and id (RFC 5452). Confined to the event loop.
  */
-final class DnsProbe implements TargetProbe {
-    private final EventLoop loop;
-    private final Lookup lookup;
-    private final LongSupplier nanos;
+final class DnsProbe {
+    private static final int MESSAGE_BYTES_MAX = 65_535;
+    private static final int LENGTH_BYTES = 2;
 
-    DnsProbe(EventLoop loop, Lookup lookup, LongSupplier nanos) {
-        this.loop = loop;
-        this.lookup = lookup;
-        this.nanos = nanos;
+    private final ProbeRun run;
+    private final InetSocketAddress server;
+    private final Message query;
+    private final CompletableFuture<Outcome> result = new CompletableFuture<>();
+    private long sentNanos;
+    private boolean truncated;
+
+    private DnsProbe(ProbeRun run, InetAddress address) {
+        TargetUrl url = run.target().url();
+        this.run = run;
+        this.server = new InetSocketAddress(address, url.port());
+        Name name = Name.fromConstantString(HostNames.withoutFinalDot(url.path()) + ".");
+        this.query = Message.newQuery(Record.newRecord(name, Type.value(url.recordType()), DClass.IN));
     }
 
-    @Override
-    public Attempt start(TargetUrl url, TargetRecord target, Consumer<Outcome> answer) {
-        Run run = new Run(url, answer);
-        run.name = lookup.start(url.host(), run::onAddress);
-        return run;
+    static CompletableFuture<Outcome> probe(ProbeRun run) {
+        return run.eachAddress(address -> {
+            DnsProbe probe = new DnsProbe(run, address);
+            probe.send(false);
+            return probe.result;
+        });
     }
 
-    /** One question, on the loop. */
-    private final class Run implements Attempt {
-        private final TargetUrl url;
-        private final Consumer<Outcome> answer;
-        private final int id = ThreadLocalRandom.current().nextInt(1 << 16);
-        private Lookup.Asked name;
-        private Channel channel;
-        private long askedNanos;
-        private boolean done;
-
-        Run(TargetUrl url, Consumer<Outcome> answer) {
-            this.url = url;
-            this.answer = answer;
+    private void send(boolean tcp) {
+        run.progress()
+                .log(() -> "> " + query.getQuestion().getName() + " "
+                        + run.target().url().recordType() + " over " + (tcp ? "TCP" : "UDP"));
+        ChannelFuture opened = new Bootstrap()
+                .group(run.loop())
+                .channel(tcp ? DatagramChannels.socketChannel() : DatagramChannels.datagramChannel())
+                .handler(new Reader(tcp))
+                .connect(server);
+        if (opened.cause() != null) {
+            fail(opened.cause());
+            return;
         }
-
-        void onAddress(InetAddress address, Outcome problem) {
-            if (done) {
+        Channel channel = opened.channel();
+        result.whenComplete((outcome, failure) -> channel.close());
+        opened.addListener(connected -> {
+            if (!connected.isSuccess()) {
+                fail(connected.cause());
                 return;
             }
-            if (address == null) {
-                finish(problem);
-                return;
-            }
-            InetSocketAddress server = new InetSocketAddress(address, url.port());
-            ChannelFuture opened = new Bootstrap()
-                    .group(loop)
-                    .channel(DatagramChannels.datagramChannel())
-                    .handler(new ChannelInitializer<Channel>() {
-                        @Override
-                        protected void initChannel(Channel made) {
-                            made.pipeline()
-                                    .addLast(
-                                            new DatagramDnsQueryEncoder(),
-                                            new DatagramDnsResponseDecoder(),
-                                            new Answer());
-                        }
-                    })
-                    .connect(server);
-            channel = opened.channel();
-            opened.addListener(future -> {
-                if (future.isSuccess()) {
-                    ask(server);
-                } else {
-                    finish(Outcome.failed(FailureWords.of(future.cause())));
-                }
-            });
-        }
-
-        private void ask(InetSocketAddress server) {
-            if (done) {
-                return;
-            }
-            askedNanos = nanos.getAsLong();
-            DatagramDnsQuery query = new DatagramDnsQuery(null, server, id);
-            query.setRecursionDesired(true);
-            query.setRecord(
-                    DnsSection.QUESTION, new DefaultDnsQuestion(url.path(), DnsRecordType.valueOf(url.recordType())));
-            channel.writeAndFlush(query).addListener(written -> {
-                if (!written.isSuccess()) {
-                    finish(Outcome.failed(FailureWords.of(written.cause())));
-                }
-            });
-        }
-
-        private void onResponse(DatagramDnsResponse response) {
-            if (response.id() != id) {
-                return;
-            }
-            long took = nanos.getAsLong() - askedNanos;
-            int answers = response.count(DnsSection.ANSWER);
-            if (!response.code().equals(DnsResponseCode.NOERROR)) {
-                finish(Outcome.failed("it answers " + response.code().toString().replaceFirst("\\(.*", "")));
-            } else if (answers == 0) {
-                finish(Outcome.failed("it has no " + url.recordType() + " record of that name"));
+            if (tcp) {
+                channel.pipeline()
+                        .addFirst(
+                                new LengthFieldPrepender(LENGTH_BYTES),
+                                new LengthFieldBasedFrameDecoder(
+                                        MESSAGE_BYTES_MAX + LENGTH_BYTES, 0, LENGTH_BYTES, 0, LENGTH_BYTES));
             } else {
-                finish(Outcome.answered(took).with(Map.of("whole", took), Optional.empty()));
+                sentNanos = run.progress().elapsedNanos();
             }
-        }
+            channel.writeAndFlush(Unpooled.wrappedBuffer(query.toWire()))
+                    .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+        });
+    }
 
-        private void finish(Outcome outcome) {
-            if (!done) {
-                done = true;
-                close();
-                answer.accept(outcome);
-            }
+    private void onReply(byte[] bytes) throws IOException {
+        long nanos = run.progress().elapsedNanos() - sentNanos;
+        Header header = new Header(bytes);
+        if (header.getID() != query.getHeader().getID() || !header.getFlag(Flags.QR)) {
+            return;
         }
+        if (header.getFlag(Flags.TC) && !truncated) {
+            truncated = true;
+            run.progress().log(() -> "< truncated");
+            run.progress().enter(Progress.Phase.TCP_RETRY);
+            send(true);
+            return;
+        }
+        Message reply = new Message(bytes);
+        List<Record> records = reply.getSection(Section.ANSWER);
+        records.forEach(record -> run.progress().log(() -> "< " + Type.string(record.getType()) + " " + data(record)));
+        List<String> answers = records.stream().map(DnsProbe::data).toList();
+        result.complete(Outcome.checked(
+                run.target()
+                        .expectations()
+                        .checkDns(reply.getRcode(), run.target().url().recordType(), answers),
+                nanos));
+    }
 
-        private void close() {
-            Optional.ofNullable(channel).ifPresent(Channel::close);
+    /** The strings of a TXT record are one text, split only because of a length limit. */
+    private static String data(Record record) {
+        return record instanceof TXTRecord text ? String.join("", text.getStrings()) : record.rdataToString();
+    }
+
+    private void fail(Throwable cause) {
+        result.completeExceptionally(
+                truncated
+                        ? new NetworkException(
+                                "reply truncated and TCP retry failed: " + NetworkException.describe(cause))
+                        : cause);
+    }
+
+    /** Receives replies on one transport. */
+    private final class Reader extends SimpleChannelInboundHandler<Object> {
+        private final boolean tcp;
+
+        Reader(boolean tcp) {
+            this.tcp = tcp;
         }
 
         @Override
-        public Outcome abandon() {
-            done = true;
-            close();
-            return askedNanos == 0 ? name.late() : Outcome.failed("the name server is silent");
+        protected void channelRead0(ChannelHandlerContext context, Object message) {
+            try {
+                if (tcp == truncated) {
+                    onReply(ByteBufUtil.getBytes(
+                            message instanceof DatagramPacket packet ? packet.content() : (ByteBuf) message));
+                }
+            } catch (IOException malformed) {
+                fail(new NetworkException("malformed DNS response"));
+            }
         }
 
-        /** What comes back. */
-        private final class Answer extends SimpleChannelInboundHandler<DatagramDnsResponse> {
-            @Override
-            protected void channelRead0(ChannelHandlerContext context, DatagramDnsResponse response) {
-                onResponse(response);
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            if (!result.isDone()) {
+                fail(new ClosedChannelException());
             }
+        }
 
-            @Override
-            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                finish(Outcome.failed(FailureWords.of(cause)));
-            }
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            fail(cause);
         }
     }
 }

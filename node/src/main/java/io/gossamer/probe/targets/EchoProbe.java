@@ -2,9 +2,7 @@ package io.gossamer.probe.targets;
 
 import io.gossamer.probe.kernel.StampClock;
 import io.gossamer.probe.kernel.icmp.EchoSocket;
-import io.gossamer.proto.TargetRecord;
 import io.gossamer.targets.Outcome;
-import io.gossamer.targets.TargetUrl;
 import io.gossamer.time.Clock;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -13,7 +11,6 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -25,7 +22,6 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
     private static final int SLOT_MILLIS = 100;
 
     private final EventLoop loop;
-    private final Lookup lookup;
     private final Clock clock;
     private final StampClock stamps = new StampClock();
     private final Map<Long, Run> awaited = new HashMap<>();
@@ -59,46 +55,28 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
         }
     }
 
-    /** @param cookie random */
-    EchoProbe(EventLoop loop, Lookup lookup, Clock clock, long cookie) {
+    private EchoProbe(EventLoop loop, Clock clock, long cookie) {
         this.loop = loop;
-        this.lookup = lookup;
         this.clock = clock;
         this.four = new Door(false, cookie);
         this.six = new Door(true, cookie + 1);
     }
 
-    /** For addresses only. @param cookie random */
+    /** @param cookie random */
     public static EchoProbe ofAddresses(EventLoop loop, Clock clock, long cookie) {
-        return new EchoProbe(
-                loop,
-                new Lookup(
-                        name -> {
-                            throw new RejectedExecutionException("only addresses");
-                        },
-                        loop),
-                clock,
-                cookie);
-    }
-
-    /** One echo; see {@link TargetProbe#start}. */
-    public Attempt start(InetAddress to, Consumer<Outcome> answer) {
-        Run run = new Run(answer);
-        run.onAddress(to, null);
-        return run;
+        return new EchoProbe(loop, clock, cookie);
     }
 
     @Override
-    public Attempt start(TargetUrl url, TargetRecord target, Consumer<Outcome> answer) {
+    public Attempt start(InetAddress to, Consumer<Outcome> answer) {
         Run run = new Run(answer);
-        run.name = lookup.start(url.host(), run::onAddress);
+        run.send(to);
         return run;
     }
 
     /** One echo, on the loop. */
     private final class Run implements Attempt {
         private final Consumer<Outcome> answer;
-        private Lookup.Asked name;
         private long number;
         private long sentNanos;
         private boolean done;
@@ -107,14 +85,7 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
             this.answer = answer;
         }
 
-        void onAddress(InetAddress address, Outcome problem) {
-            if (done) {
-                return;
-            }
-            if (address == null) {
-                finish(problem);
-                return;
-            }
+        void send(InetAddress address) {
             Door door = address instanceof Inet6Address ? six : four;
             if (!door.open()) {
                 finish(Outcome.unknown(door.problem));
@@ -128,7 +99,7 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
             sentNanos = clock.monotonicNanos();
             String refusal = door.socket.send(address, number);
             if (!refusal.isEmpty()) {
-                finish(Outcome.failed("it cannot be sent there: " + refusal));
+                finish(Outcome.failed("cannot send: " + refusal));
             } else {
                 readSoon();
             }
@@ -152,10 +123,9 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
         @Override
         public Outcome abandon() {
             read(); // what lies in the socket came in time: the kernel's stamp says so
-            boolean answered = done;
             done = true;
             awaited.remove(number);
-            return answered || sentNanos != 0 ? Outcome.failed("no answer to the echo") : name.late();
+            return Outcome.failed("no echo reply");
         }
     }
 
@@ -174,7 +144,7 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
         }
     }
 
-    private void read() {
+    void read() {
         readClocks();
         if (four.socket != null) {
             four.socket.receive(this::onReply);

@@ -1,122 +1,88 @@
 package io.gossamer.probe.targets;
 
-import io.gossamer.probe.loop.DatagramChannels;
-import io.gossamer.proto.TargetRecord;
+import com.google.protobuf.ByteString;
+import io.gossamer.net.HttpCall;
+import io.gossamer.net.Request;
+import io.gossamer.net.Response;
 import io.gossamer.targets.Outcome;
+import io.gossamer.targets.TargetSpec;
 import io.gossamer.targets.TargetUrl;
-import io.grpc.ManagedChannel;
+import io.gossamer.text.Url;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
-import io.grpc.health.v1.HealthGrpc;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.StreamObserver;
-import io.netty.channel.EventLoop;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.GZIPInputStream;
 
-/** Asks a gRPC server, without TLS, whether it serves (grpc.health.v1.Health/Check); a channel of its own for each probe. */
-final class GrpcHealthProbe implements TargetProbe {
-    private final EventLoop loop;
-    private final Lookup lookup;
-    private final LongSupplier nanos;
+/**
+ * Calls {@code grpc.health.v1.Health/Check} as one HTTP/2 request, so that it shares address fallback, proxies, TLS and phase timing
+ * with the other probes.
+ */
+final class GrpcHealthProbe {
+    /** The compression flag and message length. */
+    private static final int PREFIX_BYTES = 5;
 
-    GrpcHealthProbe(EventLoop loop, Lookup lookup, LongSupplier nanos) {
-        this.loop = loop;
-        this.lookup = lookup;
-        this.nanos = nanos;
+    private GrpcHealthProbe() {}
+
+    static CompletableFuture<Outcome> probe(ProbeRun run) {
+        TargetSpec target = run.target();
+        return new HttpCall(run.newConnector(), Set.of(HttpCall.Option.HTTP2_ONLY, HttpCall.Option.KEEP_BODY))
+                .send(request(target), target.serverName())
+                .thenApply(response -> Outcome.checked(
+                        problem(response, target.url().path()), run.progress().elapsedNanos()));
     }
 
-    @Override
-    public Attempt start(TargetUrl url, TargetRecord target, Consumer<Outcome> answer) {
-        Run run = new Run(url, answer);
-        run.name = lookup.start(url.host(), run::onAddress);
-        return run;
+    private static Request request(TargetSpec target) {
+        TargetUrl url = target.url();
+        byte[] message =
+                HealthCheckRequest.newBuilder().setService(url.path()).build().toByteArray();
+        ByteBuffer framed = ByteBuffer.allocate(PREFIX_BYTES + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message);
+        Map<String, String> headers = new TreeMap<>(target.options().getHeadersMap());
+        headers.put("content-type", "application/grpc");
+        headers.put("te", "trailers");
+        String scheme = url.scheme() == TargetUrl.Scheme.GRPCS ? "https" : "http";
+        Url method = new Url(
+                scheme, target.location().userInfo(), url.host(), url.port(), "/grpc.health.v1.Health/Check", "");
+        return new Request("POST", method, headers, ByteString.copyFrom(framed.array()));
     }
 
-    /** One question, on the loop. */
-    private final class Run implements Attempt, StreamObserver<HealthCheckResponse> {
-        private final TargetUrl url;
-        private final Consumer<Outcome> answer;
-        private final long startNanos = nanos.getAsLong();
-        private Lookup.Asked name;
-        private ManagedChannel channel;
-        private boolean done;
-
-        Run(TargetUrl url, Consumer<Outcome> answer) {
-            this.url = url;
-            this.answer = answer;
+    private static Optional<String> problem(Response response, String service) {
+        String status = response.header("grpc-status").orElse("");
+        if (!status.matches("\\d\\d?")) {
+            return Optional.of("response is not gRPC (HTTP status " + response.status() + ")");
         }
+        Status.Code code = Status.fromCodeValue(Integer.parseInt(status)).getCode();
+        return switch (code) {
+            case OK -> notServing(response);
+            case NOT_FOUND -> Optional.of("unknown gRPC service '" + service + "'");
+            case UNIMPLEMENTED -> Optional.of("server does not implement grpc.health.v1");
+            default -> Optional.of("gRPC status " + code);
+        };
+    }
 
-        void onAddress(InetAddress address, Outcome problem) {
-            if (done) {
-                return;
-            }
-            if (address == null) {
-                finish(problem);
-                return;
-            }
-            channel = NettyChannelBuilder.forAddress(new InetSocketAddress(address, url.port()))
-                    .usePlaintext()
-                    .eventLoopGroup(loop)
-                    .channelType(DatagramChannels.socketChannel())
-                    .executor(loop)
-                    .build();
-            HealthGrpc.newStub(channel)
-                    .check(
-                            HealthCheckRequest.newBuilder()
-                                    .setService(url.path())
-                                    .build(),
-                            this);
+    private static Optional<String> notServing(Response response) {
+        ByteString body = response.body();
+        if (body.size() < PREFIX_BYTES) {
+            return Optional.of("gRPC call ended without a response");
         }
-
-        @Override
-        public void onNext(HealthCheckResponse response) {
-            finish(
-                    response.getStatus() == HealthCheckResponse.ServingStatus.SERVING
-                            ? Outcome.answered(nanos.getAsLong() - startNanos)
-                            : Outcome.failed("it says " + response.getStatus()));
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            Status status = Status.fromThrowable(failure);
-            finish(Outcome.failed(
-                    switch (status.getCode()) {
-                        case NOT_FOUND -> "it does not know the service '" + url.path() + "'";
-                        case UNIMPLEMENTED -> "it does not offer grpc.health.v1";
-                        default ->
-                            status.getCause() == null
-                                    ? "it answers " + status.getCode()
-                                    : FailureWords.of(status.getCause());
-                    }));
-        }
-
-        @Override
-        public void onCompleted() {
-            finish(Outcome.failed("it ended the call without an answer"));
-        }
-
-        private void finish(Outcome outcome) {
-            if (!done) {
-                done = true;
-                close();
-                answer.accept(outcome);
-            }
-        }
-
-        private void close() {
-            Optional.ofNullable(channel).ifPresent(ManagedChannel::shutdownNow);
-        }
-
-        @Override
-        public Outcome abandon() {
-            done = true;
-            close();
-            return channel == null ? name.late() : Outcome.failed("it did not say in time whether it serves");
+        InputStream framed = body.substring(PREFIX_BYTES).newInput();
+        try (InputStream message = body.byteAt(0) == 0 ? framed : new GZIPInputStream(framed)) {
+            ServingStatus status = HealthCheckResponse.parseFrom(message.readNBytes(Response.BODY_BYTES_MAX))
+                    .getStatus();
+            return status == ServingStatus.SERVING ? Optional.empty() : Optional.of("health status " + status);
+        } catch (IOException malformed) {
+            return Optional.of("malformed gRPC health response");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.gossamer.probe.targets;
 
+import io.gossamer.net.Resolver;
 import io.gossamer.targets.Outcome;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
@@ -53,9 +54,9 @@ final class Lookup {
     /** What somebody waits for. */
     static final class Asked {
         private final Search search;
-        private final BiConsumer<InetAddress, Outcome> then;
+        private final BiConsumer<List<InetAddress>, Outcome> then;
 
-        private Asked(Search search, BiConsumer<InetAddress, Outcome> then) {
+        private Asked(Search search, BiConsumer<List<InetAddress>, Outcome> then) {
             this.search = search;
             this.then = then;
         }
@@ -64,20 +65,20 @@ final class Lookup {
         Outcome late() {
             search.askers.remove(this);
             return search.runs
-                    ? Outcome.failed("its name was not looked up in time")
-                    : Outcome.unknown("this host waits for too many name servers to look its name up");
+                    ? Outcome.failed("timed out looking up the host name")
+                    : Outcome.unknown("too many name lookups are pending on this node");
         }
     }
 
     /** On the loop; {@code then} is called there, at once for a literal, with an address or with why there is none. */
-    Asked start(String host, BiConsumer<InetAddress, Outcome> then) {
+    Asked start(String host, BiConsumer<List<InetAddress>, Outcome> then) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         Search search = searches.getOrDefault(host, new Search(host));
         Asked asked = new Asked(search, then);
-        if (literal != null) {
+        if (literal != null && !host.contains("%")) {
             search.runs = true;
             try {
-                then.accept(InetAddress.getByAddress(literal), null);
+                then.accept(List.of(InetAddress.getByAddress(literal)), null);
             } catch (UnknownHostException impossible) {
                 throw new AssertionError("4 or 16 bytes are an address", impossible);
             }
@@ -103,28 +104,28 @@ final class Lookup {
             } catch (RejectedExecutionException stopping) {
                 end(next, null, Outcome.unknown("this node is stopping"));
             } catch (OutOfMemoryError noThread) {
-                end(next, null, Outcome.unknown("this host has no thread left to look its name up"));
+                end(next, null, Outcome.unknown("this node cannot start a thread for the name lookup"));
             }
         }
     }
 
     private void resolve(Search search) {
-        InetAddress found = null;
+        List<InetAddress> found = null;
         try {
-            found = InetAddress.getByName(search.host);
+            found = Resolver.system(search.host);
         } catch (UnknownHostException none) {
             // said below
         }
-        InetAddress address = found;
+        List<InetAddress> addresses = found;
         loop.execute(() -> {
-            end(search, address, address == null ? Outcome.failed("the name has no address") : null);
+            end(search, addresses, addresses == null ? Outcome.failed("host name not found") : null);
             runNext();
         });
     }
 
-    private void end(Search search, InetAddress address, Outcome why) {
+    private void end(Search search, List<InetAddress> addresses, Outcome why) {
         running--;
         searches.remove(search.host);
-        List.copyOf(search.askers).forEach(asked -> asked.then.accept(address, why));
+        List.copyOf(search.askers).forEach(asked -> asked.then.accept(addresses, why));
     }
 }

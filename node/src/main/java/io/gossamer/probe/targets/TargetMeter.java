@@ -1,11 +1,12 @@
 package io.gossamer.probe.targets;
 
 import io.gossamer.model.Tally;
+import io.gossamer.net.Progress;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
 import io.gossamer.targets.Outcome;
+import io.gossamer.targets.TargetSpec;
 import io.gossamer.targets.TargetTrack;
-import io.gossamer.targets.TargetUrl;
 import io.gossamer.time.Clock;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -35,10 +37,7 @@ public final class TargetMeter implements AutoCloseable {
     private final BooleanSupplier selfImpaired;
     private final Listener listener;
     private final Tally tally;
-    private final StreamProbe streams;
-    private final DnsProbe dns;
-    private final GrpcHealthProbe health;
-    private final EchoProbe echo;
+    private final TargetProber prober;
     private final TreeMap<String, Watch> watches = new TreeMap<>();
     private long windowStartUnixMillis;
     private boolean windowOpen;
@@ -72,11 +71,12 @@ public final class TargetMeter implements AutoCloseable {
         this.selfImpaired = selfImpaired;
         this.listener = listener;
         this.tally = tally;
-        Lookup lookup = new Lookup(names, loop);
-        this.streams = new StreamProbe(loop, lookup, clock::monotonicNanos);
-        this.dns = new DnsProbe(loop, lookup, clock::monotonicNanos);
-        this.health = new GrpcHealthProbe(loop, lookup, clock::monotonicNanos);
-        this.echo = new EchoProbe(loop, lookup, clock, random.nextLong());
+        this.prober = new TargetProber(loop, names, clock, random.nextLong());
+    }
+
+    /** For one-off probes. */
+    public TargetProber prober() {
+        return prober;
     }
 
     /** From now on exactly these are probed; one that stays as it was goes on undisturbed. */
@@ -129,24 +129,15 @@ public final class TargetMeter implements AutoCloseable {
         listener.onWindow(window);
     }
 
-    private TargetProbe probe(TargetUrl url) {
-        return switch (url.scheme()) {
-            case HTTP, HTTPS, TCP, TLS -> streams;
-            case DNS -> dns;
-            case ICMP -> echo;
-            case GRPC -> health;
-        };
-    }
-
     /** One target under watch, on the loop. */
     private final class Watch {
         private final TargetTrack track;
-        private final TargetUrl url;
+        private final TargetSpec target;
         private boolean gone;
 
         Watch(TargetRecord target) {
             this.track = new TargetTrack(target);
-            this.url = TargetUrl.parse(target.getUrl());
+            this.target = TargetSpec.of(target);
         }
 
         void in(long nanos) {
@@ -163,18 +154,18 @@ public final class TargetMeter implements AutoCloseable {
                 return;
             }
             inFlight++;
-            tally.count("probes", url.scheme().word());
-            Question question = new Question(this);
+            tally.count("probes", target.url().scheme().word());
+            start().thenAccept(this::take);
+        }
+
+        private CompletableFuture<Outcome> start() {
             try {
-                question.attempt = TargetMeter.this.probe(url).start(url, track.target(), question::settle);
+                return prober.probe(target, new Progress(clock::monotonicNanos, false));
             } catch (RuntimeException | Error broken) {
-                // Such as no more threads for this user, for a moment. Without an outcome there would be no next probe,
-                // and no alert.
+                // For example, out of threads. Without an outcome there would be no next probe and no alert.
                 tally.count("probes_failed_here");
-                question.settle(Outcome.unknown("this host could not start the probe: " + broken));
-            }
-            if (!question.settled) {
-                loop.schedule(question::onTimeout, track.target().getTimeoutNanos(), TimeUnit.NANOSECONDS);
+                return CompletableFuture.completedFuture(
+                        Outcome.unknown("this node could not start the probe: " + broken));
             }
         }
 
@@ -185,9 +176,9 @@ public final class TargetMeter implements AutoCloseable {
         }
 
         void take(Outcome outcome) {
-            Outcome judged = judged(outcome);
-            tally.count("outcomes", judged.kind().name().toLowerCase(java.util.Locale.ROOT));
-            boolean changed = track.take(judged, clock.wallMillis());
+            inFlight--;
+            tally.count("outcomes", outcome.kind().name().toLowerCase(java.util.Locale.ROOT));
+            boolean changed = track.take(outcome, clock.wallMillis());
             if (!gone && !closed) {
                 next();
                 if (changed) {
@@ -196,46 +187,8 @@ public final class TargetMeter implements AutoCloseable {
             }
         }
 
-        /** An answer that took longer than was said to be well is none. */
-        private Outcome judged(Outcome outcome) {
-            long allowed = track.target().getRttNanosMax();
-            if (allowed <= 0
-                    || outcome.rttNanos().isEmpty()
-                    || outcome.rttNanos().getAsLong() <= allowed) {
-                return outcome;
-            }
-            return Outcome.failed("it took " + outcome.rttNanos().getAsLong() / 1_000_000 + " ms, more than the "
-                            + allowed / 1_000_000 + " ms that are allowed")
-                    .with(outcome.phaseNanos(), outcome.certificate());
-        }
-
         TargetSummaryRecord summary() {
             return track.summary(windowStartUnixMillis, clock.wallMillis(), selfImpaired.getAsBoolean());
-        }
-    }
-
-    /** One probe and its time limit: whichever comes first settles it. */
-    private final class Question {
-        private final Watch watch;
-        private TargetProbe.Attempt attempt;
-        private boolean settled;
-
-        Question(Watch watch) {
-            this.watch = watch;
-        }
-
-        void settle(Outcome outcome) {
-            if (!settled) {
-                settled = true;
-                inFlight--;
-                watch.take(outcome);
-            }
-        }
-
-        void onTimeout() {
-            if (!settled) {
-                settle(attempt.abandon());
-            }
         }
     }
 
@@ -245,7 +198,7 @@ public final class TargetMeter implements AutoCloseable {
         loop.execute(() -> {
             closed = true;
             watches.clear();
-            echo.close();
+            prober.close();
         });
     }
 }

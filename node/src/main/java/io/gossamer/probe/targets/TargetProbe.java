@@ -1,16 +1,15 @@
 package io.gossamer.probe.targets;
 
-import io.gossamer.proto.TargetRecord;
 import io.gossamer.targets.Outcome;
-import io.gossamer.targets.TargetUrl;
+import java.net.InetAddress;
 import java.util.function.Consumer;
 
-/** One way of probing. On the loop's thread only; never blocks. */
+/** A probe of one address. On the loop's thread only; never blocks. */
 public interface TargetProbe {
     /**
      * @param answer called at most once, on the loop; not after {@link Attempt#abandon}
      */
-    Attempt start(TargetUrl url, TargetRecord target, Consumer<Outcome> answer);
+    Attempt start(InetAddress to, Consumer<Outcome> answer);
 
     /** A probe under way. */
     interface Attempt {

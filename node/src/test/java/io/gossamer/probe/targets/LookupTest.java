@@ -23,7 +23,7 @@ class LookupTest {
     }
 
     private Lookup.Asked ask(String name) {
-        return lookup.start(name, (address, problem) -> found.add(address));
+        return lookup.start(name, (addresses, problem) -> found.add(addresses.get(0)));
     }
 
     private void answer(int at) {
@@ -71,7 +71,7 @@ class LookupTest {
         poor.start("localhost", (address, problem) -> problems.add(problem));
         assertThat(problems).singleElement().matches(problem -> problem.kind() == Outcome.Kind.UNKNOWN);
 
-        poor.start("localhost", (address, problem) -> found.add(address));
+        poor.start("localhost", (addresses, problem) -> found.add(addresses.get(0)));
         channel.runPendingTasks();
         assertThat(found).singleElement().matches(InetAddress::isLoopbackAddress);
     }

@@ -135,12 +135,12 @@ class ProbesOnLoopbackTest {
 
     @Test
     void tcpFailsWithItsReasonWhereNothingListens() throws Exception {
-        fails(outcome(target("tcp://127.0.0.1:" + freePort())), "the port refuses");
+        fails(outcome(target("tcp://127.0.0.1:" + freePort())), "127.0.0.1: connection refused");
     }
 
     @Test
     void aNameThatDoesNotExistFailsAsSuch() throws Exception {
-        fails(outcome(target("tcp://no-such-host.invalid:1")), "the name has no address");
+        fails(outcome(target("tcp://no-such-host.invalid:1")), "host name not found");
     }
 
     @Test
@@ -166,7 +166,7 @@ class ProbesOnLoopbackTest {
             while (next != null && !next.getTarget().equals("b")) {
                 next = changes.poll(WAIT_SECONDS, TimeUnit.SECONDS);
             }
-            fails(next, "it answers with status 503");
+            fails(next, "HTTP status 503");
         } finally {
             server.stop(0);
         }
@@ -178,7 +178,7 @@ class ProbesOnLoopbackTest {
             TargetRecord quick = target("http://127.0.0.1:" + silent.getLocalPort()).toBuilder()
                     .setTimeoutNanos(300_000_000)
                     .build();
-            fails(outcome(quick), "connected, but it did not answer in time");
+            fails(outcome(quick), "timed out waiting for a response");
         }
     }
 
@@ -190,7 +190,7 @@ class ProbesOnLoopbackTest {
             server.start();
             String url = "tls://127.0.0.1:" + server.getAddress().getPort();
             TargetSummaryRecord checked = outcome(target(url));
-            fails(checked, "nobody whom this host trusts signed its certificate");
+            fails(checked, "certificate is not signed by a trusted authority");
             assertThat(checked.getCertificateSubject()).isEqualTo("CN=localhost");
             TargetRecord any = target(url).toBuilder().setAnyCertificate(true).build();
             meter.use(List.of());
@@ -245,7 +245,7 @@ class ProbesOnLoopbackTest {
             answering.start();
             answers(outcome(target("dns://127.0.0.1:" + server.getLocalPort() + "/known.test?type=A")));
             meter.use(List.of());
-            fails(outcome(target("dns://127.0.0.1:" + server.getLocalPort() + "/gone.test?type=A")), "NXDomain");
+            fails(outcome(target("dns://127.0.0.1:" + server.getLocalPort() + "/gone.test?type=A")), "NXDOMAIN");
         }
     }
 
@@ -281,7 +281,7 @@ class ProbesOnLoopbackTest {
             health.setStatus("db", ServingStatus.SERVING);
             answers(outcome(target("grpc://127.0.0.1:" + server.getPort() + "/db")));
             health.setStatus("db", ServingStatus.NOT_SERVING);
-            fails(changes.poll(WAIT_SECONDS, TimeUnit.SECONDS), "it says NOT_SERVING");
+            fails(changes.poll(WAIT_SECONDS, TimeUnit.SECONDS), "health status NOT_SERVING");
             meter.use(List.of());
         } finally {
             server.shutdownNow();

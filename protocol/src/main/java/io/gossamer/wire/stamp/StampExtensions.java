@@ -157,9 +157,21 @@ public final class StampExtensions {
         return tiles || announced ? found : List.of();
     }
 
+    /** Where the HMAC must be: only padding may follow it (RFC 8972 §4.8). */
+    private static Extension lastBeforePadding(List<Extension> all) {
+        int index = all.size() - 1;
+        while (index > 0 && all.get(index).type == EXTRA_PADDING) {
+            index--;
+        }
+        return all.get(index);
+    }
+
     /** RFC 8972 §4.8. */
     private static boolean isIntact(ByteBuffer packet, int baseBytes, List<Extension> found, StampKey key) {
-        Extension last = found.get(found.size() - 1);
+        Extension last = lastBeforePadding(found);
+        if (found.size() == 1 && last.type == EXTRA_PADDING) {
+            return true; // padding alone needs no HMAC
+        }
         return last.type == HMAC
                 && last.whole
                 && last.length == StampKey.MAC_BYTES
@@ -247,7 +259,7 @@ public final class StampExtensions {
         if (extensions.isEmpty()) {
             return;
         }
-        Extension last = extensions.get(extensions.size() - 1);
+        Extension last = lastBeforePadding(extensions);
         int first = extensions.get(0).offset;
         if (last.type == HMAC && last.whole && last.length == StampKey.MAC_BYTES) {
             byte[] code = with.mac(packet.slice(0, SEQUENCE_BYTES), packet.slice(first, last.offset - first));

@@ -1,4 +1,4 @@
-package io.gossamer.probe.targets;
+package io.gossamer.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,27 +10,27 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
-class FailureWordsTest {
+class NetworkExceptionTest {
     @Test
     void whoAnswersATlsGreetingInPlainWordsIsNotQuoted() {
-        assertThat(FailureWords.of(
+        assertThat(NetworkException.describe(
                         new DecoderException(new NotSslRecordException("not an SSL/TLS record: 3c21444f43545950"))))
-                .isEqualTo("it does not speak TLS");
+                .isEqualTo("server does not speak TLS");
     }
 
     @Test
     void theCauseIsFoundBehindTheOnesAroundIt() {
         SSLHandshakeException failed = new SSLHandshakeException("PKIX");
         failed.initCause(new CertificateExpiredException());
-        assertThat(FailureWords.of(failed)).isEqualTo("its certificate has expired");
-        assertThat(FailureWords.of(new ConnectException("Connection refused: /127.0.0.1:1")))
-                .isEqualTo("the port refuses: nothing listens there");
+        assertThat(NetworkException.describe(failed)).isEqualTo("certificate has expired");
+        assertThat(NetworkException.describe(new ConnectException("Connection refused: /127.0.0.1:1")))
+                .isEqualTo("connection refused");
     }
 
     @Test
     void whatNobodyKnowsKeepsItsMessage() {
-        assertThat(FailureWords.of(new SSLException("no cipher in common")))
-                .isEqualTo("the TLS handshake failed: no cipher in common");
-        assertThat(FailureWords.of(new IllegalStateException())).isEqualTo("IllegalStateException");
+        assertThat(NetworkException.describe(new SSLException("no cipher in common")))
+                .isEqualTo("TLS handshake failed: no cipher in common");
+        assertThat(NetworkException.describe(new IllegalStateException())).isEqualTo("IllegalStateException");
     }
 }
