@@ -38,6 +38,7 @@ import io.gossamer.bench.sim.StallBench;
 import io.gossamer.bench.sim.SteadyBench;
 import io.gossamer.bench.sim.SybilBench;
 import io.gossamer.bench.traces.CrashSoak;
+import io.gossamer.bench.traces.DirectorySimulation;
 import io.gossamer.bench.traces.OverloadSoak;
 import io.gossamer.bench.traces.TracesBench;
 import java.nio.file.Files;
@@ -79,6 +80,7 @@ public final class Bench {
         all.put("signatures", SignatureBench::run);
         all.put("seals", SealBench::run);
         all.put("traces", TracesBench::run);
+        all.put("trace-lookup", DirectorySimulation::run);
         all.put("traces-crash", CrashSoak::run);
         all.put("traces-overload", OverloadSoak::run);
         all.put("lab-switch", LabSwitchBench::run);

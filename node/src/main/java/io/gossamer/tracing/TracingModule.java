@@ -96,7 +96,11 @@ public final class TracingModule implements NodeModule {
                 this::limits,
                 context.clock(),
                 () -> storeUsed.complete(null));
-        gate = new IngestGate(config, stores, new IngestQueue(QUEUE_BYTES, ingestThread), new IngestCounters(meters));
+        gate = new IngestGate(
+                config,
+                stores,
+                new IngestQueue(QUEUE_BYTES, ingestThread, context.clock()::monotonicNanos),
+                new IngestCounters(meters));
         peers = new TracePeers(membership);
         router = new TraceRouter(context.self().toString(), decisions::add);
         directory = new DirectoryService(context.self().toString(), router, peers, config, context.clock());

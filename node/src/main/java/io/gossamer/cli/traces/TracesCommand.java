@@ -26,6 +26,14 @@ import picocli.CommandLine.Option;
 @TopLevel(TopLevel.Group.TRACING)
 @Command(
         name = "traces",
+        subcommands = {
+            ImportCommand.class,
+            ExportCommand.class,
+            PinCommand.Pin.class,
+            PinCommand.Unpin.class,
+            PinsCommand.class,
+            IngestStatusCommand.class
+        },
         description = {
             "Search traces on all nodes, newest first.",
             "Each filter may match a different span. With --service, only that service's spans count.",

@@ -36,7 +36,7 @@ final class Redactor {
     private static final List<Pattern> CREDENTIALS = Stream.of(
                     "://([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024})@",
                     "(?i)(?:authorization|cookie): ?+([^\\r\\n]++)",
-                    "(?i)\\b(?:bearer|(?<=authorization=)basic) ((?![a-z]{1,15}+(?![\\w~+/=-]))[\\w.~+/=-]{8,}+)",
+                    "(?i)\\b(?:bearer|(?<=authorization=)basic) ((?!(?-i:[a-z]{1,15}+)(?![\\w~+/=-]))[\\w.~+/=-]{8,}+)",
                     "(?i)(?:(?:" + ANY_SECRET + "|pwd|signature|accesskeyid|[?&]sig) ?=|(?:" + ANY_SECRET
                             + ")[\"'] ?:(?= ?[\"'])|(?:" + SECRET + "):) ?+[\"']?+(" + VALUE + ")",
                     "(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+)")

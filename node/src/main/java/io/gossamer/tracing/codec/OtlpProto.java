@@ -27,6 +27,9 @@ public final class OtlpProto {
         try {
             parse(CodedInputStream.newInstance(body), into);
         } catch (InvalidProtocolBufferException e) {
+            if (!String.valueOf(e.getMessage()).contains("UTF-8")) {
+                throw e;
+            }
             parse(repair(CodedInputStream.newInstance(body), type, 0).newCodedInput(), into.clear());
         }
     }

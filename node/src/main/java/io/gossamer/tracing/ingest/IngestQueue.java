@@ -2,6 +2,7 @@ package io.gossamer.tracing.ingest;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -12,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
 
 /**
  * Admits requests by their size and runs them fairly. A sender's first request needs only to fit; beyond that, a sender may hold half
@@ -21,6 +23,9 @@ import java.util.concurrent.RejectedExecutionException;
 public final class IngestQueue {
     /** Every request counts as at least this, which also bounds their number. */
     static final int REQUEST_BYTES_MIN = 128 << 10;
+
+    /** SDKs give up after 10 s. A request that has waited this long behind others of its sender is refused while its sender can still retry it. */
+    private static final long WAIT_NANOS_MAX = Duration.ofSeconds(8).toNanos();
 
     private record Job(long bytes, Runnable work) {}
 
@@ -32,12 +37,14 @@ public final class IngestQueue {
 
     private final long capacityBytes;
     private final Executor thread;
+    private final LongSupplier nanos;
     private final Map<String, Sender> senders = new LinkedHashMap<>();
     private long heldBytes;
     /** The served bytes of the sender that ran last. A sender that was idle starts from here and has no credit saved up. */
     private long virtualTime;
 
-    public IngestQueue(long capacityBytes, Executor thread) {
+    public IngestQueue(long capacityBytes, Executor thread, LongSupplier nanos) {
+        this.nanos = nanos;
         this.capacityBytes = capacityBytes;
         this.thread = thread;
     }
@@ -80,8 +87,13 @@ public final class IngestQueue {
         CompletableFuture<T> result = new CompletableFuture<>();
         Sender sender = requireNonNull(senders.get(name));
         sender.servedBytes = Math.max(sender.servedBytes, virtualTime);
+        long queuedNanos = nanos.getAsLong();
+        boolean backlogged = !sender.jobs.isEmpty();
         sender.jobs.add(new Job(Math.max(bytes, REQUEST_BYTES_MIN), () -> {
             try {
+                if (backlogged && nanos.getAsLong() - queuedNanos > WAIT_NANOS_MAX) {
+                    throw overloaded();
+                }
                 result.complete(work.call());
             } catch (Exception | LinkageError | StackOverflowError e) {
                 result.completeExceptionally(e);
@@ -94,6 +106,11 @@ public final class IngestQueue {
             result.completeExceptionally(new Refusal(Refusal.Reason.STORAGE, "This node is shutting down"));
         }
         return result;
+    }
+
+    private static Refusal overloaded() {
+        return new Refusal(
+                Refusal.Reason.OVERLOADED, "Telemetry is arriving faster than this node can store it; retry later");
     }
 
     /** The memory granted to one request. */
@@ -115,9 +132,7 @@ public final class IngestQueue {
                 Sender sender = Objects.requireNonNullElseGet(senders.get(name), Sender::new);
                 long available = capacityBytes - (heldBytes - sender.heldBytes);
                 if (sender.heldBytes + more > (sender.heldBytes == bytes ? available : available / 2)) {
-                    throw new Refusal(
-                            Refusal.Reason.OVERLOADED,
-                            "Telemetry is arriving faster than this node can store it; retry later");
+                    throw overloaded();
                 }
                 senders.put(name, sender);
                 sender.heldBytes += more;

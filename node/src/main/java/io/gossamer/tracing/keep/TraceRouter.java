@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class TraceRouter {
     /** An entry younger than this may still lack holders. */
-    public static final long SETTLE_MILLIS = 30_000;
+    public static final long SETTLE_MILLIS = 10_000;
 
     private static final int ENTRIES_MAX = 200_000;
     private static final int QUEUED_MAX = 200_000;

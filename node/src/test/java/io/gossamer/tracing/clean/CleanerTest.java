@@ -1,0 +1,207 @@
+package io.gossamer.tracing.clean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.Ids;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.TraceId;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.ArrayValue;
+import io.opentelemetry.proto.common.v1.InstrumentationScope;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.common.v1.KeyValueList;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.metrics.v1.Exemplar;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import io.opentelemetry.proto.resource.v1.Resource;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CleanerTest implements Cleaner.Listener {
+    private static final long NOW = 1_800_000_000_000_000_000L;
+
+    private final List<String> reports = new ArrayList<>();
+    private Cleaner cleaner = new Cleaner(RedactionRules.DEFAULT, List.of());
+
+    @Override
+    public void repaired(String service, String reason) {
+        reports.add(service + " " + reason);
+    }
+
+    @Override
+    public void rejected(String service, String reason) {
+        reports.add(service + " rejected " + reason);
+    }
+
+    private static Span.Builder span() {
+        return Span.newBuilder()
+                .setTraceId(new TraceId(1, 2).bytes())
+                .setSpanId(Ids.toBytes(3))
+                .setStartTimeUnixNano(NOW)
+                .setEndTimeUnixNano(NOW + 5);
+    }
+
+    private Span clean(Span.Builder span) {
+        return cleaner.spans(List.of(new SpanRecord(Origin.of("web"), span.build())), NOW, this).stream()
+                .map(SpanRecord::span)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Test
+    void credentialsInTextAreMasked() {
+        Redactor redactor = new Redactor(RedactionRules.DEFAULT);
+        for (String text : List.of(
+                "postgres://«app:p@ss»@db/shop",
+                "redis://«:pw»@cache",
+                "/cb?access_token=«a.b»&page=2",
+                "https://h/o?X-Amz-Signature=«f0»&sig=«a»",
+                "Server=db;Pwd=«x»;Uid=u",
+                "{\"password\": \"«two \\\" words»\",\"n\":1}",
+                "Authorization: «Basic dTpw»\nHost: h",
+                "got Bearer «abc123def456»",
+                "-Ddb.password=«$ecret» -Xmx1g",
+                "UPDATE u SET password = '«a b»'",
+                "x-api-key: «k1»",
+                "«eyJhbGciOiJIUzI1.eyJzdWIiOiIxMjM0.c2ln»",
+                "authorization=«Basic» «dXNlcjpwYXNz»")) {
+            assertThat(redactor.redact(text.replaceAll("[«»]", ""))).isEqualTo(text.replaceAll("«.*?»", "REDACTED"));
+        }
+        for (String text : List.of(
+                "Unexpected token: }",
+                "WHERE password = ? AND token=$1",
+                "http://h:80/@me?max_tokens=5",
+                "Bearer authentication failed",
+                "http://h:80?to=a@b.example",
+                "cache key=7")) {
+            assertThat(redactor.redact(text)).isEqualTo(text);
+        }
+    }
+
+    @Test
+    void noPartOfARecordKeepsACredential() {
+        KeyValue secret = Attributes.of("http.request.header.Authorization", "hunter2");
+        AnyValue nested = AnyValue.newBuilder()
+                .setKvlistValue(KeyValueList.newBuilder().addValues(secret))
+                .build();
+        AnyValue arguments = AnyValue.newBuilder()
+                .setArrayValue(ArrayValue.newBuilder()
+                        .addValues(AnyValue.newBuilder().setStringValue("--password"))
+                        .addValues(secret.getValue()))
+                .build();
+        Origin origin = new Origin(
+                Resource.newBuilder()
+                        .addAttributes(Attributes.of("process.command_args", arguments))
+                        .build(),
+                "",
+                InstrumentationScope.newBuilder().addAttributes(secret).build(),
+                "");
+        Span span = span().setName("GET /?token=hunter2")
+                .addAttributes(Attributes.of("body", nested))
+                .addAttributes(Attributes.of("time_to_first_token", 4711))
+                .setStatus(Status.newBuilder().setMessage("secret=hunter2"))
+                .addEvents(Span.Event.newBuilder().addAttributes(secret))
+                .addLinks(Span.Link.newBuilder().addAttributes(secret))
+                .build();
+        NumberDataPoint point = NumberDataPoint.newBuilder()
+                .addAttributes(secret)
+                .addExemplars(Exemplar.newBuilder().addFilteredAttributes(secret))
+                .build();
+
+        assertThat(Otlp.resourceSpans(cleaner.spans(List.of(new SpanRecord(origin, span)), NOW, this))
+                        .toString())
+                .contains("4711", "unknown_service")
+                .doesNotContain("hunter2");
+        assertThat(cleaner.logs(
+                                List.of(new LogEntry(
+                                        origin,
+                                        LogRecord.newBuilder()
+                                                .setBody(nested)
+                                                .addAttributes(secret)
+                                                .build())),
+                                NOW,
+                                this)
+                        .toString())
+                .contains("REDACTED")
+                .doesNotContain("hunter2");
+        assertThat(cleaner.metrics(List.of(new MetricSample(origin, Metric.getDefaultInstance(), point)), NOW, this)
+                        .toString())
+                .contains("REDACTED")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void rulesMaskAndDrop() {
+        cleaner = new Cleaner(
+                new RedactionRules(false, List.of("user.*"), List.of("db.statement"), List.of("\\d{16}")), List.of());
+        Span span = clean(span().addAttributes(Attributes.of("User.id", 7))
+                .addAttributes(Attributes.of("db.statement", "x"))
+                .addAttributes(Attributes.of("token", "card 4111111111111111")));
+        assertThat(Attributes.toMap(span.getAttributesList()))
+                .isEqualTo(Map.of("User.id", "REDACTED", "token", "card REDACTED"));
+    }
+
+    @Test
+    void idsAndTimesAreRepairedOrRejected() {
+        assertThat(clean(span())).isEqualTo(span().build());
+        assertThat(clean(span().setTraceId(Ids.toBytes(2))).getTraceId()).isEqualTo(new TraceId(0, 2).bytes());
+        assertThat(clean(span().setParentSpanId(Ids.toBytes(3))).getParentSpanId())
+                .isEmpty();
+        assertThat(clean(span().setEndTimeUnixNano(NOW - 1)).getEndTimeUnixNano())
+                .isEqualTo(NOW);
+        assertThat(clean(span().setStartTimeUnixNano(NOW / 1_000_000).setEndTimeUnixNano(NOW / 1_000_000 + 2))
+                        .getEndTimeUnixNano())
+                .isEqualTo(NOW + 2_000_000);
+        assertThat(clean(span().setTraceId(new TraceId(0, 0).bytes()))).isNull();
+        assertThat(clean(span().setStartTimeUnixNano(-1))).isNull();
+        clean(span().setName("caf" + (char) 0xfffd));
+        assertThat(reports)
+                .containsExactly(
+                        "web short_id",
+                        "web invalid_parent",
+                        "web invalid_duration",
+                        "web time_unit",
+                        "web rejected invalid_id",
+                        "web rejected invalid_time",
+                        "web invalid_utf8");
+    }
+
+    @Test
+    void truncationIsMarkedAndSplitsNoCharacter() {
+        Span span = clean(span().addAttributes(Attributes.of("long", "😀".repeat(40_000)))
+                .addAllEvents(Collections.nCopies(Scrubber.ITEMS_MAX + 3, Span.Event.getDefaultInstance())));
+        assertThat(Attributes.toMap(span.getAttributesList()))
+                .isEqualTo(Map.of("long", "😀".repeat(32_767) + "…", Attributes.TRUNCATED, "true"));
+        assertThat(span.getDroppedEventsCount()).isEqualTo(3);
+    }
+
+    @Test
+    void pluginsFilterEnrichAndFailSafely() {
+        cleaner = new Cleaner(RedactionRules.DEFAULT, List.of((span, report) -> switch (span.span()
+                .getName()) {
+            case "health" -> null;
+            case "bug" -> throw new IllegalStateException("expected by the test");
+            default ->
+                new SpanRecord(
+                        span.origin(),
+                        span.span().toBuilder()
+                                .addAttributes(Attributes.of("password", "x"))
+                                .build());
+        }));
+        assertThat(clean(span().setName("health"))).isNull();
+        assertThat(clean(span().setName("bug"))).isNull();
+        assertThat(clean(span()).getAttributesList()).containsExactly(Attributes.of("password", "REDACTED"));
+        assertThat(reports).containsExactly("web rejected filtered", "web rejected processor_failed", "web redacted");
+    }
+}
