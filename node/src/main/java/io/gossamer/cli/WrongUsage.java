@@ -45,11 +45,11 @@ final class WrongUsage implements IParameterExceptionHandler {
         String word = unknown.get(0);
         if (word.startsWith("-")) {
             String name = word.replaceFirst("=.*", "");
-            return "there is no option '" + name + "'" + Nearest.hint(name, options(command));
+            return "unknown option '" + name + "'" + Nearest.hint(name, options(command));
         }
         return command.getSubcommands().isEmpty()
-                ? "one word too many: '" + word + "'"
-                : "there is no verb '" + word + "'" + Nearest.hint(word, verbs(command));
+                ? "unexpected argument '" + word + "'"
+                : "unknown command '" + word + "'" + Nearest.hint(word, verbs(command));
     }
 
     /** Long names: of one letter nobody can tell which other letter was meant. */

@@ -95,12 +95,12 @@ class HostVerbsTest {
     @Test
     void configCheckSaysThatAllIsRightOrEveryProblem() throws Exception {
         Path good = config("node:\n  name: n1\n");
-        assertThat(run("config", "check", "--config", good.toString()).out()).contains("the configuration is right");
+        assertThat(run("config", "check", "--config", good.toString()).out()).contains("the configuration is valid");
         Path bad = config("node:\n  nmae: n1\nprobe:\n  period: soon\n");
         RecordingTerminal terminal = run("config", "check", "--config", bad.toString());
         assertThat(terminal.code()).isEqualTo(6);
         assertThat(terminal.err())
-                .contains(":2", ":4", "soon", "`gossamer config check " + bad + "` tells whether they are mended");
+                .contains(":2", ":4", "soon", "`gossamer config check " + bad + "` validates your changes");
     }
 
     @Test
@@ -133,7 +133,7 @@ class HostVerbsTest {
                 .isZero();
         RecordingTerminal gone = run("identity", "show", "--data-dir", data.toString());
         assertThat(gone.code()).isEqualTo(1);
-        assertThat(gone.err()).contains("made at the first start");
+        assertThat(gone.err()).contains("created at the first start");
     }
 
     @Test

@@ -65,7 +65,7 @@ class MainTest {
         int shown = terminal.out().length();
         server.answer("Members", ExampleMesh.members());
         await().until(() -> terminal.out().length() > shown);
-        assertThat(terminal.err()).containsOnlyOnce("it starts").containsOnlyOnce("waiting until it answers");
+        assertThat(terminal.err()).containsOnlyOnce("it starts").containsOnlyOnce("waiting for the daemon");
         watching.interrupt();
         watching.join();
     }
@@ -92,7 +92,7 @@ class MainTest {
         terminal.run("membrs");
         assertThat(terminal.code()).isEqualTo(2);
         assertThat(terminal.err()).isEqualTo("""
-                        gossamer: there is no verb 'membrs' (did you mean 'members'?)
+                        gossamer: unknown command 'membrs' (did you mean 'members'?)
                         Try `gossamer --help`.
                         """);
     }
@@ -102,13 +102,13 @@ class MainTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "links --form n1|there is no option '--form' (did you mean '--from'?)",
-                "links --form=n1|there is no option '--form' (did you mean '--from'?)",
-                "alerts silense rule=link_loss|there is no verb 'silense' (did you mean 'silence'?)",
-                "alerts silence --because x|there is no option '--because'",
-                "raft recover --gon a|there is no option '--gon' (did you mean '--gone'?)",
-                "members --no-colour|there is no option '--no-colour' (did you mean '--no-color'?)",
-                "members -z|there is no option '-z'"
+                "links --form n1|unknown option '--form' (did you mean '--from'?)",
+                "links --form=n1|unknown option '--form' (did you mean '--from'?)",
+                "alerts silense rule=link_loss|unknown command 'silense' (did you mean 'silence'?)",
+                "alerts silence --because x|unknown option '--because'",
+                "raft recover --gon a|unknown option '--gon' (did you mean '--gone'?)",
+                "members --no-colour|unknown option '--no-colour' (did you mean '--no-color'?)",
+                "members -z|unknown option '-z'"
             })
     void aMisspeltWordOfAnyVerbComesWithTheNearestInTheSameLine(String words, String said) {
         terminal.run(words.split(" "));
@@ -120,7 +120,7 @@ class MainTest {
     void helpNamesEveryExitCode() {
         terminal.run("--help");
         assertThat(terminal.code()).isZero();
-        assertThat(terminal.out()).contains("Exit codes:").contains("3  no daemon answers");
+        assertThat(terminal.out()).contains("Exit codes:").contains("3  daemon unreachable");
     }
 
     @Test
@@ -144,10 +144,10 @@ class MainTest {
 
     @Test
     void aWordThatResemblesNothingGetsNoProposal() {
-        terminal.run("bogus");
-        assertThat(terminal.err()).isEqualTo("gossamer: there is no verb 'bogus'\nTry `gossamer --help`.\n");
+        terminal.run("xyzzy");
+        assertThat(terminal.err()).isEqualTo("gossamer: unknown command 'xyzzy'\nTry `gossamer --help`.\n");
         assertThat(new RecordingTerminal().run("members", "extra").err())
-                .startsWith("gossamer: one word too many: 'extra'\n");
+                .startsWith("gossamer: unexpected argument 'extra'\n");
     }
 
     @Test
@@ -238,7 +238,7 @@ class MainTest {
         assertThat(new RecordingTerminal()
                         .run("path", "n1", "n2", "--at", server.at())
                         .out())
-                .endsWith("10.0.0.2 refuses: a router without a way on, or a firewall\n");
+                .endsWith("10.0.0.2 rejects the packets: no route, or a firewall\n");
     }
 
     @Test

@@ -56,3 +56,4 @@ ports:
 address: "10.0.0.1"
 complete: true
 dataDir: "/var/lib/gossamer"
+securityWarnings: []

@@ -16,20 +16,25 @@ import picocli.CommandLine.Parameters;
 
 /** {@code drain}: maintenance, watched but not alerted on. */
 @TopLevel(TopLevel.Group.ALERTING)
-@Command(name = "drain", description = "Maintenance: watch a node without alerting on it or its links, for a time.")
+@Command(
+        name = "drain",
+        description = {
+            "Suppress alerts for a node and its links during maintenance.",
+            "Example: gossamer drain db1 --for 2h"
+        })
 public final class DrainVerb extends ChangeVerb<ChangeReply> {
     @Parameters(
             arity = "0..1",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "A name, or the start of an id (default: the node asked).")
+            description = "Node name or id prefix (default: the connected node).")
     String node;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "How long, such as 30m or 2h.")
+            description = "Duration, such as 30m or 2h.")
     Duration time;
 
     @Option(names = "--end", description = "End the maintenance now.")
@@ -38,7 +43,7 @@ public final class DrainVerb extends ChangeVerb<ChangeReply> {
     @Override
     protected ChangeReply change(MeshClient mesh) {
         if (end == (time != null)) {
-            throw new CommandException(ExitCode.USAGE, "drain wants either --for TIME, such as --for 1h, or --end");
+            throw new CommandException(ExitCode.USAGE, "drain requires either --for TIME, such as --for 1h, or --end");
         }
         OptionRange.check("--for", time, "1s", "366d");
         DrainRequest request = DrainRequest.newBuilder()

@@ -13,14 +13,17 @@ import picocli.CommandLine.Parameters;
 @TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "forget",
-        description = "Take a node that is unreachable or dead off the list for good; its alert resolves.")
+        description = {
+            "Permanently remove an unreachable or dead node. Its alert resolves.",
+            "Example: gossamer forget db1"
+        })
 public final class ForgetVerb extends ChangeVerb<ChangeReply> {
-    @Parameters(paramLabel = "NODE", description = "A name, or the start of an id.")
+    @Parameters(paramLabel = "NODE", description = "Node name or id prefix.")
     String node;
 
     @Option(
             names = "--yes",
-            description = "It is gone for good, and I have looked: for a daemon that hears nobody, and so cannot tell.")
+            description = "Confirm that the node is permanently gone. Required if this daemon can reach no other node.")
     boolean confirmed;
 
     @Override

@@ -7,6 +7,7 @@ import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.proto.JoinReply;
 import io.gossamer.proto.JoinRequest;
 import io.gossamer.proto.SeedOutcome;
+import io.gossamer.text.Escape;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -16,12 +17,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "join",
         description = {
-            "Let a running node call others, now and until one answers.",
-            "To have it do so at every start, put them under network.join in its configuration.",
-            "Exit code 1: none was reached yet."
+            "Connect a running node to a mesh. It retries until a seed responds.",
+            "To join at every start, list the seeds under network.join.",
+            "Exit code 1: no seed has been reached yet.",
+            "Example: gossamer join host1 host2:7401"
         })
 public final class JoinVerb extends ChangeVerb<JoinReply> {
-    @Parameters(arity = "1..*", paramLabel = "HOST[:PORT]", description = "Nodes of the mesh, with their gossip port.")
+    @Parameters(arity = "1..*", paramLabel = "HOST[:PORT]", description = "Seed nodes, with their gossip port.")
     List<String> seeds;
 
     @Override
@@ -37,7 +39,7 @@ public final class JoinVerb extends ChangeVerb<JoinReply> {
     }
 
     private static String line(SeedOutcome outcome) {
-        return (outcome.getReached() ? "● " : "✗ ") + outcome.getSeed() + ": " + outcome.getText();
+        return (outcome.getReached() ? "● " : "✗ ") + outcome.getSeed() + ": " + Escape.line(outcome.getText());
     }
 
     @Override

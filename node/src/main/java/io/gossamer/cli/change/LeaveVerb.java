@@ -12,8 +12,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "leave",
         description = {
-            "Let the node asked leave the mesh for good and stop; nobody is alerted, and the others forget it.",
-            "To stop it for a while, stop the process: that is not leaving."
+            "Permanently remove this node from the mesh and stop it. No alert is raised.",
+            "For a temporary shutdown, stop the process instead.",
+            "Example: gossamer leave"
         })
 public final class LeaveVerb extends ChangeVerb<ChangeReply> {
     @Override

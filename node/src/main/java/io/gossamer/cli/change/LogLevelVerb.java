@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log-level",
         description = {
-            "Change what the node asked logs, until it restarts.",
+            "Change a node's log level until it restarts.",
             "Example: gossamer log-level debug io.gossamer.consensus"
         })
 public final class LogLevelVerb extends ChangeVerb<ChangeReply> {
@@ -36,7 +36,7 @@ public final class LogLevelVerb extends ChangeVerb<ChangeReply> {
             arity = "0..1",
             paramLabel = "LOGGER",
             defaultValue = "",
-            description = "A package or class (default: all that have no level of their own).")
+            description = "Package or class (default: the root logger).")
     String logger;
 
     @Override

@@ -11,7 +11,10 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "reload",
-        description = "Let the node asked read its configuration again, as SIGHUP does; it says what needs a restart.")
+        description = {
+            "Reload the configuration, as SIGHUP does. Lists changes that need a restart.",
+            "Example: gossamer reload"
+        })
 public final class ReloadVerb extends ChangeVerb<ChangeReply> {
     @Override
     protected ChangeReply change(MeshClient mesh) {

@@ -26,6 +26,7 @@ import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.security.ProbeTrust;
 import io.gossamer.security.SecurityConfig;
+import io.gossamer.text.Escape;
 import io.gossamer.wire.stamp.StampKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,8 +43,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Check this host, and with HOST whether it and this one can talk: ports both ways, clocks, disk, names.",
-            "Each line has a hint where something is wrong. Exit code 1: a check failed."
+            "Check this host's setup and its connectivity to another. Covers ports in both directions, clocks, disk and names.",
+            "Each problem comes with a suggested fix. Exit code 1: a check failed.",
+            "Example: gossamer check host2"
         })
 public final class CheckVerb extends Verb {
     @Mixin
@@ -136,7 +138,7 @@ public final class CheckVerb extends Verb {
             results.add(CheckResult.fail(
                     "config",
                     wrong.problems().get(0),
-                    "`gossamer config check" + from.map(path -> " " + path).orElse("") + "` tells all of it"));
+                    "`gossamer config check" + from.map(path -> " " + path).orElse("") + "` lists every problem"));
             return Optional.empty();
         }
     }
@@ -148,14 +150,14 @@ public final class CheckVerb extends Verb {
             results.add(
                     status.getProblemsCount() == 0
                             ? CheckResult.ok("daemon", text)
-                            : CheckResult.warn("daemon", text, "`gossamer status` says more"));
+                            : CheckResult.warn("daemon", text, "see `gossamer status`"));
             return Optional.of(status);
         } catch (CommandException none) {
             if (none.code() == ExitCode.REFUSED) {
                 results.add(CheckResult.warn("daemon", "access refused", none.getMessage()));
                 return Optional.empty();
             }
-            results.add(CheckResult.warn("daemon", "none answers here", "start one with `gossamer agent`"));
+            results.add(CheckResult.warn("daemon", "not running on this host", "start one with `gossamer agent`"));
             return Optional.empty();
         }
     }
@@ -203,7 +205,8 @@ public final class CheckVerb extends Verb {
             String name = each.name() + " ".repeat(width - Width.of(each.name()));
             terminal()
                     .out()
-                    .println(style.paint(each.outcome().tone, each.outcome().symbol) + " " + name + "  " + each.text());
+                    .println(style.paint(each.outcome().tone, each.outcome().symbol) + " " + name + "  "
+                            + Escape.line(each.text()));
             if (!each.hint().isEmpty()) {
                 terminal().out().println(" ".repeat(width + 4) + style.paint(Style.Tone.FAINT, "→ " + each.hint()));
             }

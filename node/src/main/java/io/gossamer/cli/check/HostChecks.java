@@ -52,7 +52,9 @@ final class HostChecks {
             space(dataDir, owner.getDiskFreeBytes());
         } else {
             results.add(CheckResult.fail(
-                    "disk", dataDir + " cannot be written by the daemon", "`gossamer status` and its log say why"));
+                    "disk",
+                    dataDir + " cannot be written by the daemon",
+                    "see `gossamer status` and the daemon's log"));
         }
     }
 
@@ -62,16 +64,16 @@ final class HostChecks {
             if (own.isLoopbackAddress()) {
                 results.add(CheckResult.warn(
                         "own name",
-                        own.getHostName() + " is " + own.getHostAddress() + ", which no other host can call",
-                        "harmless if the host has one address; else set network.advertise"));
+                        own.getHostName() + " is " + own.getHostAddress() + ", which other hosts cannot reach",
+                        "harmless if the host has one address; otherwise set network.advertise"));
             } else {
                 results.add(CheckResult.ok("own name", own.getHostName() + " is " + own.getHostAddress()));
             }
         } catch (UnknownHostException unknown) {
             results.add(CheckResult.warn(
                     "own name",
-                    "this host's own name has no address",
-                    "add it to /etc/hosts or DNS; programs that log or call themselves wait for it at each start"));
+                    "this host's name does not resolve",
+                    "add it to /etc/hosts or DNS; the failing lookup slows down startup"));
         }
     }
 
@@ -80,21 +82,20 @@ final class HostChecks {
         if (now.isBefore(EPOCH) || now.isAfter(EPOCH.plus(CLOCK_AHEAD_MAX))) {
             results.add(CheckResult.fail(
                     "clock",
-                    "it says " + now,
-                    "set it and keep it set: apt-get install chrony, or timedatectl set-ntp true"));
+                    "the clock reads " + now,
+                    "enable time synchronization: apt-get install chrony, or timedatectl set-ntp true"));
             return;
         }
         boolean synchronised = Files.exists(Path.of("/run/systemd/timesync/synchronized"))
                 || Files.exists(Path.of("/run/chrony"))
                 || Files.exists(Path.of("/run/ntpd.pid"));
         if (synchronised) {
-            results.add(CheckResult.ok("clock", now + ", kept by a time service"));
+            results.add(CheckResult.ok("clock", now + ", synchronized"));
         } else {
-            results.add(
-                    CheckResult.warn(
-                            "clock",
-                            now + "; no time service seen (systemd-timesyncd, chrony, ntpd)",
-                            "nothing breaks: durations use another clock, but times in logs of two hosts will not fit together"));
+            results.add(CheckResult.warn(
+                    "clock",
+                    now + "; no time service found (systemd-timesyncd, chrony, ntpd)",
+                    "round-trip times are unaffected, but timestamps from different hosts will not line up"));
         }
     }
 
@@ -106,7 +107,9 @@ final class HostChecks {
         }
         if (existing == null || !Files.isDirectory(existing)) {
             results.add(CheckResult.fail(
-                    "disk", directory + " cannot be a directory: " + existing + " is none", "set node.data_dir"));
+                    "disk",
+                    directory + " cannot be created: " + existing + " is not a directory",
+                    "set node.data_dir"));
             return;
         }
         try {
@@ -120,8 +123,8 @@ final class HostChecks {
         } catch (IOException refused) {
             results.add(CheckResult.fail(
                     "disk",
-                    existing + " takes no file (" + refused.getClass().getSimpleName() + ")",
-                    "let the daemon's user own it, free some space, or set node.data_dir"));
+                    existing + " is not writable (" + refused.getClass().getSimpleName() + ")",
+                    "make the daemon's user its owner, free some space, or set node.data_dir"));
         }
     }
 
@@ -134,7 +137,7 @@ final class HostChecks {
                         : CheckResult.fail(
                                 "disk",
                                 text + ", and history stops below " + Units.bytes(wanted),
-                                "free some, or set node.data_dir to a larger disk"));
+                                "free some space, or set node.data_dir to a larger disk"));
     }
 
     private void ports() {
@@ -143,12 +146,12 @@ final class HostChecks {
                         + (refused.isTaken() ? "" : ": " + refused.cause().getMessage()))
                 .toList();
         if (taken.isEmpty()) {
-            results.add(CheckResult.ok("own ports", "all five are free for a daemon"));
+            results.add(CheckResult.ok("own ports", "all five are available"));
         } else {
             results.add(CheckResult.fail(
                     "own ports",
-                    "taken or forbidden: " + String.join(", ", taken),
-                    "see who holds them with `ss -lntup`, or choose others with agent --port-base"));
+                    "in use or not permitted: " + String.join(", ", taken),
+                    "find the process with `ss -lntup`, or choose other ports with agent --port-base"));
         }
     }
 }

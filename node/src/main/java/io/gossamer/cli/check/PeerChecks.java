@@ -69,7 +69,7 @@ final class PeerChecks {
             results.add(CheckResult.ok("name", peer.host() + " is " + address.getHostAddress()));
         } catch (UnknownHostException unknown) {
             results.add(
-                    CheckResult.fail("name", peer.host() + " has no address", "check the name, or give an address"));
+                    CheckResult.fail("name", peer.host() + " does not resolve", "check the name, or give an address"));
             return results;
         }
         Optional<StatusReply> theirs = daemon();
@@ -95,7 +95,8 @@ final class PeerChecks {
                             ? CheckResult.fail(
                                     "daemon",
                                     text,
-                                    "ours is of mesh " + own.get().getCluster() + ": make network.cluster the same")
+                                    "this node is in mesh " + own.get().getCluster()
+                                            + ": make network.cluster the same")
                             : CheckResult.ok("daemon", text));
             return Optional.of(theirs);
         } catch (CommandException silent) {
@@ -104,7 +105,7 @@ final class PeerChecks {
                             + "/tcp in the firewall; it must be its gRPC port, 7404 unless configured"
                     : silent.code() == ExitCode.REFUSED
                             ? "check that both hosts have the same secret"
-                            : "name its gRPC port: gossamer check HOST:PORT";
+                            : "specify its gRPC port: gossamer check HOST:PORT";
             results.add(CheckResult.fail("daemon", withoutRemedy(silent), hint));
             return Optional.empty();
         }
@@ -126,16 +127,17 @@ final class PeerChecks {
             results.add(CheckResult.ok("to " + name, text + " is open"));
         } catch (SocketTimeoutException dropped) {
             results.add(CheckResult.fail(
-                    "to " + name, text + ": no answer at all", "a firewall on the way drops it: allow " + text));
+                    "to " + name, text + ": no response", "a firewall is dropping packets: allow " + text));
         } catch (ConnectException refused) {
             results.add(
                     needed
                             ? CheckResult.fail(
                                     "to " + name, text + " is closed", "is a daemon running there, on this port?")
                             : CheckResult.warn(
-                                    "to " + name, text + " is closed", "right for a node that is no voter, else not"));
+                                    "to " + name, text + " is closed", "expected unless the node is a voter"));
         } catch (IOException failed) {
-            results.add(CheckResult.fail("to " + name, text + ": " + failed.getMessage(), "is there a route to it?"));
+            results.add(
+                    CheckResult.fail("to " + name, text + ": " + failed.getMessage(), "check the route to the host"));
         }
     }
 
@@ -147,13 +149,16 @@ final class PeerChecks {
             socket.setSoTimeout(300);
             socket.send(new DatagramPacket(new byte[] {0}, 1));
             socket.receive(new DatagramPacket(new byte[64], 64));
-            results.add(CheckResult.warn("to gossip", text + " answered a stranger", "something else listens there"));
+            results.add(CheckResult.warn(
+                    "to gossip", text + " replied to a non-member", "another program is listening on this port"));
         } catch (SocketTimeoutException silent) {
-            results.add(CheckResult.ok("to gossip", text + " is not closed (an open one does not answer strangers)"));
+            results.add(
+                    CheckResult.ok("to gossip", text + " is open or filtered (gossip does not reply to non-members)"));
         } catch (PortUnreachableException closed) {
             results.add(CheckResult.fail("to gossip", text + " is closed", "is a daemon running there, on this port?"));
         } catch (IOException failed) {
-            results.add(CheckResult.fail("to gossip", text + ": " + failed.getMessage(), "is there a route to it?"));
+            results.add(
+                    CheckResult.fail("to gossip", text + ": " + failed.getMessage(), "check the route to the host"));
         }
     }
 
@@ -170,12 +175,12 @@ final class PeerChecks {
                 results.add(
                         CheckResult.fail(
                                 "to stamp",
-                                text + ": no probe came back",
+                                text + ": no replies",
                                 "allow " + text
                                         + " both ways in the firewalls; authenticated probes also need the current secret in --config"));
                 return;
             }
-            String measured = text + ": " + result.received() + " of " + result.sent() + " probes came back, RTT "
+            String measured = text + ": " + result.received() + " of " + result.sent() + " probes answered, RTT "
                     + Units.delay(result.rttSeconds());
             results.add(
                     result.received() == result.sent()
@@ -183,7 +188,7 @@ final class PeerChecks {
                             : CheckResult.warn("to stamp", measured, "the path loses packets: `gossamer links --bad`"));
             clocks(result);
         } catch (IOException failed) {
-            results.add(CheckResult.fail("to stamp", text + ": " + failed.getMessage(), "is there a route to it?"));
+            results.add(CheckResult.fail("to stamp", text + ": " + failed.getMessage(), "check the route to the host"));
         }
     }
 
@@ -191,7 +196,7 @@ final class PeerChecks {
         double offset = result.offsetSeconds();
         String text = String.format(
                 Locale.ROOT,
-                "theirs is %s %s (± %s)",
+                "remote clock is %s %s (± %s)",
                 Units.delay(Math.abs(offset)),
                 offset >= 0 ? "ahead" : "behind",
                 Units.delay(result.rttSeconds() / 2));
@@ -199,7 +204,9 @@ final class PeerChecks {
                 Math.abs(offset) - result.rttSeconds() / 2 < OFFSET_SECONDS_WARN
                         ? CheckResult.ok("clocks", text)
                         : CheckResult.warn(
-                                "clocks", text, "times in logs and events will not fit together: let NTP set both"));
+                                "clocks",
+                                text,
+                                "timestamps in logs and events will not line up; enable NTP on both hosts"));
     }
 
     /** The way back is what their daemon measures towards ours. */
@@ -207,7 +214,7 @@ final class PeerChecks {
         if (own.isEmpty()) {
             results.add(CheckResult.warn(
                     "back",
-                    "no daemon runs here, so the way back is not known",
+                    "cannot check the reverse direction without a local daemon",
                     "start one: gossamer agent --join " + peer.host()));
             return;
         }
@@ -230,7 +237,7 @@ final class PeerChecks {
                 }
             }
         } catch (CommandException failed) {
-            results.add(CheckResult.warn("back", failed.getMessage(), "ask again"));
+            results.add(CheckResult.warn("back", failed.getMessage(), "try again"));
         }
     }
 
@@ -238,43 +245,44 @@ final class PeerChecks {
         String them = theirs.getNode().getName();
         if (seen.isEmpty()) {
             return CheckResult.fail(
-                    "back", them + " does not know our daemon", "let one of them join the other: gossamer join HOST");
+                    "back", them + " does not list this node as a member", "join them: gossamer join HOST");
         }
         String state = seen.get().getState().name().toLowerCase(Locale.ROOT);
         return seen.get().getState() == MemberState.ALIVE
                 ? CheckResult.ok(
-                        "back", them + " sees us alive at " + seen.get().getAddress())
+                        "back", them + " sees this node alive at " + seen.get().getAddress())
                 : CheckResult.fail(
                         "back",
-                        them + " sees us as " + state + " at " + seen.get().getAddress(),
-                        "if that is not our address, set network.advertise; else allow the gossip port to us");
+                        them + " sees this node as " + state + " at "
+                                + seen.get().getAddress(),
+                        "if that address is wrong, set network.advertise; otherwise allow inbound gossip");
     }
 
     /** They connect to our API port every half a minute; empty: they have not yet, or cannot tell. */
     static Optional<CheckResult> tcpBack(CheckAnswer found) {
         return switch (found.getOutcome()) {
             case CHECK_ANSWERS, CHECK_SERVES ->
-                Optional.of(CheckResult.ok("back grpc", "they connect to our gRPC port"));
+                Optional.of(CheckResult.ok("back grpc", "the peer can connect to this node's gRPC port"));
             case CHECK_HANGS ->
                 Optional.of(CheckResult.fail(
                         "back grpc",
-                        "our gRPC port takes their connections, and then is silent",
-                        "is our daemon hung?"));
+                        "this node's gRPC port accepts the peer's connections but does not respond",
+                        "check whether the local daemon is hung"));
             case CHECK_SILENT, CHECK_REFUSED, CHECK_NO_ROUTE ->
                 Optional.of(CheckResult.fail(
                         "back grpc",
-                        "they cannot connect to our gRPC port",
-                        "allow our TCP ports (7401, 7403 to 7405) from them"));
+                        "the peer cannot connect to this node's gRPC port",
+                        "allow inbound TCP (7401, 7403 to 7405) from the peer"));
             default -> Optional.empty();
         };
     }
 
     private static CheckResult link(LinkStatus link) {
-        String text = "their probes to us: "
+        String text = "inbound probes: "
                 + link.getState().name().replace("LINK_", "").toLowerCase(Locale.ROOT)
                 + (link.getReason().isEmpty() ? "" : " (" + link.getReason() + ")");
         return link.getState() == LinkState.LINK_UP
                 ? CheckResult.ok("back stamp", text)
-                : CheckResult.fail("back stamp", text, "allow our STAMP port (7402/udp) from them");
+                : CheckResult.fail("back stamp", text, "allow inbound STAMP (7402/udp) from the peer");
     }
 }

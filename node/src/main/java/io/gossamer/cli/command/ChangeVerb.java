@@ -20,7 +20,7 @@ public abstract class ChangeVerb<R extends Message> extends Verb {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "table (a sentence), json, yaml or csv.")
+            description = "table, json, yaml or csv (default: table).")
     OutputFormat format;
 
     protected abstract R change(MeshClient mesh);

@@ -10,12 +10,10 @@ public final class OutputOptions {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "${COMPLETION-CANDIDATES} (default: table). json is what /api/v1 answers.")
+            description = "${COMPLETION-CANDIDATES} (default: table). json matches /api/v1.")
     OutputFormat format;
 
-    @Option(
-            names = "--no-color",
-            description = "No colour, as with $NO_COLOR; there is none outside a terminal anyway.")
+    @Option(names = "--no-color", description = "Disable colour, like $NO_COLOR. Colour is used only in a terminal.")
     boolean noColour;
 
     public OutputFormat format() {

@@ -29,7 +29,7 @@ public abstract class ReadVerb<R extends Message> extends Verb {
             fallbackValue = "2s",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Print again and again, every 2s unless a time is given.")
+            description = "Refresh at this interval (default: 2s).")
     Duration watch;
 
     protected abstract R fetch(MeshClient mesh);
@@ -71,7 +71,7 @@ public abstract class ReadVerb<R extends Message> extends Verb {
                 }
                 if (!isTold) {
                     terminal().err().println("gossamer: " + silent.getMessage());
-                    terminal().err().println("gossamer: waiting until it answers; Ctrl-C ends it");
+                    terminal().err().println("gossamer: waiting for the daemon; press Ctrl-C to stop");
                 }
             }
             pause();

@@ -9,7 +9,7 @@ public abstract class Verb implements Callable<Integer> {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "Show this help and end.")
+            description = "Show this help and exit.")
     boolean helpWanted;
 
     private Terminal terminal;

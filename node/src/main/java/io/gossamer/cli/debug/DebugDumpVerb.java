@@ -11,8 +11,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "dump",
         description = {
-            "Write what this node's membership was told lately into a file, from which it can be run again.",
-            "Only the node's own user can read the file; it holds names, addresses and tags of members, and no key."
+            "Save this node's recent membership inputs to a file for replay.",
+            "Only the daemon's user can read the file. It contains member names, addresses and tags, but no keys.",
+            "Example: gossamer debug dump"
         })
 public final class DebugDumpVerb extends ChangeVerb<DebugDumpReply> {
     @Override
@@ -22,7 +23,7 @@ public final class DebugDumpVerb extends ChangeVerb<DebugDumpReply> {
 
     @Override
     protected String sentence(DebugDumpReply reply) {
-        return reply.getPath() + ": " + reply.getInputs() + " inputs of the last " + Units.age(reply.getSpanSeconds())
+        return reply.getPath() + ": " + reply.getInputs() + " inputs from the last " + Units.age(reply.getSpanSeconds())
                 + ", " + Units.bytes(reply.getBytes());
     }
 }

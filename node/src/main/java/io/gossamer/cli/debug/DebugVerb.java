@@ -10,11 +10,11 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "debug",
-        description = "For those who look for a fault in Gossamer itself.",
+        description = {"Collect data for debugging Gossamer itself.", "Example: gossamer debug dump"},
         subcommands = DebugDumpVerb.class)
 public final class DebugVerb extends Verb {
     @Override
     protected ExitCode run() {
-        throw new CommandException(ExitCode.USAGE, "debug what? gossamer debug dump");
+        throw new CommandException(ExitCode.USAGE, "debug requires a subcommand: gossamer debug dump");
     }
 }

@@ -2,14 +2,14 @@ package io.gossamer.cli.exit;
 
 /** Every exit code of the command line, once; the help footer is made from it. */
 public enum ExitCode {
-    OK(0, "done, or the answer is yes"),
-    NO(1, "the answer is no: not healthy, a check failed, nothing of that name"),
-    USAGE(2, "the command line is wrong"),
-    NO_DAEMON(3, "no daemon answers at that address, or nobody leads its mesh"),
-    REFUSED(4, "the daemon refused"),
-    TIMED_OUT(5, "not answered, or not reached, in time"),
-    NOT_STARTED(6, "wrong configuration, or the daemon could not start"),
-    FAILED(7, "anything else; the message says what");
+    OK(0, "success"),
+    NO(1, "negative result: unhealthy, check failed or not found"),
+    USAGE(2, "invalid command line or input"),
+    NO_DAEMON(3, "daemon unreachable, or the mesh has no leader"),
+    REFUSED(4, "request rejected by the daemon"),
+    TIMED_OUT(5, "timed out"),
+    NOT_STARTED(6, "invalid configuration, or the daemon failed to start"),
+    FAILED(7, "any other error");
 
     private final int code;
     private final String meaning;

@@ -18,15 +18,16 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "agent",
         description = {
-            "Run the daemon of this host, in the foreground.",
+            "Run the daemon in the foreground.",
             "",
             "On the first host:   gossamer agent",
             "On the others:       gossamer agent --join HOST[:PORT]",
             "",
-            "SIGTERM stops it and is not leaving: the others show it as stopped and expect it back.",
-            "`gossamer leave` leaves for good. SIGHUP reads the configuration again.",
-            "Flags go over the environment (GOSSAMER_NETWORK__PORTS__HTTP), that over the file.",
-            ""
+            "SIGTERM stops the node; the mesh marks it stopped and expects it to return.",
+            "`gossamer leave` removes it permanently. SIGHUP reloads the configuration.",
+            "Flags override environment variables (GOSSAMER_NETWORK__PORTS__HTTP), which override the file.",
+            "",
+            "Example: gossamer agent --join host1 --zone eu/fra"
         })
 public final class AgentVerb extends Verb {
     @Mixin

@@ -16,7 +16,8 @@ import picocli.CommandLine.Command;
         description = {
             "Print the completion script for bash and zsh.",
             "bash: source <(gossamer completion)",
-            "zsh:  autoload -U +X bashcompinit && bashcompinit; source <(gossamer completion)"
+            "zsh:  autoload -U +X bashcompinit && bashcompinit; source <(gossamer completion)",
+            "Example: gossamer completion > ~/.gossamer-completion.bash"
         })
 public final class CompletionVerb extends Verb implements NeedsAllVerbs {
     private Supplier<CommandLine> everything;

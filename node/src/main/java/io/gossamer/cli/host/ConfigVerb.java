@@ -15,6 +15,7 @@ import io.gossamer.cli.output.Json;
 import io.gossamer.cli.output.OutputFormat;
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.LoadedConfig;
+import io.gossamer.text.Escape;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +29,21 @@ import picocli.CommandLine.Parameters;
 @TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "config",
-        description = "Check the configuration of this host, or show what is in force.",
+        description = {"Validate or show this host's configuration.", "Example: gossamer config check"},
         subcommands = {ConfigVerb.Check.class, ConfigVerb.Dump.class})
 public final class ConfigVerb extends Verb {
     @Override
     protected ExitCode run() {
-        throw new CommandException(ExitCode.USAGE, "config wants `check` or `dump`; see `gossamer config --help`");
+        throw new CommandException(ExitCode.USAGE, "config requires `check` or `dump`; see `gossamer config --help`");
     }
 
     /** {@code config check}: every problem, each with its place. */
     @Command(
             name = "check",
-            description =
-                    "Say every problem of the configuration, each with file and line. Exit code 6: there are some.")
+            description = {
+                "Validate the configuration and list every problem with its line. Exit code 6: invalid.",
+                "Example: gossamer config check /etc/gossamer/gossamer.yaml"
+            })
     public static final class Check extends Verb {
         @Mixin
         SettingOptions settings;
@@ -58,9 +61,9 @@ public final class ConfigVerb extends Verb {
             try {
                 LoadedConfig loaded = settings.load(terminal());
                 if (!print(source, List.of(), loaded.warnings())) {
-                    loaded.warnings().forEach(warning -> terminal().out().println("! " + warning));
+                    loaded.warnings().forEach(warning -> terminal().out().println("WARNING: " + Escape.line(warning)));
                     String from = source.map(Path::toString).orElse("no file: defaults, environment and flags");
-                    terminal().out().println("the configuration is right (" + from + ")");
+                    terminal().out().println("the configuration is valid (" + from + ")");
                 }
                 return ExitCode.OK;
             } catch (CommandException wrong) {
@@ -82,7 +85,12 @@ public final class ConfigVerb extends Verb {
     }
 
     /** {@code config dump}: the configuration in force, as YAML that can be loaded again, or as a list for programs. */
-    @Command(name = "dump", description = "Print the configuration in force, each value with where it comes from.")
+    @Command(
+            name = "dump",
+            description = {
+                "Print the effective configuration and the source of each value.",
+                "Example: gossamer config dump --set probe.period=2s"
+            })
     public static final class Dump extends Verb {
         @Mixin
         SettingOptions settings;
@@ -91,7 +99,7 @@ public final class ConfigVerb extends Verb {
                 names = {"-o", "--output"},
                 paramLabel = "FORMAT",
                 defaultValue = "yaml",
-                description = "yaml, which is a configuration again, or json or csv (default: yaml).")
+                description = "yaml (loadable, except for masked secrets), json or csv (default: yaml).")
         OutputFormat format;
 
         @Override

@@ -25,16 +25,22 @@ import picocli.CommandLine.Option;
 @TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "identity",
-        description = "Show who this host is in the mesh, or make it somebody new.",
+        description = {"Show or reset this node's identity.", "Example: gossamer identity show"},
         subcommands = {IdentityVerb.Show.class, IdentityVerb.Reset.class})
 public final class IdentityVerb extends Verb {
     @Override
     protected ExitCode run() {
-        throw new CommandException(ExitCode.USAGE, "identity wants `show` or `reset`; see `gossamer identity --help`");
+        throw new CommandException(
+                ExitCode.USAGE, "identity requires `show` or `reset`; see `gossamer identity --help`");
     }
 
     /** {@code identity show}: id and public key; works beside a running daemon. */
-    @Command(name = "show", description = "Show the node id and the public key in the data directory.")
+    @Command(
+            name = "show",
+            description = {
+                "Show the node id and the public key in the data directory.",
+                "Example: gossamer identity show --data-dir /var/lib/gossamer"
+            })
     public static final class Show extends Verb {
         private static final Pattern PUBLIC_KEY =
                 Pattern.compile("-----BEGIN PUBLIC KEY-----([A-Za-z0-9+/=\\s]+)-----END PUBLIC KEY-----");
@@ -71,7 +77,7 @@ public final class IdentityVerb extends Verb {
             if (!document.print(format, out)) {
                 out.println("node id     " + id);
                 out.println("public key  " + publicKey);
-                out.println("kept in     " + file);
+                out.println("stored in   " + file);
             }
         }
 
@@ -79,7 +85,8 @@ public final class IdentityVerb extends Verb {
             if (!Files.exists(file)) {
                 throw new CommandException(
                         ExitCode.NO,
-                        "no identity at " + file + ": it is made at the first start; --data-dir or --name says where");
+                        "no identity at " + file
+                                + ": it is created at the first start; use --data-dir or --name to look elsewhere");
             }
             try {
                 Matcher pem = PUBLIC_KEY.matcher(Files.readString(file));
@@ -91,10 +98,10 @@ public final class IdentityVerb extends Verb {
                 }
             } catch (IOException unreadable) {
                 throw new CommandException(
-                        ExitCode.REFUSED, file + " cannot be read: only its owner may; use that user", unreadable);
+                        ExitCode.REFUSED, file + " cannot be read; run this command as its owner", unreadable);
             }
             throw new CommandException(
-                    ExitCode.FAILED, file + " is damaged: put it back from a backup, or `gossamer identity reset`");
+                    ExitCode.FAILED, file + " is damaged: restore it from a backup, or run `gossamer identity reset`");
         }
     }
 
@@ -102,14 +109,15 @@ public final class IdentityVerb extends Verb {
     @Command(
             name = "reset",
             description = {
-                "Make this host somebody new at its next start: for a disk that was copied from another host.",
-                "The old identity is moved aside, not deleted; history stays. The daemon must not run."
+                "Give this node a new identity at its next start, for example after cloning a disk.",
+                "The old identity is archived and history is kept. Stop the daemon first.",
+                "Example: gossamer identity reset --yes"
             })
     public static final class Reset extends Verb {
         @Mixin
         SettingOptions settings;
 
-        @Option(names = "--yes", description = "Yes, this host shall forget who it was.")
+        @Option(names = "--yes", description = "Confirm the reset.")
         boolean confirmed;
 
         @Override
@@ -118,12 +126,12 @@ public final class IdentityVerb extends Verb {
             if (!confirmed) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "this makes a new node of " + directory + ", and the old one stays on the others' lists until "
-                                + "`gossamer forget`: say --yes");
+                        "this replaces the identity in " + directory
+                                + "; the old node stays listed until `gossamer forget`. Confirm with --yes");
             }
             try {
                 Path aside = IdentityReset.reset(directory, terminal().now().get());
-                terminal().out().println("done: the next start makes a new identity; the old one is in " + aside);
+                terminal().out().println("the next start will create a new identity; the old one is in " + aside);
                 return ExitCode.OK;
             } catch (DataDirectoryException refused) {
                 throw new CommandException(ExitCode.REFUSED, refused.getMessage(), refused);

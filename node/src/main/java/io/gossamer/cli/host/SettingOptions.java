@@ -22,16 +22,15 @@ public final class SettingOptions {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The configuration (default: $GOSSAMER_CONFIG, ~/.config/gossamer/gossamer.yaml or "
-                    + "/etc/gossamer/gossamer.yaml, if there is one).")
+            description =
+                    "Configuration file (default: $GOSSAMER_CONFIG, ~/.config/gossamer/gossamer.yaml or /etc/gossamer/gossamer.yaml, if present).")
     Path file;
 
     @Option(
             names = "--join",
             split = ",",
             paramLabel = "HOST[:PORT]",
-            description =
-                    "Nodes of the mesh to call first; may be repeated. Without any this node starts a mesh of one.")
+            description = "Seed nodes; repeatable. Without any, this node starts a new mesh.")
     List<String> join = new ArrayList<>();
 
     @Option(
@@ -40,13 +39,16 @@ public final class SettingOptions {
             description = "This node's name, unique in the mesh (default: the host's name).")
     String name;
 
-    @Option(names = "--zone", paramLabel = "REGION/SITE/RACK", description = "Where it is; as many levels as you have.")
+    @Option(
+            names = "--zone",
+            paramLabel = "REGION/SITE/RACK",
+            description = "This node's location, one to three levels.")
     String zone;
 
-    @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "A tag of this node; may be repeated.")
+    @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "Tag for this node; repeatable.")
     Map<String, String> tags = new LinkedHashMap<>();
 
-    @Option(names = "--data-dir", paramLabel = "DIR", description = "Where it keeps its identity and history.")
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "Directory for identity and history.")
     String dataDir;
 
     @Option(names = "--bind", paramLabel = "ADDRESS", description = "Listen on this address only (default: all).")
@@ -55,28 +57,32 @@ public final class SettingOptions {
     @Option(
             names = "--advertise",
             paramLabel = "ADDRESS",
-            description = "What others are told to call (default: found out).")
+            description = "Address that other nodes connect to (default: detected).")
     String advertise;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The mesh's name; other meshes are refused.")
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "Mesh name; nodes with a different one are rejected.")
     String cluster;
 
     @Option(
             names = "--port-base",
             paramLabel = "PORT",
-            description = "Five ports from here on: gossip, STAMP, Raft, gRPC, HTTP (default: 7401).")
+            description = "First of five consecutive ports: gossip, STAMP, Raft, gRPC, HTTP (default: 7401).")
     Integer portBase;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Any key of the configuration, such as probe.period=2s; may be repeated.")
+            description = "Set any configuration key, such as probe.period=2s; repeatable.")
     Map<String, String> settings = new LinkedHashMap<>();
 
     /** A file that was named without its flag; null leaves all as it is. */
     void from(Path named) {
         if (named != null && file != null) {
-            throw new CommandException(ExitCode.USAGE, "two files: --config " + file + " and " + named);
+            throw new CommandException(
+                    ExitCode.USAGE, "only one file is allowed, but got --config " + file + " and " + named);
         }
         file = named == null ? file : named;
     }
@@ -96,7 +102,7 @@ public final class SettingOptions {
     private static String hint(ConfigException wrong, Optional<Path> from) {
         return wrong.problems().size() > 1
                 ? "\ngossamer: " + wrong.problems().size() + " problems; `gossamer config check"
-                        + from.map(path -> " " + path).orElse("") + "` tells whether they are mended"
+                        + from.map(path -> " " + path).orElse("") + "` validates your changes"
                 : "";
     }
 
@@ -123,7 +129,8 @@ public final class SettingOptions {
         if (portBase != null) {
             if (portBase < 1 || portBase > 65_535 - SERVICES.size() + 1) {
                 throw new CommandException(
-                        ExitCode.USAGE, "--port-base: five ports from " + portBase + " on do not fit");
+                        ExitCode.USAGE,
+                        "--port-base: five ports starting at " + portBase + " do not fit in 1 to 65535");
             }
             for (int i = 0; i < SERVICES.size(); i++) {
                 flags.put("network.ports." + SERVICES.get(i), Integer.toString(portBase + i));

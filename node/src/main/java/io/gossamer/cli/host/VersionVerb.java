@@ -13,7 +13,9 @@ import picocli.CommandLine.Mixin;
 
 /** {@code version}: what this is, and which Java runs it. */
 @TopLevel(TopLevel.Group.SETUP)
-@Command(name = "version", description = "Print the version of this program and of the Java that runs it.")
+@Command(
+        name = "version",
+        description = {"Print the Gossamer and Java versions.", "Example: gossamer version"})
 public final class VersionVerb extends Verb {
     @Mixin
     OutputOptions output;

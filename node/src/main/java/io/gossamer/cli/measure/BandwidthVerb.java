@@ -19,10 +19,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bandwidth",
         description = {
-            "Show how much goes to each other node: three numbers, never one.",
-            "capacity: what the narrowest link could carry (`gossamer capacity`);",
-            "throughput: what one connection got (`gossamer throughput`); delivery rate:",
-            "what the hosts' own connections lately got, read from the kernel."
+            "Show delivery rate, capacity and throughput per peer.",
+            "capacity: the rate of the path's bottleneck (`gossamer capacity`)",
+            "throughput: the rate of one TCP test connection (`gossamer throughput`)",
+            "delivery rate: the recent rate of existing connections, read from the kernel",
+            "Example: gossamer bandwidth n1"
         })
 public final class BandwidthVerb extends ReadVerb<BandwidthReply> {
     @Parameters(
@@ -30,7 +31,7 @@ public final class BandwidthVerb extends ReadVerb<BandwidthReply> {
             arity = "0..1",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "A name or the start of an id (default: the node asked).")
+            description = "Node name or id prefix (default: the connected node).")
     String node;
 
     @Override
@@ -47,7 +48,7 @@ public final class BandwidthVerb extends ReadVerb<BandwidthReply> {
     @Override
     protected void page(BandwidthReply reply, Page page) {
         if (reply.getPeersCount() == 0) {
-            page.line("nothing is known yet: no connection to another member's host was seen, and nobody measured");
+            page.line("no data yet: no connections to other members were seen and no test has run");
         } else {
             BandwidthLines.ofPeers(reply.getNode(), reply.getPeersList(), page);
         }

@@ -20,10 +20,11 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "capacity",
         description = {
-            "Measure what the narrowest link between two nodes could carry.",
-            "By 20 trains of 40 packets, 1.1 MB; it is not what other traffic leaves of",
-            "it. ≥: as fast as the sender could, the path may carry more. TO must be",
-            "reachable at bandwidth.port, UDP. Once in 10 s a link."
+            "Measure the bottleneck capacity between two nodes.",
+            "Sends 20 trains of 40 packets (1.1 MB). The result is total, not available,",
+            "capacity; ≥ means that the sender was the limit. TO must accept UDP on",
+            "bandwidth.port. Limited to one test per link every 10 s.",
+            "Example: gossamer capacity n1 n2"
         })
 public final class CapacityVerb extends ReadVerb<CapacityReply> {
     private static final Duration WITHIN = Duration.ofSeconds(45);

@@ -25,8 +25,9 @@ import picocli.CommandLine.Parameters;
         name = "interfaces",
         description = {
             "Show a host's network interfaces: speed, rates, errors and drops.",
-            "Rates are of now, the rest since each came up. They are those of the",
-            "daemon's network namespace; in a container that is not the host's."
+            "Rates are current; counters are totals since the interface came up.",
+            "In a container, these are the container's interfaces, not the host's.",
+            "Example: gossamer interfaces n1"
         })
 public final class InterfacesVerb extends ReadVerb<InterfacesReply> {
     @Parameters(
@@ -34,7 +35,7 @@ public final class InterfacesVerb extends ReadVerb<InterfacesReply> {
             arity = "0..1",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "A name or the start of an id (default: the node asked).")
+            description = "Node name or id prefix (default: the connected node).")
     String node;
 
     @Override
@@ -66,10 +67,10 @@ public final class InterfacesVerb extends ReadVerb<InterfacesReply> {
         }
         List<String> drops = new ArrayList<>();
         if (reply.hasSoftnetDropped()) {
-            drops.add(whole(reply.getSoftnetDropped()) + " packets that no processor had room for (softnet)");
+            drops.add(whole(reply.getSoftnetDropped()) + " packets dropped by full CPU backlogs (softnet)");
         }
         if (reply.hasUdpReceiveBufferErrors()) {
-            drops.add(whole(reply.getUdpReceiveBufferErrors()) + " datagrams that no socket had room for");
+            drops.add(whole(reply.getUdpReceiveBufferErrors()) + " datagrams dropped by full socket buffers");
         }
         if (!drops.isEmpty()) {
             page.line(Tone.FAINT, "since boot: " + String.join(", ", drops));

@@ -9,7 +9,7 @@ final class LinkNodes {
             arity = "1..2",
             paramLabel = "[FROM] TO",
             hideParamSyntax = true,
-            description = "Names or starts of ids; without FROM the node asked is it.")
+            description = "Node names or id prefixes. FROM defaults to the connected node.")
     List<String> nodes;
 
     String from() {

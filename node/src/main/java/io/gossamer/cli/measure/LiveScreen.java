@@ -110,7 +110,7 @@ final class LiveScreen {
             case LOST ->
                 line.append("lost").append(!result.hasLostForward() ? "" : result.getLostForward() ? " →" : " ←");
             case LATE -> line.append("late ").append(rtt(result));
-            case DUPLICATED -> line.append("again ").append(rtt(result));
+            case DUPLICATED -> line.append("duplicate ").append(rtt(result));
             default -> line.append(rtt(result));
         }
         if (result.hasForwardOverMinSeconds() && result.hasReverseOverMinSeconds()) {

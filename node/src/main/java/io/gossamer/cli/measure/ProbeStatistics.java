@@ -116,7 +116,7 @@ final class ProbeStatistics {
             parts.add(tooLate + " answered too late");
         }
         if (unknown > 0) {
-            parts.add(unknown + " where nothing that came later tells the way");
+            parts.add(unknown + " in an unknown direction");
         }
         return ": " + String.join(", ", parts);
     }
@@ -130,7 +130,7 @@ final class ProbeStatistics {
 
     private String rttLine() {
         if (rtts.isEmpty()) {
-            return "RTT   not known: nothing came back";
+            return "RTT   unknown: no replies";
         }
         double[] sorted = sorted(rtts);
         StringBuilder line = new StringBuilder("RTT   min ")
@@ -156,7 +156,7 @@ final class ProbeStatistics {
                     + Units.delay(sorted[sorted.length - 1]));
         }
         if (forwardMax >= 0) {
-            lines.add("OWD   over its least, max: → " + Units.delay(forwardMax)
+            lines.add("OWD   above minimum, max: → " + Units.delay(forwardMax)
                     + (reverseMax >= 0 ? "  ← " + Units.delay(reverseMax) : ""));
         }
         return lines;

@@ -34,11 +34,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "probe",
         description = {
-            "Probe one link now, and show each probe as it comes back.",
-            "FROM, which may be any node, is asked to probe TO. In a terminal a plot of",
-            "the round trips; under it: → lost on the way there, ← on the way back,",
-            "× lost and no later reply tells where, l late, 2 twice, r out of order.",
-            "json: one object a line. Ends with --count, --for or Ctrl-C, and sums up."
+            "Probe one link now and show each result live.",
+            "FROM can be any node. A terminal shows a plot of round-trip times, marked",
+            "with → for forward loss, ← for reverse loss, × for loss in an unknown",
+            "direction, l for late, 2 for duplicate and r for reordered.",
+            "json prints one object per line. A summary follows --count, --for or Ctrl-C.",
+            "Example: gossamer probe n1 n2 --count 50"
         })
 public final class ProbeVerb extends Verb {
     private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
@@ -53,7 +54,7 @@ public final class ProbeVerb extends Verb {
     @Option(
             names = {"-c", "--count"},
             paramLabel = "N",
-            description = "End after so many probes.")
+            description = "Stop after this many probes.")
     Integer count;
 
     @Option(
@@ -61,7 +62,7 @@ public final class ProbeVerb extends Verb {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "200ms",
-            description = "From one probe to the next, at least 100ms (default: 200ms).")
+            description = "Time between probes, at least 100ms (default: 200ms).")
     Duration interval;
 
     @Option(
@@ -69,7 +70,7 @@ public final class ProbeVerb extends Verb {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "15m",
-            description = "End after so long, at most 15m (default: 15m).")
+            description = "Stop after this time, at most 15m (default: 15m).")
     Duration length;
 
     @Mixin
@@ -126,7 +127,7 @@ public final class ProbeVerb extends Verb {
             throw new CommandException(ExitCode.USAGE, "--interval: from 100ms to 1m");
         }
         if (length.isZero() || length.compareTo(FOR_MAX) > 0) {
-            throw new CommandException(ExitCode.USAGE, "--for: more than no time, at most 15m");
+            throw new CommandException(ExitCode.USAGE, "--for: must be positive and at most 15m");
         }
         if (count != null && count < 1) {
             throw new CommandException(ExitCode.USAGE, "--count: at least 1");
@@ -210,7 +211,8 @@ public final class ProbeVerb extends Verb {
                     .println(output.style(terminal())
                             .paint(
                                     Tone.WARN,
-                                    ended.getReportsDropped() + " results were not read in time and are missing"));
+                                    ended.getReportsDropped()
+                                            + " results were dropped because the output was read too slowly"));
         }
     }
 

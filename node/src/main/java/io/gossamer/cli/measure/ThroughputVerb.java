@@ -24,10 +24,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "throughput",
         description = {
-            "Measure what one TCP connection gets. IT FILLS THE PATH meanwhile.",
-            "Allowed by bandwidth.throughput: true at both ends, and by the leader: one",
-            "at a time for a node and for a pair of zones, 1 %% of a day for a link. Stops",
-            "by itself when the link's RTT p95 rises by 50 ms."
+            "Measure TCP throughput by saturating the path.",
+            "Requires bandwidth.throughput: true at both ends. The leader allows one test",
+            "at a time per node and zone pair, and 1%% of a day per link. The test stops",
+            "early if the link's RTT p95 rises by 50 ms.",
+            "Example: gossamer throughput n1 n2"
         })
 public final class ThroughputVerb extends ReadVerb<ThroughputReply> {
     private static final Duration WITHIN = Duration.ofSeconds(45);
@@ -40,7 +41,7 @@ public final class ThroughputVerb extends ReadVerb<ThroughputReply> {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "5s",
-            description = "How long, 1s to 10s (default: 5s).")
+            description = "Test duration, 1s to 10s (default: 5s).")
     Duration length;
 
     @Override

@@ -87,11 +87,11 @@ public final class BandwidthLines {
     /** How a capacity was found, or why there is none. */
     public static String how(Capacity capacity) {
         if (!capacity.getRefused().isEmpty()) {
-            return "not known: " + capacity.getRefused();
+            return "unknown: " + capacity.getRefused();
         }
-        String limit = capacity.getAtLeast() ? ": neither the sender nor the stamps resolve more" : "";
+        String limit = capacity.getAtLeast() ? ": limited by the sender or timestamp resolution" : "";
         String quartiles = capacity.hasQuartileLowBitsPerSecond() && !capacity.getAtLeast()
-                ? ", half of them " + Units.bitRate(capacity.getQuartileLowBitsPerSecond()) + " to "
+                ? ", interquartile range " + Units.bitRate(capacity.getQuartileLowBitsPerSecond()) + " to "
                         + Units.bitRate(capacity.getQuartileHighBitsPerSecond())
                 : "";
         return count(capacity.getTrains(), "packet train") + quartiles + lost(capacity) + limit;
@@ -110,7 +110,7 @@ public final class BandwidthLines {
             parts.add(retransmitted(throughput.getSegmentsRetransmitted(), throughput.getSegments()));
         }
         if (throughput.hasRttP95BeforeSeconds() && throughput.hasRttP95DuringSeconds()) {
-            parts.add("RTT p95 beside it " + Units.delay(throughput.getRttP95BeforeSeconds()) + " before, "
+            parts.add("RTT p95 " + Units.delay(throughput.getRttP95BeforeSeconds()) + " before, "
                     + Units.delay(throughput.getRttP95DuringSeconds()) + " during");
         }
         if (!throughput.getStopped().isEmpty()) {
@@ -134,10 +134,11 @@ public final class BandwidthLines {
         }
         parts.add(
                 traffic.getDeliveryRateSamples() == 0
-                        ? "their programs sent less than the path takes"
-                        : "p95 of " + count(traffic.getDeliveryRateSamples(), "sample") + " that no program held back");
+                        ? "limited by the applications, not the path"
+                        : "p95 of " + count(traffic.getDeliveryRateSamples(), "sample")
+                                + " not limited by the application");
         if (traffic.getMembersAtHost() > 1) {
-            parts.add("of all " + traffic.getMembersAtHost() + " members at that address");
+            parts.add("shared by " + traffic.getMembersAtHost() + " members at that address");
         }
         return String.join(", ", parts);
     }

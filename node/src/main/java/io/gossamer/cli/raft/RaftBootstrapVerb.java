@@ -10,8 +10,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bootstrap",
         description = {
-            "Found the Raft group of a mesh that has none, with the node asked as its first voter.",
-            "Only where `status` says so; a mesh that has a group refuses."
+            "Create the mesh's Raft group with this node as its first voter.",
+            "Use it only when `status` suggests it. It fails if a group already exists.",
+            "Example: gossamer raft bootstrap"
         })
 public final class RaftBootstrapVerb extends ChangeVerb<ChangeReply> {
     @Override

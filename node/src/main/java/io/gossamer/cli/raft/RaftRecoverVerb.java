@@ -14,8 +14,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Rebuild the group without voters that are gone for good, when too few are left to decide anything.",
-            "What only the lost voters knew is lost. If one of them still runs, there could be two groups: stop it first."
+            "Rebuild the Raft group after a permanent loss of quorum.",
+            "State held only by the lost voters is discarded. Stop any that still run first, or the mesh could end up with two groups.",
+            "Example: gossamer raft recover --gone n2 --gone n3 --yes"
         })
 public final class RaftRecoverVerb extends ChangeVerb<ChangeReply> {
     @Option(
@@ -23,10 +24,10 @@ public final class RaftRecoverVerb extends ChangeVerb<ChangeReply> {
             paramLabel = "NODE",
             required = true,
             split = ",",
-            description = "A voter that will not come back; may be repeated.")
+            description = "A voter that is permanently gone; repeatable.")
     List<String> gone;
 
-    @Option(names = "--yes", description = "They are gone for good, and I have looked.")
+    @Option(names = "--yes", description = "Confirm that these voters are stopped and permanently gone.")
     boolean confirmed;
 
     @Override
@@ -34,8 +35,8 @@ public final class RaftRecoverVerb extends ChangeVerb<ChangeReply> {
         if (!confirmed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "this gives up what only " + String.join(", ", gone) + " knew, for good. If they will never come "
-                            + "back and do not run now, say so with --yes");
+                    "this permanently discards state held only by " + String.join(", ", gone)
+                            + ". If they are stopped and will never return, confirm with --yes");
         }
         RaftRecoverRequest request = RaftRecoverRequest.newBuilder()
                 .addAllGone(gone)

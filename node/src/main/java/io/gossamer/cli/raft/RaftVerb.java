@@ -7,10 +7,15 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.ADMIN)
 @Command(
         name = "raft",
-        description = "Show the Raft group (the same as `raft show`), found it or recover it. Exit code 1: no quorum.",
+        description = {
+            "Show, create or recover the Raft group. Defaults to `raft show`. Exit code 1: no quorum.",
+            "Example: gossamer raft"
+        },
         subcommands = {RaftVerb.Show.class, RaftBootstrapVerb.class, RaftRecoverVerb.class})
 public final class RaftVerb extends RaftReading {
     /** {@code raft show}: the group under its own name. */
-    @Command(name = "show", description = "Show leader, term, voters and log.")
+    @Command(
+            name = "show",
+            description = {"Show leader, term, voters and log.", "Example: gossamer raft show -o json"})
     public static final class Show extends RaftReading {}
 }

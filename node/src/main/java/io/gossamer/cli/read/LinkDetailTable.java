@@ -40,8 +40,7 @@ final class LinkDetailTable {
             }
         }
         if (table.isEmpty()) {
-            page.line(
-                    "no detail: no link of the asked node or its peers has a closed window, or nothing fits --from and --to");
+            page.line("no details: no measurement window has completed, or no link matches --from and --to");
         } else {
             page.table(table);
         }
@@ -60,7 +59,7 @@ final class LinkDetailTable {
                 .limit(OWNERS_MAX)
                 .collect(Collectors.joining(", "));
         if (!owners.isEmpty()) {
-            page.line("not shown: links that others measure (" + owners + "); ask with --from NODE");
+            page.line("not shown: links measured by other nodes (" + owners + "); use --from NODE");
         }
     }
 
@@ -109,7 +108,7 @@ final class LinkDetailTable {
         remark("→", measures.getLostForward(), remarks);
         remark("←", measures.getLostReverse(), remarks);
         if (measures.getPathMtu().getBlackHole()) {
-            remarks.add("→ over " + measures.getPathMtu().getBytes() + " bytes vanish");
+            remarks.add("→ over " + measures.getPathMtu().getBytes() + " bytes dropped");
         }
         for (PathClass each : measures.getClassesList()) {
             remark(each, remarks);

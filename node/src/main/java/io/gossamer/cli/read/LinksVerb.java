@@ -26,9 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "links",
         description = {
-            "Show every directed link: its state and its newest values.",
-            "SOURCE says how first-hand they are: measured here, a summary, or a band from gossip (~).",
-            "≈ is an estimate from network coordinates, where there is no measurement yet."
+            "Show the state and latest values of every link.",
+            "SOURCE is a direct measurement, a summary, or an approximate range from gossip (~).",
+            "≈ is an estimate from network coordinates, where there is no measurement yet.",
+            "Example: gossamer links --bad"
         })
 public final class LinksVerb extends ReadVerb<LinksReply> {
     @Parameters(
@@ -50,12 +51,12 @@ public final class LinksVerb extends ReadVerb<LinksReply> {
     @Option(
             names = "--detail",
             description = {
-                "Each way by itself, of links that the asked node or --from measures: the longest run of losses, delay",
+                "Per-direction details of links measured by this node or --from: longest loss burst, delay",
                 "variation (PDV), jitter J (RFC 3550), one-way delay with its bound, the peer's clock, TTL, marks."
             })
     boolean detail;
 
-    @Option(names = "--local", description = "Only what the node asked knows itself; no other is asked.")
+    @Option(names = "--local", description = "Use only the connected node's data.")
     boolean local;
 
     @Override
@@ -86,8 +87,7 @@ public final class LinksVerb extends ReadVerb<LinksReply> {
         links.sort(Comparator.comparing((LinkStatus link) -> Words.name(link.getFrom()))
                 .thenComparing(link -> Words.name(link.getTo())));
         if (links.isEmpty()) {
-            page.line(
-                    bad ? "no bad link" : "no link: this mesh has one node, or nothing fits the nodes that you named");
+            page.line(bad ? "no unhealthy links" : "no links: the mesh has one node, or no link matches the filter");
         } else {
             page.table(table(links, true), () -> table(links, false));
         }
@@ -124,7 +124,7 @@ public final class LinksVerb extends ReadVerb<LinksReply> {
     private static String why(LinkStatus link) {
         List<String> reasons = new ArrayList<>();
         reasons.add(link.getReason());
-        reasons.add(link.getMeasures().getSelfImpaired() ? "the measuring node itself was late" : "");
+        reasons.add(link.getMeasures().getSelfImpaired() ? "the measuring node was overloaded" : "");
         reasons.add(LinkDetailTable.remarks(link.getMeasures()));
         return reasons.stream().filter(reason -> !reason.isEmpty()).collect(Collectors.joining("; "));
     }

@@ -46,7 +46,7 @@ public final class MatrixGrid {
 
     public void print(boolean compact) {
         if (order.isEmpty()) {
-            page.line("no node");
+            page.line("no nodes");
             return;
         }
         boolean numbers = !compact && width(true) <= page.columns();
@@ -66,10 +66,7 @@ public final class MatrixGrid {
         page.blank().line(legend(numbers));
         page.line(Tone.FAINT, "rows: from, columns: to" + (numbers ? "; RTT: median of the last window" : ""));
         if (reply.getEstimatesOmitted() > 0) {
-            page.line(
-                    Tone.FAINT,
-                    reply.getEstimatesOmitted()
-                            + " more pairs could be estimated: gossamer near NODE has them node by node");
+            page.line(Tone.FAINT, reply.getEstimatesOmitted() + " more pairs can be estimated; see gossamer near NODE");
         }
         Words.unreached(reply.getUnreachedList(), page);
     }

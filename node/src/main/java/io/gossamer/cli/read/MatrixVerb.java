@@ -14,12 +14,17 @@ import picocli.CommandLine.Option;
 
 /** {@code matrix}: all links at one look. */
 @TopLevel(TopLevel.Group.NETWORK)
-@Command(name = "matrix", description = "Show all links as a grid: rows are from, columns are to.")
+@Command(
+        name = "matrix",
+        description = {
+            "Show all links as a grid. Rows are sources and columns are destinations.",
+            "Example: gossamer matrix --watch"
+        })
 public final class MatrixVerb extends ReadVerb<MatrixReply> {
-    @Option(names = "--local", description = "Only what the node asked knows itself; no other is asked.")
+    @Option(names = "--local", description = "Use only the connected node's data.")
     boolean local;
 
-    @Option(names = "--compact", description = "One symbol a link, also where there is room for numbers.")
+    @Option(names = "--compact", description = "Show one symbol per link instead of numbers.")
     boolean compact;
 
     @Override

@@ -69,8 +69,8 @@ public final class MembersPage {
                     member.getAccusersList().stream().map(Words::name).sorted().toList();
             notes.add(
                     names.isEmpty()
-                            ? "not heard by the node asked, accused by nobody"
-                            : "accused by " + String.join(", ", names) + " (" + member.getAccusersNeeded()
+                            ? "silent to this node; no other node reports it"
+                            : "reported by " + String.join(", ", names) + " (" + member.getAccusersNeeded()
                                     + " needed)");
         }
         return String.join("; ", notes);

@@ -11,11 +11,13 @@ import picocli.CommandLine.Option;
 
 /** {@code members}: who is in the mesh, as the node asked sees it. */
 @TopLevel(TopLevel.Group.NETWORK)
-@Command(name = "members", description = "Show every node of the mesh and its state, as the node asked sees it.")
+@Command(
+        name = "members",
+        description = {"List the nodes of the mesh and their state.", "Example: gossamer members -o json"})
 public final class MembersVerb extends ReadVerb<MembersReply> {
     @Option(
             names = {"-a", "--all"},
-            description = "Also nodes that left for good.")
+            description = "Include nodes that have left.")
     boolean all;
 
     @Override

@@ -25,8 +25,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "near",
         description = {
-            "Show which nodes are near one, by round trip.",
-            "≈ marks an estimate from network coordinates, where nobody measures the pair."
+            "List the nodes nearest to one by round-trip time.",
+            "≈ marks an estimate from network coordinates for a pair that is not measured.",
+            "Example: gossamer near n1 --within 10ms"
         })
 public final class NearVerb extends ReadVerb<NearReply> {
     /** The daemon's own limit. */
@@ -37,21 +38,21 @@ public final class NearVerb extends ReadVerb<NearReply> {
             arity = "0..1",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "A name or the start of an id (default: the node asked).")
+            description = "Node name or id prefix (default: the connected node).")
     String node;
 
     @Option(
             names = "--within",
             paramLabel = "TIME",
             converter = DurationConverter.WithUnit.class,
-            description = "Only those at most so far away, e.g. 10ms or 500us.")
+            description = "Maximum round-trip time, such as 10ms or 500us.")
     Duration within;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "100",
-            description = "At most so many nodes (default: 100).")
+            description = "Maximum number of nodes (default: 100).")
     int limit;
 
     @Override
@@ -96,10 +97,11 @@ public final class NearVerb extends ReadVerb<NearReply> {
         }
         if (reply.getTruncated()) {
             page.line(
-                    Tone.WARN, "cut off after " + reply.getNodesCount() + " nodes: use a smaller --within or --limit");
+                    Tone.WARN,
+                    "truncated after " + reply.getNodesCount() + " nodes: use a smaller --within or --limit");
         }
         if (reply.getUnplaced() > 0) {
-            page.line(Tone.FAINT, reply.getUnplaced() + " more cannot be placed yet: nothing measured, no coordinate");
+            page.line(Tone.FAINT, reply.getUnplaced() + " more have no measurement or coordinate yet");
         }
     }
 

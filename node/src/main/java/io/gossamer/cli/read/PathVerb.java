@@ -26,8 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "path",
         description = {
-            "Show which routers packets pass from FROM to TO, traced now from FROM's own probing port.",
-            "A place that says nothing is no fault as long as a later one answers."
+            "Trace the route between two nodes. Uses the same source port as FROM's probes.",
+            "A silent hop is not a fault if a later hop responds.",
+            "Example: gossamer path n1 n2"
         })
 public final class PathVerb extends ReadVerb<PathReply> {
     private static final long LOOK_MILLIS = 200;
@@ -36,13 +37,13 @@ public final class PathVerb extends ReadVerb<PathReply> {
     /** The node traces by itself now and then, which takes a second where all answer. */
     private static final long BUSY_MILLIS_MAX = 15_000;
 
-    @Parameters(index = "0", paramLabel = "FROM", description = "The node that traces; a name or the start of an id.")
+    @Parameters(index = "0", paramLabel = "FROM", description = "Source node: name or id prefix.")
     String from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The node it sends to.")
+    @Parameters(index = "1", paramLabel = "TO", description = "Destination node.")
     String to;
 
-    @Option(names = "--last", description = "Trace nothing: show what is known of the last trace.")
+    @Option(names = "--last", description = "Show the last trace instead of running a new one.")
     boolean last;
 
     @Option(
@@ -50,20 +51,20 @@ public final class PathVerb extends ReadVerb<PathReply> {
             paramLabel = "N",
             defaultValue = "0",
             description =
-                    "Which of the eight source ports of the probes, 0 to 7: routers may choose by it (default: 0).")
+                    "Which of the eight probe source ports to use, 0 to 7; ECMP may route them differently (default: 0).")
     int flow;
 
     @Option(
             names = "--probes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Packets to each place, 1 to 30: more see lesser losses (default: 3).")
+            description = "Packets per hop, 1 to 30; more detect lower loss rates (default: 3).")
     int probes;
 
     @Override
     protected PathReply fetch(MeshClient mesh) {
         if (flow < 0 || flow > 7 || probes < 1 || probes > 30) {
-            throw new CommandException(ExitCode.USAGE, "--flow is 0 to 7, --probes 1 to 30");
+            throw new CommandException(ExitCode.USAGE, "--flow must be 0 to 7 and --probes 1 to 30");
         }
         PathReply reply = ask(mesh, !last);
         for (long tries = BUSY_MILLIS_MAX / LOOK_MILLIS; !last && reply.getBusy() && tries > 0; tries--) {
@@ -113,7 +114,7 @@ public final class PathVerb extends ReadVerb<PathReply> {
         String link = Words.name(reply.getFrom()) + " → " + Words.name(reply.getTo());
         if (reply.getUnreachedCount() > 0) {
             page.line("the path " + link + " is not known: only " + Words.name(reply.getFrom())
-                    + " can trace it, and that cannot be asked now");
+                    + " can trace it, and it is unreachable");
             Words.unreached(reply.getUnreachedList(), page);
             return;
         }
@@ -162,7 +163,7 @@ public final class PathVerb extends ReadVerb<PathReply> {
             return new Outcome(Tone.BAD, "loss begins " + reply.getSuspect());
         }
         if (path.getEnd() == PathEnd.PATH_REACHED) {
-            return new Outcome(Tone.FAINT, "nothing was lost on the way");
+            return new Outcome(Tone.FAINT, "no loss along the path");
         }
         return new Outcome(Tone.BAD, path.getEnd() == PathEnd.PATH_REFUSED ? refusal(reply) : "no answer");
     }
@@ -174,7 +175,7 @@ public final class PathVerb extends ReadVerb<PathReply> {
         if (last.getTarget()) {
             return Words.name(reply.getTo()) + "'s host answers, but no daemon listens there";
         }
-        return (last.getFromCount() == 0 ? "the last one" : String.join(", ", last.getFromList()))
-                + " refuses: a router without a way on, or a firewall";
+        return (last.getFromCount() == 0 ? "the last hop" : String.join(", ", last.getFromList()))
+                + " rejects the packets: no route, or a firewall";
     }
 }

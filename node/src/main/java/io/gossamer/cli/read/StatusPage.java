@@ -104,7 +104,7 @@ final class StatusPage {
         }
         parts.add("disk " + (self.getDiskWritable() ? Units.bytes(self.getDiskFreeBytes()) + " free" : "NOT writable"));
         if (self.getLocalHealth() > 0) {
-            parts.add("local health " + self.getLocalHealth() + " (0 is well)");
+            parts.add("local health " + self.getLocalHealth() + " (0 is healthy)");
         }
         if (!self.getImpairment().isEmpty()) {
             parts.add("IMPAIRED: " + self.getImpairment());

@@ -20,8 +20,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Say whether all is well, and if not, what to do.",
-            "Exit code 0: no problem; 1: there are problems, or the mesh is not complete."
+            "Show mesh health and how to fix any problems.",
+            "Exit code 0: no problem; 1: there are problems, or the mesh is not complete.",
+            "Example: gossamer status --wait"
         })
 public final class StatusVerb extends ReadVerb<StatusReply> {
     private static final long POLL_MILLIS = 250;
@@ -34,7 +35,7 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
             names = "--wait-for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "As --wait, and give up after this time (default: 60s), with exit code 5.")
+            description = "Like --wait, but exit with code 5 after this time (default: 60s).")
     Duration waitMax;
 
     @Option(

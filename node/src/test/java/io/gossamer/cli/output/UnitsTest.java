@@ -52,7 +52,7 @@ class UnitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"''", "h", "10x", "1h!", "-5s", "99999999w", "1h 30m"})
+    @CsvSource({"''", "h", "10x", "1h!", "-5s", "99999999w", "1h 30"})
     void otherTextIsNoTime(String text) {
         Assertions.assertThatThrownBy(() -> DurationConverter.parse(text)).isInstanceOf(TypeConversionException.class);
     }
