@@ -252,6 +252,16 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>software.amazon.randomcutforest</groupId>
+        <artifactId>randomcutforest-core</artifactId>
+        <version>4.4.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>1.14.1</version>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>

@@ -110,4 +110,60 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Trains the neural localiser: mvn -Pfast,train process-classes. See docs/localiser-model.md. -->
+    <profile>
+      <id>train</id>
+      <properties>
+        <train.seed>1</train.seed>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>ai.djl.pytorch</groupId>
+          <artifactId>pytorch-engine</artifactId>
+          <version>0.36.0</version>
+        </dependency>
+        <dependency>
+          <groupId>ai.djl.pytorch</groupId>
+          <artifactId>pytorch-jni</artifactId>
+          <version>2.7.1-0.36.0</version>
+        </dependency>
+        <dependency>
+          <groupId>ai.djl.pytorch</groupId>
+          <artifactId>pytorch-native-cpu</artifactId>
+          <version>2.7.1</version>
+          <classifier>linux-x86_64</classifier>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <executions>
+              <execution>
+                <id>train-localiser</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>process-classes</phase>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>src/train/java/io/gossamer/bench/analysis/TrainLocaliser.java</argument>
+                    <argument>../node/src/main/resources/io/gossamer/detect/locate/localiser.weights</argument>
+                    <argument>${train.seed}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

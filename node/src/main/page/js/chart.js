@@ -71,7 +71,7 @@ function optionsOf({ series, bands, smoke, marks, range, words, height, onZoom, 
     series: [
       { label: "time", value: (_, at) => (at === null ? "" : clock(at * 1000)) },
       ...series.map((one) => ({
-        label: one.label, stroke: colour(one.colour), width: one.width ?? 1.6, dash: one.dash, points: { show: times.length < 40, size: 4 },
+        label: one.label, stroke: colour(one.colour), width: one.width ?? 1.6, dash: one.dash, spanGaps: one.continuous, points: { show: !one.continuous && times.length < 40, size: 4 },
         value: (_, value, __, at) => (at === null || at === undefined ? "" : value === null || value === undefined ? "unknown" : words(value)),
       })),
     ],
@@ -80,7 +80,7 @@ function optionsOf({ series, bands, smoke, marks, range, words, height, onZoom, 
       drawClear: [(plot) => drawSmoke(plot, smoke)],
       draw: [(plot) => drawMarks(plot, marks)],
       setSelect: [(plot) => {
-        if (plot.select.width < 8) return;
+        if (!onZoom || plot.select.width < 8) return;
         const at = (x) => plot.posToVal(x, "x");
         onZoom(at(plot.select.left), at(plot.select.left + plot.select.width));
         plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);

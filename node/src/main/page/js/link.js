@@ -9,6 +9,7 @@ import { EventLine, shapeOf } from "./events.js";
 import { Chart } from "./chart.js";
 import { StateStrip } from "./strip.js";
 import { onKeys } from "./keys.js";
+import { Outlook } from "./outlook.js";
 import { PathCard } from "./path.js";
 import { clock, count, duration, percent, span, tier } from "./words.js";
 
@@ -56,6 +57,7 @@ function OneLink({ from, to, query }) {
       <${Refusal} failure=${failure} />
       ${both && html`<${Directions} answers=${both.answers} />`}
     </section>
+    ${both && !both.range.fixed && html`<${Outlook} from=${from} to=${to} windows=${both.answers[0].history.points} reply=${both.answers[0].outlook} />`}
     <section class="card">
       <div class="bar"><h2>History</h2>
         <div class="metrics" role="group" aria-label="how far back">${Object.keys(RANGES).map((name) => html`<button key=${name}
@@ -84,11 +86,12 @@ function useTick(fixed) {
 async function askDirection(from, to, range) {
   // never longer than the node takes, so that it is the range that it calls absurd
   const step = Math.min(STEP_SECONDS_MAX, Math.max(10, Math.ceil((range.end - range.start) / POINTS / 10) * 10));
-  const [links, history] = await Promise.all([
+  const [links, history, outlook] = await Promise.all([
     get("links", { from, to }),
     get("history", { from, to, start: range.start, end: range.end, step_seconds: step, limit: 2 * POINTS }),
+    get("outlook", { from, to }).catch(() => undefined),
   ]);
-  return { from, to, now: links.links[0], history, unreached: [...links.unreached, ...history.unreached] };
+  return { from, to, now: links.links[0], history, outlook: outlook?.unanswered ? undefined : outlook, unreached: [...links.unreached, ...history.unreached] };
 }
 
 function Directions({ answers }) {

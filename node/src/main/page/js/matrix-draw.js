@@ -39,6 +39,7 @@ export function layoutOf(items, width) {
 export function textOf(metric, value) {
   if (value === null) return "";
   const unit = METRICS[metric].unit;
+  if (unit === "health") return METRICS.health.names[value];
   return unit === "time" ? duration(value) : unit === "span" ? span(value) : percent(value);
 }
 
@@ -166,7 +167,7 @@ function drawSquare(pen, ink, sum, place, metric, steps) {
   }
   const bold = sum.state === "LINK_DEGRADED" || down;
   const words = w >= WORDS_FROM && !unknown ? textOf(metric, sum.value) : "";
-  const shape = unknown ? "?" : bold && (!words || down || w >= 66) ? stateOf(sum.state).shape + (words && !down ? " " : "") : "";
+  const shape = unknown ? "?" : bold && (!words || down || w >= (metric === "health" ? 84 : 66)) ? stateOf(sum.state).shape + (words && !down ? " " : "") : "";
   pen.fillStyle = unknown || (sum.value === null && !down) ? ink.soft : ink["text" + step];
   if (h >= 11) letter(pen, down ? shape + (w >= 62 ? " down" : "") : shape + words, x + w / 2, y + h / 2, w >= WORDS_FROM ? 12.5 : Math.min(13, h - 1), bold, w);
   pen.globalAlpha = 1;

@@ -76,6 +76,10 @@ export function readPast(json, live) {
 
 /** Each metric: what it is called, its value of one link, how values of several links become one, and its steps. */
 export const METRICS = {
+  health: {
+    label: "Health", unit: "health", join: (values) => values.reduce((a, b) => Math.max(a, b)), of: healthAt, steps: [1, 2, 3, 4],
+    names: ["ok", "some loss", "degraded", "lossy", "down"],
+  },
   loss: {
     label: "Loss", unit: "%", join: mean,
     of: lossAt, steps: [0.001, 0.01, 0.05, 0.2],
@@ -92,6 +96,7 @@ export const METRICS = {
 };
 
 export const METRIC_NOTES = {
+  health: "link state, loss and latency alerts together",
   loss: "round trips lost in the last window",
   p50: "median round trip of the last window",
   p99: "99th percentile of the round trip; the largest one where fewer than 100 probes are behind it",
@@ -103,6 +108,30 @@ export const METRIC_NOTES = {
 /** Under ten probes the node gives no ratio; the counts are shown all the same, and the tip says how few they are. */
 export function lossAt(m, at) {
   return m.loss[at] ?? (m.sent[at] ? 1 - m.received[at] / m.sent[at] : null);
+}
+
+/** An index into the names of the health metric. */
+function healthAt(m, at) {
+  if (m.state[at] === DOWN) return 4;
+  if (m.state[at] < UP) return null;
+  const loses = lossAt(m, at) > 0.005;
+  if (m.state[at] === DEGRADED) return loses ? 3 : 2;
+  if (m.slow?.some((covers) => covers(m.nodes[m.from[at]], m.nodes[m.to[at]]))) return 2;
+  return loses ? 1 : 0;
+}
+
+/** The matrix with the links marked that firing latency alerts name: a link can be far above its baseline and still be up. */
+export function withAlerts(matrix, alerts) {
+  const slow = alerts.filter((alert) => alert.state === "FIRING" && alert.rule === "latency_change").map((alert) => coverOf(alert.subject));
+  return slow.length ? Object.assign(Object.create(matrix), { slow }) : matrix;
+}
+
+function coverOf(subject) {
+  const within = (node, name) => node.name === name || (node.zone + "/").startsWith(name + "/");
+  if (subject.startsWith("inside ")) return (...ends) => ends.every((node) => within(node, subject.slice("inside ".length)));
+  const [one, other] = subject.split(/ [→↔] /).filter((name) => name !== "*");
+  const far = (node) => (other ? within(node, other) : !subject.includes("*") || !within(node, one));
+  return (a, b) => (within(a, one) && far(b)) || (within(b, one) && far(a));
 }
 
 function mean(values) {

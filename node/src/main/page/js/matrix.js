@@ -1,6 +1,7 @@
 // The matrix as a component: metric switch, filter, zones to open, hover, keyboard, and the links that are not up as a list.
-import { html, useEffect, useMemo, useRef, useState } from "./ui.js";
-import { METRICS, METRIC_NOTES, STALE_SECONDS, itemsOf, square, stepsOf } from "./matrix-model.js";
+import { html, useEffect, useMemo, useRef, useSignals, useState } from "./ui.js";
+import { METRICS, METRIC_NOTES, STALE_SECONDS, itemsOf, square, stepsOf, withAlerts } from "./matrix-model.js";
+import { alerts } from "./live.js";
 import { draw, itemAt, layoutOf, textOf } from "./matrix-draw.js";
 import { go, setQuery } from "./route.js";
 import { State } from "./parts.js";
@@ -10,8 +11,11 @@ import { count, duration, percent, span, stateOf, tier } from "./words.js";
 const DRAWN = "matrix-drawn";
 const MARKS_MAX = 1000;
 
-export function MatrixCard({ matrix, query }) {
-  const metric = METRICS[query.metric] ? query.metric : "loss";
+export function MatrixCard({ matrix: measured, query }) {
+  useSignals(alerts);
+  // Only a matrix of the past has `silent`; today's alerts say nothing about it.
+  const matrix = useMemo(() => (measured.silent ? measured : withAlerts(measured, alerts.value)), [measured, alerts.value]);
+  const metric = METRICS[query.metric] ? query.metric : "health";
   const open = useMemo(() => new Set((query.zones || "").split(",").filter(Boolean)), [query.zones]);
   const rolled = useMemo(() => itemsOf(matrix, open, query.filter), [matrix, open, query.filter]);
   return html`<section class="card matrix" aria-labelledby="matrix-title">
@@ -21,7 +25,7 @@ export function MatrixCard({ matrix, query }) {
         ${Object.entries(METRICS).map(
           ([name, one]) => html`<button
             key=${name} aria-pressed=${name === metric} title=${METRIC_NOTES[name]}
-            onClick=${() => setQuery({ metric: name === "loss" ? "" : name })}>${one.label}</button>`,
+            onClick=${() => setQuery({ metric: name === "health" ? "" : name })}>${one.label}</button>`,
         )}
       </div>
     </div>
@@ -176,8 +180,8 @@ function Legend({ matrix, metric }) {
   const names = steps.map((step, n) => (n ? textOf(metric, steps[n - 1]) + " to " : "under ") + textOf(metric, step));
   const has = (test) => matrix.from.some((_, at) => test(at));
   return html`<div class="legend">
-    ${[...names, textOf(metric, steps.at(-1)) + " and more"].map((name, n) => html`<span key=${n}><i class=${"swatch s" + n}></i>${name}</span>`)}
-    ${has((at) => matrix.state[at] === 3) && html`<span>◐ degraded</span>`}
+    ${(METRICS[metric].names ?? [...names, textOf(metric, steps.at(-1)) + " and more"]).map((name, n) => html`<span key=${n}><i class=${"swatch s" + n}></i>${name}</span>`)}
+    ${metric !== "health" && has((at) => matrix.state[at] === 3) && html`<span>◐ degraded</span>`}
     ${has((at) => matrix.state[at] === 4) && html`<span>✕ down</span>`}
     ${has((at) => matrix.state[at] === 1) && html`<span><i class="swatch hatched"></i>unknown</span>`}
     ${has((at) => matrix.age[at] > STALE_SECONDS) && html`<span><i class="swatch faded"></i>older than ${STALE_SECONDS} s</span>`}

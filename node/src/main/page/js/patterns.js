@@ -30,6 +30,7 @@ export function patterns(matrix) {
   };
   turnEchoes(matrix, links);
   nodes(matrix, links, take, explained);
+  zonePairs(matrix, links, take, explained);
   blocks(matrix, links, take, explained);
   const rest = links.filter((link) => link.bad && !explained.has(link));
   rest.sort((a, b) => (matrix.loss[b.at] ?? 0) - (matrix.loss[a.at] ?? 0));
@@ -67,6 +68,18 @@ function nodes(matrix, links, take, explained) {
     if (outBad && intoBad) take([...out, ...into], "everything from and to " + name + ": ", target);
     else if (outBad) take(out, leaves(matrix, out) ? "everything that " + name + " sends: " : "everything that " + name + " measures, while the others see it well: ", target);
     else if (intoBad) take(into, "everything towards " + name + ": ", target);
+  }
+}
+
+/** Both directions between two zones, widest level first: two sites come before their racks. */
+function zonePairs(matrix, links, take, explained) {
+  const paths = matrix.nodes.map((node) => node.zone.split("/"));
+  for (let depth = 1; paths.some((path) => path.length >= depth); depth++) {
+    const zones = paths.map((path) => path.slice(0, depth).join("/"));
+    const crossing = links.filter((link) => zones[link.from] && zones[link.to] && zones[link.from] !== zones[link.to]);
+    for (const [name, some] of groupBy(crossing, (link) => [[zones[link.from], zones[link.to]].sort().join(" ↔ ")])) {
+      if (share(some, explained) >= SHARE) take(some, name + ": ", { zones: name });
+    }
   }
 }
 

@@ -26,6 +26,7 @@ export function judge(status, alerts, matrix) {
   const lines = [
     ...firing.filter((alert) => !grouped(alert)).map(lineOf),
     ...named.found
+      .filter((one) => !firing.some((alert) => alert.subject === one.zones))
       .filter((one) => one.links.length > 1 || !firing.some((alert) => isAbout(alert, one.links[0])))
       .map((one) => toldOf(one, firing.filter((alert) => one.links.length > 1 && one.links.some((link) => isAbout(alert, link))))),
     ...pending.filter((alert) => !grouped(alert)).map((alert) => ({ level: "warn", text: alert.summary + " (pending)", href: alertTo(alert.id) })),
@@ -65,13 +66,17 @@ function titleOf(level, status, firing, named) {
   if (firing.length) return count(firing.length, "alert") + " firing: " + subjects(firing);
   if (level === "ok") return "All is well";
   if (level === "unknown") return "Not everything is measured yet";
-  return named.found.length ? "Not all links are well" : "Something needs a look";
+  const [first] = named.found;
+  if (!first) return "Something needs a look";
+  const links = count(named.found.reduce((sum, one) => sum + one.links.length, named.more), "link");
+  const state = named.found.some((one) => one.level === "bad") ? " down or degraded" : " degraded";
+  return links + state + (named.found.length === 1 && first.zones ? " between " + first.zones.replace(" ↔ ", " and ") : "");
 }
 
 const SHORT = {
   node_unreachable: "unreachable", node_stopped: "stopped", node_impaired: "is itself late", node_storage: "cannot keep its data",
   shared_down: "cut", shared_loss: "loses packets", shared_rtt: "slow", mtu_black_hole: "large packets vanish", class_lost: "a class is lost", class_remarked: "a class is remarked", link_down: "down", link_loss: "loses packets",
-  link_rtt: "slow", partition: "partition", no_quorum: "no quorum", alone: "alone",
+  link_rtt: "slow", latency_change: "slow", target_latency: "slow", partition: "partition", no_quorum: "no quorum", alone: "alone",
 };
 
 function subjects(firing) {

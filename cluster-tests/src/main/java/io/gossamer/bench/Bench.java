@@ -3,6 +3,10 @@ package io.gossamer.bench;
 import io.gossamer.bench.accuracy.LabAccuracyBench;
 import io.gossamer.bench.accuracy.StampAccuracyBench;
 import io.gossamer.bench.accuracy.StressBench;
+import io.gossamer.bench.analysis.AnalysisMemoryBench;
+import io.gossamer.bench.analysis.LocalisationBench;
+import io.gossamer.bench.analysis.RttSeriesBench;
+import io.gossamer.bench.analysis.VirtualLabBench;
 import io.gossamer.bench.blame.BlameBench;
 import io.gossamer.bench.daemon.ConnectBench;
 import io.gossamer.bench.daemon.FootprintBench;
@@ -108,6 +112,10 @@ public final class Bench {
         all.put("capacity", CapacityBench::run);
         all.put("blame", BlameBench::run);
         all.put("passive", PassiveBench::run);
+        all.put("rtt-series", RttSeriesBench::run);
+        all.put("localisation", LocalisationBench::run);
+        all.put("virtual-lab", VirtualLabBench::run);
+        all.put("analysis-memory", AnalysisMemoryBench::run);
         all.put("direction", DirectionBench::run);
         all.put(
                 "stamp-accuracy",

@@ -10,6 +10,7 @@ import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.StorageHealth;
+import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.DepartureRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ public record MeshPicture(
         boolean selfImpaired,
         SortedMap<String, List<TargetEvidence>> targets,
         SortedMap<NodeId, List<CheckEvidence>> checks,
-        SortedMap<NodeId, StorageHealth> storage) {
+        SortedMap<NodeId, StorageHealth> storage,
+        AnalysisEvidence analysis) {
     /** A node that looks for less than this cannot tell absence from not having heard yet. */
     public static final long YOUNG_NANOS = Duration.ofSeconds(15).toNanos();
 
@@ -83,6 +85,43 @@ public record MeshPicture(
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap());
+    }
+
+    /** Without analysis reports. */
+    public MeshPicture(
+            long nowNanos,
+            long wallUnixMillis,
+            long startedNanos,
+            MembershipView membership,
+            RaftView raft,
+            List<LinkEvidence> links,
+            SortedMap<NodeId, BandRow> rows,
+            ControlView control,
+            boolean selfImpaired,
+            SortedMap<String, List<TargetEvidence>> targets,
+            SortedMap<NodeId, List<CheckEvidence>> checks,
+            SortedMap<NodeId, StorageHealth> storage) {
+        this(
+                nowNanos,
+                wallUnixMillis,
+                startedNanos,
+                membership,
+                raft,
+                links,
+                rows,
+                control,
+                selfImpaired,
+                targets,
+                checks,
+                storage,
+                AnalysisEvidence.NONE);
+    }
+
+    /** Whether an alert of this rule and key is firing. */
+    public boolean isFiring(String rule, String key) {
+        return control.open(rule, key)
+                .filter(alert -> alert.getPhase() == AlertPhase.PHASE_FIRING)
+                .isPresent();
     }
 
     public boolean isYoung() {

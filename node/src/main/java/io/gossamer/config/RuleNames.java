@@ -18,6 +18,18 @@ public final class RuleNames {
             "floor_seconds", new Parameter(0, 60),
             "windows", new Parameter(1, 8));
 
+    private static final Map<String, Parameter> LATENCY = Map.of(
+            "ratio",
+            new Parameter(0.01, 1000),
+            "floor_seconds",
+            new Parameter(0, 60),
+            "jitter_floor_seconds",
+            new Parameter(0, 60),
+            "sustain_seconds",
+            new Parameter(0, 86_400),
+            "forecast_seconds",
+            new Parameter(0, 604_800));
+
     public static final RuleNames BUILT_IN = new RuleNames()
             .rule("alone", Map.of("after_seconds", new Parameter(1, 3600)))
             .rule("no_quorum")
@@ -37,6 +49,8 @@ public final class RuleNames {
             .rule("link_down")
             .rule("link_loss", Map.of("loss_ratio", new Parameter(0.001, 1), "samples_min", new Parameter(10, 100_000)))
             .rule("link_rtt", RTT)
+            .rule("latency_change", LATENCY)
+            .rule("target_latency", LATENCY)
             .rule("target_down")
             .rule("target_unreachable_from")
             .rule("certificate_expiring", Map.of("days", new Parameter(0, 3_650)));

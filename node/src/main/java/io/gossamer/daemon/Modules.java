@@ -1,6 +1,7 @@
 package io.gossamer.daemon;
 
 import io.gossamer.alerting.AlertingModule;
+import io.gossamer.analysis.AnalysisModule;
 import io.gossamer.api.AccessPolicy;
 import io.gossamer.api.Permission;
 import io.gossamer.blackbox.TargetsModule;
@@ -120,6 +121,7 @@ final class Modules implements AutoCloseable {
 
         add(new ServiceAlertsModule(
                 context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));
+        add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new StatusModule(context, membership, replication, links, alerting));

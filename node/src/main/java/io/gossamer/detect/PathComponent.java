@@ -4,6 +4,8 @@ import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.model.NodeId;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +25,21 @@ public record PathComponent(Kind kind, Optional<NodeId> node, String from, Strin
         ZONE_PAIR,
         ZONE_OUT,
         ZONE_IN,
+        /** Both directions between two zones. */
+        ZONE_LINK,
+        /** Everything that enters or leaves a zone. */
+        ZONE_BORDER,
+        /** Traffic whose smallest common zone is this one. */
+        ZONE_INSIDE,
+        /** All traffic of a zone, inside and across its border. */
+        ZONE,
+        /** From one router to the next. */
+        HOP_LINK,
+        /** A router, by the address that traceroute shows. */
+        HOP,
+
+        /** Both directions between two nodes. */
+        PAIR,
         /** One directed path, which a rule of its own tells of: here so that no larger thing is blamed for it. */
         PATH
     }
@@ -50,7 +67,12 @@ public record PathComponent(Kind kind, Optional<NodeId> node, String from, Strin
 
     /** As the paths of a pair are written: an arrow says which way. */
     public String name(MeshPicture picture) {
-        String who = node.map(picture::nameOf).orElse("");
+        return name(picture::nameOf);
+    }
+
+    /** The same, with node names from elsewhere. */
+    public String name(Function<NodeId, String> names) {
+        String who = node.map(names).orElse("");
         return switch (kind) {
             case NODE -> who;
             case SENDING -> who + " → *";
@@ -58,7 +80,15 @@ public record PathComponent(Kind kind, Optional<NodeId> node, String from, Strin
             case ZONE_PAIR -> from + " → " + to;
             case ZONE_OUT -> from + " → *";
             case ZONE_IN -> "* → " + to;
-            case PATH -> from + " → " + to;
+            case ZONE_LINK -> from + " ↔ " + to;
+            case ZONE_BORDER -> from + " ↔ *";
+            case ZONE_INSIDE -> "inside " + from;
+            case ZONE -> from;
+            case HOP -> "hop " + from;
+            case HOP_LINK -> "hop " + from + " → " + to;
+            case PAIR ->
+                Stream.of(from, to).map(NodeId::parse).map(names).sorted().collect(Collectors.joining(" ↔ "));
+            case PATH -> names.apply(NodeId.parse(from)) + " → " + names.apply(NodeId.parse(to));
         };
     }
 
@@ -69,17 +99,44 @@ public record PathComponent(Kind kind, Optional<NodeId> node, String from, Strin
         return labels;
     }
 
-    /** As the beginning of a sentence about what it does to packets. */
+    /** The affected traffic, as a phrase that follows "packet loss" or "latency". */
     public String words(MeshPicture picture) {
-        String who = node.map(picture::nameOf).orElse("");
+        return words(picture::nameOf);
+    }
+
+    /** The same, with node names from elsewhere. */
+    public String words(Function<NodeId, String> names) {
+        String who = node.map(names).orElse("");
         return switch (kind) {
-            case NODE -> who + ", whatever it sends and receives,";
-            case SENDING -> "what " + who + " sends";
-            case RECEIVING -> "what is sent to " + who;
-            case ZONE_PAIR -> "what goes from zone %s to zone %s".formatted(from, to);
-            case ZONE_OUT -> "what leaves zone " + from;
-            case ZONE_IN -> "what comes into zone " + to;
-            case PATH -> name(picture);
+            case NODE -> "to and from " + who;
+            case SENDING -> "from " + who;
+            case RECEIVING -> "to " + who;
+            case ZONE_PAIR -> "from zone %s to zone %s".formatted(from, to);
+            case ZONE_OUT -> "out of zone " + from;
+            case ZONE_IN -> "into zone " + to;
+            case ZONE_LINK -> "between zones %s and %s".formatted(from, to);
+            case ZONE_BORDER -> "into and out of zone " + from;
+            case ZONE_INSIDE -> "inside zone " + from;
+            case ZONE -> "on all links of zone " + from;
+            case HOP, HOP_LINK -> "through " + name(names);
+            case PAIR, PATH -> "on " + name(names);
+        };
+    }
+
+    /** Whether it concerns just two nodes. */
+    public boolean isSingle() {
+        return kind == Kind.PATH || kind == Kind.PAIR;
+    }
+
+    public boolean isHop() {
+        return kind == Kind.HOP || kind == Kind.HOP_LINK;
+    }
+
+    /** Whether it covers both directions of its paths, so that round trips can implicate it. */
+    public boolean isSymmetric() {
+        return switch (kind) {
+            case NODE, ZONE_LINK, ZONE_BORDER, ZONE_INSIDE, ZONE, PAIR -> true;
+            default -> false;
         };
     }
 
@@ -104,6 +161,11 @@ public record PathComponent(Kind kind, Optional<NodeId> node, String from, Strin
     @Override
     public int compareTo(PathComponent other) {
         int byKind = kind.compareTo(other.kind);
-        return byKind != 0 ? byKind : key().compareTo(other.key());
+        if (byKind != 0) {
+            return byKind;
+        }
+        // The more specific zone first.
+        int byLength = Integer.compare(other.from.length() + other.to.length(), from.length() + to.length());
+        return byLength != 0 ? byLength : key().compareTo(other.key());
     }
 }

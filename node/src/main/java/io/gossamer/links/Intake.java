@@ -1,5 +1,6 @@
 package io.gossamer.links;
 
+import io.gossamer.aggregate.AnalysisReports;
 import io.gossamer.aggregate.CheckReports;
 import io.gossamer.aggregate.StorageReports;
 import io.gossamer.aggregate.TargetReports;
@@ -11,11 +12,17 @@ import io.gossamer.relay.SummaryIntake;
  * Where a voter puts what comes in: of links into the matrix, of targets outside the mesh, of suspected members and of data directories
  * into the reports.
  */
-public record Intake(LinkMatrix matrix, TargetReports targets, CheckReports checks, StorageReports storage)
+public record Intake(
+        LinkMatrix matrix, TargetReports targets, CheckReports checks, StorageReports storage, AnalysisReports analysis)
         implements SummaryIntake {
     /** Reports begin empty; the matrix is shared with who reads it. */
     public static Intake of(LinkMatrix matrix, Tally tally) {
-        return new Intake(matrix, new TargetReports(tally), new CheckReports(tally), new StorageReports(tally));
+        return new Intake(
+                matrix,
+                new TargetReports(tally),
+                new CheckReports(tally),
+                new StorageReports(tally),
+                new AnalysisReports(tally));
     }
 
     @Override
@@ -26,6 +33,7 @@ public record Intake(LinkMatrix matrix, TargetReports targets, CheckReports chec
             // of these, too, only the newest is news; the histories have the rest
             targets.accept(delivery.origin(), delivery.targets(), receivedNanos);
             checks.accept(delivery.origin(), delivery.checks(), receivedNanos);
+            analysis.accept(delivery.origin(), delivery.findings(), receivedNanos);
             delivery.storage().ifPresent(health -> storage.accept(delivery.origin(), health, receivedNanos));
         }
     }

@@ -49,7 +49,8 @@ public final class PictureTaker {
                 sources.selfImpaired().getAsBoolean(),
                 sources.taken().targets().evidence(now),
                 sources.taken().checks().evidence(now),
-                sources.taken().storage().fresh(now));
+                sources.taken().storage().fresh(now),
+                sources.taken().analysis().evidence(now));
     }
 
     /** What answers about targets are made of: no links and no bands, and so for any thread. */

@@ -39,6 +39,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -348,6 +349,11 @@ public final class LinkMeter implements AutoCloseable {
                     prober.windowNamesAheadMillis(),
                     prober.health());
         }
+    }
+
+    /** Sets who receives each closed window with its single probes by peer. Called on the probing thread; must not block. */
+    public void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
+        prober.onSamples(receiver);
     }
 
     /** Ordered by target. */

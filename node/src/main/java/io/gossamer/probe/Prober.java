@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -65,12 +66,15 @@ final class Prober {
     private long collectedMillis;
     private SelfJudge.Health health = SelfJudge.Health.WELL;
     private boolean changed;
+    private volatile BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> sampleListener =
+            (window, samples) -> {};
 
     /** A link, its target's present address, and when it is probed next. */
     private static final class ProbedLink {
         final LinkMeasurement measurement;
         final int sessionId;
         final FlowLosses flows = new FlowLosses();
+        final FlowSamples samples = new FlowSamples();
         InetSocketAddress address;
         long phaseNanos;
         long dueNanos;
@@ -232,6 +236,13 @@ final class Prober {
         }
         changed = true;
         listener.onWindow(summaries);
+        Map<NodeId, List<FlowSamples.Sample>> samples = new HashMap<>();
+        links.forEach((peer, link) -> samples.put(peer, link.samples.take()));
+        sampleListener.accept(summaries, samples);
+    }
+
+    void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
+        sampleListener = receiver;
     }
 
     /** How large packets get to a target, as of now. */
@@ -262,6 +273,8 @@ final class Prober {
         for (ProbedLink link : bySession.getOrDefault(reply.sessionId(), List.of())) {
             if (link.measurement.knows(sequence)) {
                 link.flows.answered(sequence);
+                Transit transit = transit(answer, stamp, receivedNanos + wallOffsetNanos);
+                link.samples.answered(sequence, reflectorSequence, transit);
                 String match = link.measurement.receive(new LinkMeasurement.Arrival(
                         sequence,
                         receivedNanos,
@@ -269,7 +282,7 @@ final class Prober {
                         answer.lateNanos().isPresent(),
                         answer.heldNanos(),
                         reflectorSequence,
-                        transit(answer, stamp, receivedNanos + wallOffsetNanos),
+                        transit,
                         answer.signs()));
                 tally.count("replies", match);
                 return;

@@ -182,6 +182,14 @@ public final class SummaryShipper implements AutoCloseable {
         ship(new Content(List.of(), List.of(), List.of(), List.copyOf(checks), Optional.empty(), Optional.empty()));
     }
 
+    /** Sends findings without a window: at most {@value PeerService#FINDINGS_MAX} at once. They are not spooled. */
+    public void shipFindings(List<FindingRecord> findings) {
+        if (!closed && !findings.isEmpty()) {
+            ship(new Content(
+                    List.of(), List.copyOf(findings), List.of(), List.of(), Optional.empty(), Optional.empty()));
+        }
+    }
+
     private void ship(Content content) {
         long closedNanos = clock.monotonicNanos();
         executor.execute(() -> shipNow(content, closedNanos));

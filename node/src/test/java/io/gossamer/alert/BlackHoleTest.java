@@ -49,8 +49,9 @@ final class BlackHoleTest {
         assertThat(book.firing().get(0).getRule()).isEqualTo("mtu_black_hole");
         assertThat(book.firing().get(0).getSubject()).isEqualTo("zone1 → zone3");
         assertThat(book.firing().get(0).getSummary())
-                .isEqualTo("of what goes from zone zone1 to zone zone3 packets over 1000 bytes vanish, on 4 paths:"
-                        + " connections open and then hang");
+                .isEqualTo(
+                        "Traffic from zone zone1 to zone zone3: packets over 1000 bytes are silently dropped on 4 paths:"
+                                + " connections open and then hang");
         ways((from, to) -> false, WHOLE);
         book.run(60);
         assertThat(book.open()).isEmpty();
@@ -113,7 +114,7 @@ final class BlackHoleTest {
         }
         book.run(60);
         assertThat(book.firing()).extracting(AlertRecord::getSubject).containsExactly("zone1 → zone3");
-        assertThat(book.firing().get(0).getSummary()).contains("packets over 1500 bytes vanish");
+        assertThat(book.firing().get(0).getSummary()).contains("packets over 1500 bytes are silently dropped");
     }
 
     @Test

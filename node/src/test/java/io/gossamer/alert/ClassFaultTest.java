@@ -52,7 +52,7 @@ final class ClassFaultTest {
         assertThat(alert.getRule()).isEqualTo("class_lost");
         assertThat(alert.getSubject()).isEqualTo("zone1 → zone2");
         assertThat(alert.getSummary())
-                .isEqualTo("of what goes from zone zone1 to zone zone2 packets of class EF vanish, while others get"
+                .isEqualTo("Traffic from zone zone1 to zone zone2: packets of class EF vanish, while others get"
                         + " through, on 4 paths");
         assertThat(alert.getLabelsMap()).containsEntry("class", "EF");
         ways((from, to) -> Fate.KEPT);

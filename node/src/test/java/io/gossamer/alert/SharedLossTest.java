@@ -38,7 +38,7 @@ final class SharedLossTest {
         book.run(20);
         assertThat(book.firingWords()).containsExactly("shared_loss n5");
         AlertRecord alert = book.open().iterator().next();
-        assertThat(alert.getSummary()).contains("n5, whatever it sends and receives, loses about 1");
+        assertThat(alert.getSummary()).contains("17.6% packet loss to and from n5");
         assertThat(alert.getLabelsMap()).containsEntry("node", "n5").containsEntry("component", "n5");
         book.run(60);
         assertThat(book.firingWords()).containsExactly("shared_loss n5");

@@ -59,7 +59,7 @@ final class SharedRttTest {
         book.run(60);
         assertThat(book.firingWords()).containsExactly("shared_rtt zone1 → zone2");
         assertThat(book.open().iterator().next().getSummary())
-                .isEqualTo("what goes from zone zone1 to zone zone2 takes about 20.0 ms longer than usual, on 4 paths");
+                .isEqualTo("Latency from zone zone1 to zone zone2 is 20.0 ms above normal on 4 paths");
         slower((from, to) -> false, true);
         book.run(90);
         assertThat(book.open()).isEmpty();
@@ -76,7 +76,7 @@ final class SharedRttTest {
         assertThat(book.firingWords()).containsExactly("shared_rtt zone1 → zone2");
         assertThat(book.open().iterator().next().getLabelsMap()).containsEntry("cause", "congestion");
         assertThat(book.open().iterator().next().getSummary())
-                .endsWith("longer than usual, on 4 paths, and delays vary as in a full queue: congestion");
+                .endsWith("above normal on 4 paths, and delays vary as in a full queue: congestion");
     }
 
     @Test

@@ -89,15 +89,17 @@ class FlowTracerTest extends LiveMeters {
     }
 
     @Test
-    void onlyOneTraceIsOnAtATime() throws Exception {
+    void oneTraceRunsOneWaitsAndAThirdIsRefused() throws Exception {
         LinkMeter a = start(A, "127.0.0.1", new Recording());
         LinkMeter b = start(B, "127.0.0.1", new Recording());
         ProbeTarget target = new ProbeTarget(B, new Endpoint("127.0.0.1", b.stampPort()));
         CompletableFuture<TracedPath> first = a.trace(target, 0, PathTrace.Settings.SHIPPED.withProbes(30));
         CompletableFuture<TracedPath> second = a.trace(target, 1, PathTrace.Settings.SHIPPED);
-        assertThatThrownBy(() -> second.get(30, TimeUnit.SECONDS))
+        CompletableFuture<TracedPath> third = a.trace(target, 2, PathTrace.Settings.SHIPPED);
+        assertThatThrownBy(() -> third.get(30, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageContaining("another path is being traced");
         assertThat(first.get(30, TimeUnit.SECONDS).isReached()).isTrue();
+        assertThat(second.get(30, TimeUnit.SECONDS).isReached()).isTrue();
     }
 }

@@ -109,7 +109,7 @@ public final class Layout {
         return address(INSIDE, host + 1);
     }
 
-    int outsideAddress(int host) {
+    public int outsideAddress(int host) {
         return addresses.get(host);
     }
 
@@ -181,7 +181,7 @@ public final class Layout {
         return hosts;
     }
 
-    static String text(int address) {
+    public static String text(int address) {
         return (address >>> 24) + "." + (address >>> 16 & 255) + "." + (address >>> 8 & 255) + "." + (address & 255);
     }
 }

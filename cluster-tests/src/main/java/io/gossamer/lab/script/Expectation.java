@@ -21,6 +21,8 @@ public record Expectation(String what, String kind, long withinNanos, long resol
             "down",
             "loss",
             "delay",
+            "jitter",
+            "ramp",
             "congestion",
             "mtu",
             "class-loss",

@@ -54,7 +54,7 @@ record Claim(String what, String kind) {
             case "partition" -> new Claim(told.subject(), "partition");
             case "shared_down" -> new Claim(component(told.labels().getOrDefault("component", told.subject())), "down");
             case "shared_loss" -> new Claim(component(told.labels().getOrDefault("component", told.subject())), "loss");
-            case "shared_rtt" ->
+            case "shared_rtt", "latency_change" ->
                 new Claim(component(told.labels().getOrDefault("component", told.subject())), slow(told));
             case "mtu_black_hole" -> new Claim(shared(told, from + arrow + to), "mtu");
             case "class_lost" -> new Claim(shared(told, from + arrow + to), "class-loss");
@@ -79,6 +79,11 @@ record Claim(String what, String kind) {
 
     /** {@code zone3 → *} is what leaves zone3 by its uplinks, {@code n5 → *} what n5 sends. */
     private static String component(String named) {
+        if (named.startsWith("hop ")) {
+            return named.replaceFirst("^hop 10\\.\\d+\\.250\\.(\\d+)$", "plane$1")
+                    .replaceFirst("^hop 10\\.\\d+\\.(\\d+)\\.1 → 10\\.\\d+\\.250\\.(\\d+)$", "zone$1.up.plane$2")
+                    .replaceFirst("^hop 10\\.\\d+\\.250\\.(\\d+) → 10\\.\\d+\\.(\\d+)\\.1$", "zone$2.down.plane$1");
+        }
         String arrow = named.replace(" → ", "->").replace(" ↔ ", "<->").replace(" – ", "--");
         if (arrow.startsWith("zone") && arrow.endsWith("->*")) {
             return arrow.replace("->*", ".up");

@@ -123,6 +123,30 @@ class PatternsIT extends ClusterTest {
     }
 
     @Test
+    void bothDirectionsBetweenTwoZonesAreOnePair() {
+        assertThat(sentences(
+                        down("n1", "n4"),
+                        down("n4", "n1"),
+                        down("n1", "n5"),
+                        down("n5", "n1"),
+                        down("n1", "n6"),
+                        down("n6", "n1"),
+                        down("n2", "n4"),
+                        down("n4", "n2"),
+                        down("n2", "n5"),
+                        down("n5", "n2"),
+                        down("n2", "n6"),
+                        down("n6", "n2"),
+                        down("n3", "n4"),
+                        down("n4", "n3"),
+                        down("n3", "n5"),
+                        down("n5", "n3"),
+                        down("n3", "n6"),
+                        down("n6", "n3")))
+                .containsExactly("bad eu-1 ↔ eu-2: down (18 links)");
+    }
+
+    @Test
     void aLossIsSaidWithItsShareItsBeginningAndItsDirection() {
         assertThat(sentences(
                         loses("n1", "n4", "there"),

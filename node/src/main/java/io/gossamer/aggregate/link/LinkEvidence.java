@@ -41,7 +41,19 @@ public record LinkEvidence(
      * @param lossyWindows a bit for each window in which anything was lost: of the same ten seconds on every link the same one
      */
     public record Pooled(
-            int windows, int sent, int lost, OptionalInt lostForward, OptionalInt lostReverse, int lossyWindows) {
+            int windows,
+            int sent,
+            int lost,
+            OptionalInt lostForward,
+            OptionalInt lostReverse,
+            int lossyWindows,
+            Recent recent) {
+        /** Without separate sums for the newest windows. */
+        public Pooled(
+                int windows, int sent, int lost, OptionalInt lostForward, OptionalInt lostReverse, int lossyWindows) {
+            this(windows, sent, lost, lostForward, lostReverse, lossyWindows, Recent.NONE);
+        }
+
         static final Pooled NONE = new Pooled(0, 0, 0, OptionalInt.empty(), OptionalInt.empty(), 0);
 
         /** With losses in as many windows as there can be. */
@@ -53,6 +65,11 @@ public record LinkEvidence(
         public int lostSomewhere() {
             return Math.max(0, lost - lostForward.orElse(0) - lostReverse.orElse(0));
         }
+    }
+
+    /** Sums over the newer half of the pooled windows, which cover {@code millis}. */
+    public record Recent(int sent, int lost, int millis) {
+        static final Recent NONE = new Recent(0, 0, 0);
     }
 
     static LinkEvidence none(LinkId link) {

@@ -236,12 +236,18 @@ final class LinkTrack {
         private int late;
         private boolean directed;
         private int lossyWindows;
+        private int recentSent;
+        private int recentLost;
 
         void add(long start, long counts, long rest) {
             int sentHere = (int) part16(counts, 3);
             int lostHere = (int) part16(counts, 2);
             int lateHere = (int) part16(rest, 1);
             windows++;
+            if (windows <= WINDOWS / 2) {
+                recentSent += sentHere;
+                recentLost += lostHere - lateHere;
+            }
             if (sentHere >= OUTAGE_SENT_MIN && lostHere - lateHere >= sentHere) {
                 return;
             }
@@ -274,7 +280,9 @@ final class LinkTrack {
                     gone,
                     directed && gone > 0 ? OptionalInt.of(there) : OptionalInt.empty(),
                     directed && gone > 0 ? OptionalInt.of(back) : OptionalInt.empty(),
-                    lossyWindows);
+                    lossyWindows,
+                    new LinkEvidence.Recent(recentSent, Math.max(0, recentLost), (int)
+                            (Math.min(windows, WINDOWS / 2) * lengthMillis(packed[4]))));
         }
 
         Medians medians() {

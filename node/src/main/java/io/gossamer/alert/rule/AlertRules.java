@@ -6,10 +6,14 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
+import io.gossamer.detect.latency.LatencyChangeDetector;
+import io.gossamer.detect.latency.LatencyLimits;
+import io.gossamer.detect.latency.TargetLatencyDetector;
 import io.gossamer.detect.link.DownLinks;
 import io.gossamer.detect.link.LinkDownDetector;
 import io.gossamer.detect.link.LinkLossDetector;
 import io.gossamer.detect.link.LinkRttDetector;
+import io.gossamer.detect.locate.Localiser;
 import io.gossamer.detect.node.AloneDetector;
 import io.gossamer.detect.node.NoQuorumDetector;
 import io.gossamer.detect.node.NodeImpairedDetector;
@@ -46,6 +50,7 @@ import java.util.TreeMap;
  *  shared_down       critical   5 s  20 s
  *  shared_loss       warning   15 s  60 s  loss_ratio 0.003, samples_min 200
  *  shared_rtt        warning    5 s  60 s  factor 2, floor_seconds 0.005, windows 3
+ *  latency_change    warning   15 s  30 s  see LatencyLimits; target_latency likewise
  *  mtu_black_hole    warning   10 s  30 s
  *  class_lost        warning   10 s  30 s
  *  class_remarked    warning   10 s  30 s
@@ -168,6 +173,22 @@ public final class AlertRules {
                 "a node keeps no history, or its data directory was emptied while it runs");
         addPathRules(rules);
         addTargetRules(rules);
+        add(
+                rules,
+                Rules.LATENCY_CHANGE,
+                "warning",
+                15,
+                30,
+                LatencyLimits.LINKS.parameters(),
+                "RTT or jitter rose well above its own baseline, or is ramping towards a threshold");
+        add(
+                rules,
+                Rules.TARGET_LATENCY,
+                "warning",
+                15,
+                30,
+                LatencyLimits.TARGETS.parameters(),
+                "a target's response time or jitter rose well above its own baseline, or is ramping");
         return rules;
     }
 
@@ -311,16 +332,23 @@ public final class AlertRules {
         AlertRule sharedRtt = rule(Rules.SHARED_RTT);
         AlertRule rtt = rule(Rules.LINK_RTT);
         DownLinks down = new DownLinks();
+        Localiser localiser = problem -> registry.localiser().locate(problem);
+        LatencyChangeDetector latency =
+                new LatencyChangeDetector(LatencyLimits.of(rule(Rules.LATENCY_CHANGE)::parameter), localiser);
         List<Detector> all = new ArrayList<>(List.of(
                 alone(),
                 new PartitionDetector(),
                 new NodeUnreachableDetector(),
                 new NodeStoppedDetector(stopGrace.toNanos()),
                 new SharedDownDetector(down),
-                new SharedLossDetector(shared.parameter("loss_ratio"), (int) shared.parameter("samples_min")),
+                new SharedLossDetector(
+                        shared.parameter("loss_ratio"), (int) shared.parameter("samples_min"), localiser),
+                latency,
                 new SharedRttDetector(
-                        sharedRtt.parameter("factor"), (long) (sharedRtt.parameter("floor_seconds") * 1e9), (int)
-                                sharedRtt.parameter("windows")),
+                        sharedRtt.parameter("factor"),
+                        (long) (sharedRtt.parameter("floor_seconds") * 1e9),
+                        (int) sharedRtt.parameter("windows"),
+                        latency::isExplainedByHop),
                 new BlackHoleDetector(),
                 ClassDetector.lost(),
                 ClassDetector.remarked(),
@@ -332,6 +360,7 @@ public final class AlertRules {
                         rtt.parameter("windows")),
                 TargetDetector.down(),
                 TargetDetector.unreachableFromSome(),
+                new TargetLatencyDetector(LatencyLimits.of(rule(Rules.TARGET_LATENCY)::parameter)),
                 new CertificateDetector(rule(Rules.CERTIFICATE_EXPIRING).parameter("days"))));
         all.removeIf(detector -> !rule(detector.rule()).enabled());
         return all;

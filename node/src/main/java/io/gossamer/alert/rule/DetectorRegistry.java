@@ -4,6 +4,8 @@ import io.gossamer.control.ControlLimits;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
+import io.gossamer.detect.locate.Localiser;
+import io.gossamer.detect.locate.StatisticalLocaliser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +25,7 @@ public final class DetectorRegistry {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,63}");
 
     private volatile List<Contribution> contributions = List.of();
+    private volatile Localiser localiser = new StatisticalLocaliser();
     private volatile Consumer<String> problems = problem -> {};
 
     private volatile UnaryOperator<Detection> annotator = UnaryOperator.identity();
@@ -96,5 +99,14 @@ public final class DetectorRegistry {
 
     List<Contribution> contributions() {
         return contributions;
+    }
+
+    /** Selects the localiser that the built-in rules use from the next evaluation on. */
+    public void use(Localiser selected) {
+        localiser = selected;
+    }
+
+    Localiser localiser() {
+        return localiser;
     }
 }

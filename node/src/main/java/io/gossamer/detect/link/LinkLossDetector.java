@@ -103,7 +103,8 @@ public final class LinkLossDetector implements Detector {
                 worst = worse(worst, new Ratio(pooled.lost(), pooled.sent(), pooled.windows()));
             }
         }
-        return worst.map(ratio -> new Lossy(pair, forward, reverse, ratio));
+        return worst.filter(ratio -> LossRecovery.nanos(picture, List.of(pair.forward())) == 0)
+                .map(ratio -> new Lossy(pair, forward, reverse, ratio));
     }
 
     /** Those that lose enough for sure; of two, what loses more. */
@@ -183,7 +184,10 @@ public final class LinkLossDetector implements Detector {
         Pair pair = Pair.parse(key);
         WayLosses ways = ways(picture, pair);
         boolean lossy = judged(picture, pair, ways).isPresent();
-        return LinkFate.of(picture, pair, link -> !lossy && (isTold(ways, link) || isTold(picture, link)));
+        Verdict verdict = LinkFate.of(picture, pair, link -> !lossy && (isTold(ways, link) || isTold(picture, link)));
+        return verdict instanceof Verdict.Cleared cleared && !cleared.forGood()
+                ? Verdict.clearedFor(cleared.reason(), LossRecovery.nanos(picture, List.of(pair.forward())))
+                : verdict;
     }
 
     private boolean isTold(WayLosses ways, LinkId link) {

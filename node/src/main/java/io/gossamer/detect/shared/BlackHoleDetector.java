@@ -83,7 +83,7 @@ public final class BlackHoleDetector implements Detector {
                     .mapToInt(link -> found.get(link).bytes())
                     .min()
                     .orElse(0);
-            return "of %s packets over %d bytes vanish, on %d paths: connections open and then hang"
+            return "Traffic %s: packets over %d bytes are silently dropped on %d paths: connections open and then hang"
                     .formatted(component, least, ways.size());
         }
 

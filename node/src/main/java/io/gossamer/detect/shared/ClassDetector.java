@@ -98,7 +98,7 @@ public final class ClassDetector implements Detector {
         return new WayFaults.Words() {
             @Override
             public String shared(String component, List<LinkId> ways) {
-                return "of %s %s, on %d paths".formatted(component, what, ways.size());
+                return "Traffic %s: %s, on %d paths".formatted(component, what, ways.size());
             }
 
             @Override

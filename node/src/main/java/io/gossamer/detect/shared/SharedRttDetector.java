@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Delay that many links share: one alert that names the node, the direction or the zones, instead of one a link ({@link SharedWays}).
@@ -33,7 +34,11 @@ public final class SharedRttDetector implements Detector {
 
     private final SlowLink slowness;
 
-    public SharedRttDetector(double factor, long floorNanos, int windows) {
+    private final Predicate<LinkId> explained;
+
+    /** Ignores the links that are {@code explained} by a more precise rule. */
+    public SharedRttDetector(double factor, long floorNanos, int windows, Predicate<LinkId> explained) {
+        this.explained = explained;
         this.slowness = new SlowLink(factor, floorNanos, windows);
     }
 
@@ -93,7 +98,7 @@ public final class SharedRttDetector implements Detector {
             Way there = ways.computeIfAbsent(link, unseen -> new Way());
             Way back = ways.computeIfAbsent(link.reversed(), unseen -> new Way());
             DelayRise rise = LinkRttDetector.riseOf(evidence);
-            if (!slowness.isSlow(evidence)) {
+            if (!slowness.isSlow(evidence) || explained.test(link)) {
                 there.say(evidence, false);
                 back.say(evidence, false);
             } else if (rise != DelayRise.UNKNOWN) {
@@ -121,7 +126,7 @@ public final class SharedRttDetector implements Detector {
                 .toList();
         String summary = String.format(
                 Locale.ROOT,
-                "%s takes about %.1f ms longer than usual, on %d paths%s",
+                "Latency %s is %.1f ms above normal on %d paths%s",
                 component.words(picture),
                 medianExcess(slowest) / 1e6,
                 found.ways().size(),

@@ -4,6 +4,7 @@ import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.detect.Pair;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.detect.PathComponent.Kind;
+import io.gossamer.detect.locate.Way;
 import io.gossamer.model.LinkId;
 import java.util.ArrayList;
 import java.util.List;

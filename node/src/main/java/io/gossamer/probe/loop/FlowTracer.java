@@ -29,6 +29,8 @@ final class FlowTracer {
     private final RandomGenerator random;
     private final Tally tally;
     private Running running;
+    /** Starts the one trace that may wait its turn, so that the route survey never makes a user's trace fail. */
+    private Runnable waiting;
 
     private static final class Running {
         final ProbeLoop.TraceOrder order;
@@ -71,6 +73,10 @@ final class FlowTracer {
 
     /** @param done completes on the probing thread; fails with a sentence when it cannot be done now */
     void begin(ProbeLoop.TraceOrder order, StampedSocket socket, CompletableFuture<TracedPath> done) {
+        if (running != null && waiting == null) {
+            waiting = () -> begin(order, socket, done);
+            return;
+        }
         if (running != null) {
             done.completeExceptionally(
                     new IllegalStateException("another path is being traced: ask again in a moment"));
@@ -105,6 +111,11 @@ final class FlowTracer {
         running = null;
         over.socket.keepErrors(false);
         over.socket.forgetError();
+        Runnable next = waiting;
+        waiting = null;
+        if (next != null) {
+            next.run();
+        }
         return over;
     }
 
@@ -187,7 +198,7 @@ final class FlowTracer {
 
     /** The loop ends. */
     void close() {
-        if (running != null) {
+        while (running != null) {
             end().done.completeExceptionally(new IllegalStateException("this node is stopping"));
         }
     }

@@ -3,6 +3,11 @@ package io.gossamer.detect.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.detect.PathComponent;
+import io.gossamer.detect.locate.Cause;
+import io.gossamer.detect.locate.Observation;
+import io.gossamer.detect.locate.StatisticalLocaliser;
+import io.gossamer.detect.locate.Tomography;
+import io.gossamer.detect.locate.Way;
 import io.gossamer.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +22,9 @@ final class LossLocaliserTest {
     private static final int SENT = 150;
     private static final int SEEDS = 60;
 
-    private static List<WayLoss> mesh(int nodes, int zones, long seed, ToDoubleBiFunction<Integer, Integer> loss) {
+    private static List<Observation> mesh(int nodes, int zones, long seed, ToDoubleBiFunction<Integer, Integer> loss) {
         Random random = new Random(seed);
-        List<WayLoss> paths = new ArrayList<>();
+        List<Observation> paths = new ArrayList<>();
         for (int from = 0; from < nodes; from++) {
             for (int to = 0; to < nodes; to++) {
                 if (from != to) {
@@ -28,8 +33,12 @@ final class LossLocaliserTest {
                     for (int i = 0; i < SENT; i++) {
                         lost += random.nextDouble() < ratio ? 1 : 0;
                     }
-                    paths.add(new WayLoss(
-                            new Way(id(from), id(to), zone(from, nodes, zones), zone(to, nodes, zones)), SENT, lost));
+                    paths.add(new Observation(
+                            new Way(id(from), id(to), zone(from, nodes, zones), zone(to, nodes, zones)),
+                            List.of(),
+                            SENT,
+                            lost,
+                            Observation.BACKGROUND_LOSS));
                 }
             }
         }
@@ -44,10 +53,13 @@ final class LossLocaliserTest {
         return "zone" + (node * zones / nodes + 1);
     }
 
-    private static String named(List<WayLoss> paths) {
+    private static String named(List<Observation> paths) {
         List<String> names = new ArrayList<>();
-        for (LossLocaliser.Found found : LossLocaliser.locate(paths)) {
+        for (Cause found : new StatisticalLocaliser().locate(new Tomography(paths))) {
             PathComponent component = found.component();
+            if (component.isSingle()) {
+                continue;
+            }
             String what = component
                     .node()
                     .map(node -> "n" + node.low())
@@ -136,7 +148,7 @@ final class LossLocaliserTest {
                 row[to] = plane.nextBoolean();
             }
         }
-        List<WayLoss> paths = mesh(
+        List<Observation> paths = mesh(
                 24, 6, salt, (from, to) -> !zone(from, 24, 6).equals(zone(to, 24, 6)) && second[from][to] ? 0.5 : 0);
         assertThat(named(paths)).isEmpty();
     }

@@ -1,0 +1,162 @@
+package io.gossamer.cli.analysis;
+
+import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.ReadVerb;
+import io.gossamer.cli.command.TopLevel;
+import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.exit.ExitCode;
+import io.gossamer.cli.output.Cell;
+import io.gossamer.cli.output.Csv;
+import io.gossamer.cli.output.Page;
+import io.gossamer.cli.output.Style;
+import io.gossamer.cli.output.Table;
+import io.gossamer.cli.output.Units;
+import io.gossamer.proto.AnalysisGrpc;
+import io.gossamer.proto.DiagnoseReply;
+import io.gossamer.proto.DiagnoseRequest;
+import io.gossamer.proto.LevelChange;
+import io.gossamer.proto.LikelyCause;
+import io.gossamer.proto.RankedSuspect;
+import io.gossamer.text.Times;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Stack;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code diagnose}: what changed, when, and the likely cause. */
+@TopLevel(TopLevel.Group.NETWORK)
+@Command(
+        name = "diagnose",
+        preprocessor = DiagnoseCommand.TimeOrAddress.class,
+        description = {
+            "Show what changed, when, and the likely cause.",
+            "",
+            "Examples:",
+            "  gossamer diagnose",
+            "  gossamer diagnose n1 n4 --at 2h",
+            ""
+        })
+public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
+    private static final int CHANGES_SHOWN = 30;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "Only what concerns this node or target.")
+    String node = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PEER", description = "Only what concerns the two.")
+    String peer = "";
+
+    @Option(
+            names = "--time",
+            paramLabel = "TIME",
+            description = "A past time: " + Times.EXAMPLES + ". --at TIME means the same.")
+    String time = "";
+
+    @Option(
+            names = "--localiser",
+            paramLabel = "NAME",
+            description = "statistical or neural (default: the daemon's setting).")
+    String localiser = "";
+
+    /** Every command takes {@code --at HOST}. Here a value that reads as a time selects the time instead. */
+    static final class TimeOrAddress implements IParameterPreprocessor {
+        private static final Pattern TIME = Pattern.compile(
+                "(?i)now|today|yesterday|.* .*|@.*|\\d{9,}|\\d{4}-\\d\\d-.*|\\d{1,2}(:\\d\\d){1,2}|(now)?-?([\\d.]+(ms|s|m|h|d|w))+");
+
+        @Override
+        public boolean preprocess(Stack<String> args, CommandSpec command, ArgSpec argument, Map<String, Object> info) {
+            // The stack holds the arguments in reverse.
+            for (int i = 0; i < args.size(); i++) {
+                String word = args.get(i);
+                String value = word.startsWith("--at=")
+                        ? word.substring("--at=".length())
+                        : word.equals("--at") && i > 0 ? args.get(i - 1) : "";
+                if (TIME.matcher(value).matches()) {
+                    args.set(i, word.replaceFirst("--at", "--time"));
+                }
+            }
+            return false;
+        }
+    }
+
+    @Override
+    protected DiagnoseReply fetch(MeshClient mesh) {
+        DiagnoseRequest.Builder request =
+                DiagnoseRequest.newBuilder().setNode(node).setPeer(peer).setLocaliser(localiser);
+        if (!time.isEmpty() && !time.equalsIgnoreCase("now")) {
+            try {
+                request.setAt(Units.timestamp(Times.parse(time, terminal().now().get(), ZoneId.systemDefault())));
+            } catch (IllegalArgumentException wrong) {
+                throw new CommandException(ExitCode.USAGE, "invalid time: " + wrong.getMessage(), wrong);
+            }
+        }
+        return mesh.call(AnalysisGrpc.getDiagnoseMethod(), request.build(), atLeast(Duration.ofSeconds(25)));
+    }
+
+    @Override
+    protected Csv csv(DiagnoseReply reply) {
+        return Csv.of(LevelChange.getDescriptor(), reply.getChangesList());
+    }
+
+    @Override
+    protected void page(DiagnoseReply reply, Page page) {
+        reply.getCausesList().forEach(cause -> printCause(cause, page));
+        reply.getAlertsList().forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
+        if (reply.getSeries() == 0) {
+            page.line("No measurements for that time and selection.");
+        } else if (reply.getCausesCount() == 0) {
+            page.line("No partial loss, latency or jitter fault found on " + reply.getSeries() + " links and targets.");
+        }
+        if (reply.getSeriesLearning() > 0) {
+            page.line(reply.getSeriesLearning() + " of " + reply.getSeries() + " are still learning their baseline.");
+        }
+        if (reply.getUnansweredCount() > 0) {
+            page.line(Style.Tone.WARN, "Incomplete: no answer from " + String.join(", ", reply.getUnansweredList()));
+        }
+        if (reply.getChangesCount() > 0) {
+            int skipped = Math.max(0, reply.getChangesCount() - CHANGES_SHOWN);
+            Table table = new Table().left("ONSET", "LINK", "CHANGE");
+            reply.getChangesList().stream()
+                    .skip(skipped)
+                    .forEach(change -> table.row(
+                            Cell.of(Units.time(Units.instant(change.getOnset()), page.now())),
+                            Cell.of(change.getFrom() + " → " + change.getTo()),
+                            Cell.of(change.getText())));
+            page.blank().table(table);
+            if (skipped > 0) {
+                page.line((skipped + reply.getChangesOmitted())
+                        + " earlier changes are not shown; name a node or use -o json.");
+            }
+        }
+    }
+
+    private static void printCause(LikelyCause cause, Page page) {
+        page.line(
+                Style.Tone.HEAD,
+                cause.getSummary()
+                        + (cause.hasOnset()
+                                ? "; began " + Units.time(Units.instant(cause.getOnset()), page.now())
+                                : ""));
+        Table table = new Table().left("SUSPECT").right("WEIGHT").left("EVIDENCE");
+        for (RankedSuspect suspect : cause.getSuspectsList()) {
+            String alike = suspect.getIndistinguishableCount() == 0
+                    ? ""
+                    : "; cannot be told apart from " + String.join(", ", suspect.getIndistinguishableList());
+            table.row(
+                    Cell.of(suspect.getComponent()),
+                    Cell.of(Math.round(100 * suspect.getWeight()) + "%"),
+                    Cell.of(suspect.getEvidence() + alike));
+        }
+        page.table(table).blank();
+    }
+}

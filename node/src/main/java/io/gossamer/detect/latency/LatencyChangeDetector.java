@@ -1,0 +1,189 @@
+package io.gossamer.detect.latency;
+
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.aggregate.link.LinkEvidence;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
+import io.gossamer.detect.Pair;
+import io.gossamer.detect.PathComponent;
+import io.gossamer.detect.Rules;
+import io.gossamer.detect.Verdict;
+import io.gossamer.detect.locate.Localiser;
+import io.gossamer.detect.locate.Way;
+import io.gossamer.model.Finding;
+import io.gossamer.model.LinkId;
+import io.gossamer.model.LinkState;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.SeriesReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * One alert per localised, sustained rise of RTT or jitter, or ramp towards a threshold.
+ *
+ * <p>It leaves to {@code shared_rtt} and {@code link_rtt} what they name equally well. It runs before them, so that they can leave to
+ * it what a hop explains.
+ */
+public final class LatencyChangeDetector implements Detector {
+    private static final double SINGLE_PAIR_PATIENCE = 1.5;
+    private static final int WITNESSES_MAX = 8;
+
+    private final LatencyLimits limits;
+    private final Localiser localiser;
+    /** The links behind each open alert. */
+    private final Map<String, List<LinkId>> linksByKey = new TreeMap<>();
+
+    private final Set<String> superseded = new TreeSet<>();
+    private final Set<LinkId> behindHops = new HashSet<>();
+
+    public LatencyChangeDetector(LatencyLimits limits, Localiser localiser) {
+        this.limits = limits;
+        this.localiser = localiser;
+    }
+
+    @Override
+    public String rule() {
+        return Rules.LATENCY_CHANGE;
+    }
+
+    /** Whether the last evaluation blamed this link's delay on a hop. */
+    public boolean isExplainedByHop(LinkId link) {
+        return behindHops.contains(link);
+    }
+
+    @Override
+    public List<Detection> detect(MeshPicture picture) {
+        linksByKey.keySet().removeIf(key -> picture.control().open(rule(), key).isEmpty());
+        superseded.clear();
+        behindHops.clear();
+        if (picture.analysis().links().values().stream()
+                .noneMatch(report -> report.getDelayedSeconds() > 0
+                        || limits.relaxed().symptom(report).isPresent())) {
+            return List.of();
+        }
+        Map<LinkId, Double> rises = rises(picture);
+        Map<LinkId, SeriesReport> reports = new TreeMap<>(picture.analysis().links());
+        reports.keySet().retainAll(rises.keySet());
+        List<Detection> found = new ArrayList<>();
+        for (LatencyFault fault : new LatencyLocator(
+                        limits, localiser, picture::zoneOf, component -> picture.isFiring(rule(), component.key()))
+                .locate(reports, rises)) {
+            PathComponent component = fault.cause().component();
+            linksByKey.put(component.key(), fault.links());
+            if (component.isHop()) {
+                behindHops.addAll(fault.links());
+            } else if (hasThresholdAlert(picture, fault)) {
+                superseded.add(component.key());
+                continue;
+            }
+            boolean sustained = fault.symptom().excursion().getSustainedSeconds()
+                    >= limits.sustainSeconds() * (component.isSingle() ? SINGLE_PAIR_PATIENCE : 1);
+            found.add(new Detection(
+                    finding(picture, fault),
+                    sustained,
+                    List.of(),
+                    Collections.emptySortedSet(),
+                    component.isSingle() ? Collections.emptySortedSet() : fault.pairs()));
+        }
+        return found;
+    }
+
+    private static Map<LinkId, Double> rises(MeshPicture picture) {
+        Map<LinkId, Double> rises = new TreeMap<>();
+        for (LinkEvidence evidence : picture.links()) {
+            if (isMeasured(picture, evidence)) {
+                long newest = evidence.recentRtt().nanos(0);
+                rises.put(evidence.link(), (newest - evidence.baselineRttNanos().orElse(newest)) / 1e9);
+            }
+        }
+        return rises;
+    }
+
+    private static boolean isMeasured(MeshPicture picture, LinkEvidence evidence) {
+        return evidence.recentRtt().size() > 0
+                && picture.isCounted(evidence.link().from())
+                && picture.isCounted(evidence.link().to())
+                && picture.stateOf(evidence.link()) != LinkState.DOWN;
+    }
+
+    /** Whether firing threshold alerts cover most of the fault's pairs. */
+    private static boolean hasThresholdAlert(MeshPicture picture, LatencyFault fault) {
+        if (picture.control().open().values().stream()
+                .noneMatch(alert -> alert.getRule().equals(Rules.SHARED_RTT)
+                        || alert.getRule().equals(Rules.LINK_RTT))) {
+            return false;
+        }
+        long covered = fault.links().stream()
+                .filter(link -> (fault.component().isSingle()
+                                && picture.isFiring(
+                                        Rules.LINK_RTT, Pair.of(link).key()))
+                        || Way.of(picture, link).components().stream()
+                                .anyMatch(component -> picture.isFiring(Rules.SHARED_RTT, component.key())))
+                .map(Pair::of)
+                .distinct()
+                .count();
+        return 2 * covered > fault.pairs().size();
+    }
+
+    private Finding finding(MeshPicture picture, LatencyFault fault) {
+        List<Finding.Evidence> evidence = new ArrayList<>(fault.cause().evidence(picture));
+        fault.links().stream()
+                .flatMap(link -> Optional.ofNullable(picture.analysis().links().get(link))
+                        .flatMap(limits.relaxed()::symptom)
+                        .map(symptom -> new Finding.Evidence(
+                                link.from(), symptom.describe("to " + picture.nameOf(link.to())), false))
+                        .stream())
+                .limit(WITNESSES_MAX)
+                .forEach(evidence::add);
+        Map<String, String> labels = fault.component().labels(picture);
+        labels.put("cause", fault.symptom().label());
+        if (fault.component().isSingle()) {
+            Pair.Direction direction = fault.component().isSymmetric() ? Pair.Direction.BOTH : Pair.Direction.FORWARD;
+            labels.putAll(direction.labels(
+                    picture.nameOf(NodeId.parse(fault.component().from())),
+                    picture.nameOf(NodeId.parse(fault.component().to()))));
+        }
+        String summary = fault.summary(picture::nameOf) + "; began "
+                + Instant.ofEpochSecond(fault.symptom().excursion().getOnsetUnixMillis() / 1000);
+        return new Finding(
+                rule(), fault.cause().component().key(), fault.component().name(picture), summary, labels, evidence);
+    }
+
+    @Override
+    public Verdict judge(MeshPicture picture, String key) {
+        Optional<Verdict> fate = PathComponent.fateOf(picture, key);
+        if (fate.isPresent()) {
+            return fate.get();
+        }
+        if (superseded.contains(key)) {
+            return Verdict.over("superseded by an RTT threshold alert");
+        }
+        List<LinkId> links = linksByKey.getOrDefault(key, List.of());
+        boolean measured = links.isEmpty()
+                ? picture.anyLink(evidence -> isMeasured(picture, evidence))
+                : links.stream()
+                        .flatMap(link -> picture.evidence(link).stream())
+                        .anyMatch(evidence -> isMeasured(picture, evidence));
+        if (picture.isYoung() || !measured) {
+            return Verdict.blind();
+        }
+        return cleared(links.stream()
+                .map(link -> picture.analysis().links().getOrDefault(link, SeriesReport.getDefaultInstance())));
+    }
+
+    static Verdict cleared(Stream<SeriesReport> reports) {
+        return Verdict.cleared(
+                reports.anyMatch(SeriesReport::getAdopted)
+                        ? "the new level is now the baseline"
+                        : "recovered, or attributed to another component");
+    }
+}

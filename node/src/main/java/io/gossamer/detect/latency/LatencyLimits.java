@@ -1,0 +1,84 @@
+package io.gossamer.detect.latency;
+
+import io.gossamer.proto.Excursion;
+import io.gossamer.proto.SeriesReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * When a change is large enough to alert.
+ *
+ * @param ratio the least rise of RTT, as a share of its baseline
+ * @param floorSeconds the least rise of RTT
+ * @param jitterFloorSeconds the least rise of jitter, which must also triple
+ * @param sustainSeconds how long it must last; half as long again if only one pair shows it
+ * @param forecastSeconds a ramp alerts when it will reach its threshold within this time; 0 turns that off
+ */
+public record LatencyLimits(
+        double ratio, double floorSeconds, double jitterFloorSeconds, double sustainSeconds, double forecastSeconds) {
+    public static final LatencyLimits LINKS = new LatencyLimits(0.25, 0.002, 0.004, 60, 3600);
+    public static final LatencyLimits TARGETS = new LatencyLimits(0.5, 0.025, 0.05, 120, 3600);
+
+    /** Scheduling delay shows in user-space timestamps, so their floors are higher. */
+    private static final double USER_STAMP_FLOOR_SECONDS = 0.025;
+
+    private static final double NOISE_MULTIPLE = 4;
+
+    /** Reads the parameters of a rule. */
+    public static LatencyLimits of(ToDoubleFunction<String> parameter) {
+        return new LatencyLimits(
+                parameter.applyAsDouble("ratio"),
+                parameter.applyAsDouble("floor_seconds"),
+                parameter.applyAsDouble("jitter_floor_seconds"),
+                parameter.applyAsDouble("sustain_seconds"),
+                parameter.applyAsDouble("forecast_seconds"));
+    }
+
+    /** The inverse of {@link #of}. */
+    public List<Map.Entry<String, Double>> parameters() {
+        return List.of(
+                Map.entry("ratio", ratio),
+                Map.entry("floor_seconds", floorSeconds),
+                Map.entry("jitter_floor_seconds", jitterFloorSeconds),
+                Map.entry("sustain_seconds", sustainSeconds),
+                Map.entry("forecast_seconds", forecastSeconds));
+    }
+
+    /** Limits of half the size, which keep a firing alert from flapping. */
+    LatencyLimits relaxed() {
+        return new LatencyLimits(ratio / 2, floorSeconds / 2, jitterFloorSeconds / 2, 0, 2 * forecastSeconds);
+    }
+
+    /** What in the report exceeds these limits, however briefly. */
+    public Optional<Symptom> symptom(SeriesReport report) {
+        double stampFloor = report.getUserStamps() ? USER_STAMP_FLOOR_SECONDS : 0;
+        Excursion rtt = report.getRtt();
+        Excursion jitter = report.getJitter();
+        boolean risen = exceeds(rtt, Math.max(floorSeconds, stampFloor));
+        boolean slow = risen && rise(rtt) >= ratio * rtt.getBeforeSeconds();
+        boolean jittery = exceeds(jitter, Math.max(jitterFloorSeconds, stampFloor))
+                && rise(jitter) >= 2 * jitter.getBeforeSeconds();
+        // Random extra delay lifts the median too, by up to about four times the jitter.
+        if (jittery && (!slow || rise(rtt) < 5 * rise(jitter))) {
+            return Optional.of(new Symptom(Symptom.Type.JITTER, jitter));
+        }
+        if (risen
+                && rtt.getSecondsToThreshold() > 0
+                && rtt.getSecondsToThreshold() <= forecastSeconds
+                && rise(rtt) >= ratio / 2 * rtt.getBeforeSeconds()) {
+            return Optional.of(new Symptom(Symptom.Type.RAMP, rtt));
+        }
+        return slow ? Optional.of(new Symptom(Symptom.Type.DELAY, rtt)) : Optional.empty();
+    }
+
+    private static boolean exceeds(Excursion excursion, double floor) {
+        return !excursion.getSeasonal()
+                && rise(excursion) > Math.max(floor, NOISE_MULTIPLE * excursion.getNoiseSeconds());
+    }
+
+    static double rise(Excursion excursion) {
+        return excursion.getNowSeconds() - excursion.getBeforeSeconds();
+    }
+}
