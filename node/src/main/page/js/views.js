@@ -35,6 +35,8 @@ export const VIEWS = [
   { name: "alerts", label: "Alerts", group: "Operations", key: "l" },
   { name: "receivers", label: "Receivers", group: "Operations", load: () => import("./receivers.js") },
   { name: "events", label: "Events", group: "Operations", key: "e" },
+  { name: "timeline", label: "Timeline", group: "Operations", load: () => import("./mesh-timeline.js") },
+  { name: "reports", label: "Reports", group: "Operations", load: () => import("./reports.js") },
 ];
 
 /**

@@ -15,6 +15,7 @@ import io.gossamer.bench.daemon.MembersLatencyBench;
 import io.gossamer.bench.daemon.SerfBench;
 import io.gossamer.bench.daemon.StartOrdersBench;
 import io.gossamer.bench.daemon.TlsCostBench;
+import io.gossamer.bench.history.HistoryBench;
 import io.gossamer.bench.measure.CapacityBench;
 import io.gossamer.bench.measure.DirectionBench;
 import io.gossamer.bench.measure.LabSwitchBench;
@@ -82,6 +83,7 @@ public final class Bench {
         all.put("members-latency", MembersLatencyBench::run);
         all.put("leader-of-500", LeaderOf500Bench::run);
         all.put("signatures", SignatureBench::run);
+        all.put("history", HistoryBench::run);
         all.put("seals", SealBench::run);
         all.put("traces", TracesBench::run);
         all.put("trace-lookup", DirectorySimulation::run);

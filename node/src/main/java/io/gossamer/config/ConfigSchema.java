@@ -217,7 +217,7 @@ final class ConfigSchema {
             "history.retention",
             Quantity.duration("6h", "3650d"),
             "30d",
-            "How long history is kept. 30 days take about 15 MB per link.");
+            "How long 10-second rows are kept. 30 days take about 15 MB per link.");
     static final ConfigKey<Duration> HISTORY_FLUSH = key(
             "history.flush_period",
             Quantity.duration("100ms", "1m"),

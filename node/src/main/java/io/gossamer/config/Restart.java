@@ -23,6 +23,7 @@ public final class Restart {
         add(keys, "membership", wanted.membership(), before.membership());
         add(keys, "probe", withoutAuthentication(wanted.probe()), withoutAuthentication(before.probe()));
         add(keys, "history", wanted.history(), before.history());
+        keys.remove("history.retention"); // the archive applies it on reload
         add(keys, "raft", wanted.raft(), before.raft());
         GossamerConfig.Api api = wanted.api();
         add(keys, "api.fanout_timeout", api.fanoutTimeout(), before.api().fanoutTimeout());

@@ -25,11 +25,14 @@ import io.gossamer.module.NodeContext;
 import io.gossamer.module.NodeModule;
 import io.gossamer.module.Plugins;
 import io.gossamer.module.Registry;
+import io.gossamer.monitoring.MonitoringModule;
 import io.gossamer.paths.PathsModule;
 import io.gossamer.probe.loop.DatagramChannels;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.replication.ReplicationModule;
+import io.gossamer.reports.ReportsModule;
+import io.gossamer.reports.TraceSource;
 import io.gossamer.scheduler.Scheduler;
 import io.gossamer.security.NodeSecurity;
 import io.gossamer.security.SecurityModule;
@@ -117,7 +120,16 @@ final class Modules implements AutoCloseable {
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
 
-        add(new HistoryModule(context, store, membership, replication, links, targets));
+        HistoryModule history =
+                add(new HistoryModule(context, store, membership, replication, links, targets, alerting));
+        add(new ReportsModule(
+                context,
+                membership,
+                replication,
+                history,
+                new TraceSource(tracing::store, traceQuery.queries()::serviceStats),
+                alerting.mailer()));
+        add(new MonitoringModule(context, membership, replication, links, targets, tracing.spans()));
 
         add(new ServiceAlertsModule(
                 context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));

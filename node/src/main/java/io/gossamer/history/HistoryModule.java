@@ -1,22 +1,32 @@
 package io.gossamer.history;
 
+import io.gossamer.alerting.AlertingModule;
 import io.gossamer.api.WorkerPool;
 import io.gossamer.blackbox.TargetsModule;
+import io.gossamer.config.GossamerConfig;
 import io.gossamer.links.LinksModule;
+import io.gossamer.membership.MemberDirectory;
 import io.gossamer.membership.MembershipModule;
 import io.gossamer.module.NodeContext;
 import io.gossamer.module.NodeModule;
 import io.gossamer.module.Registry;
+import io.gossamer.proto.AlertsRequest;
 import io.gossamer.replication.ReplicationModule;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Stores closed windows and answers queries about the past. */
+/** Stores closed windows, events and incidents, and answers queries about the past. */
 public final class HistoryModule implements NodeModule {
+    private final NodeContext context;
     private final HistoryStore store;
+    private final ReplicationModule replication;
     private final LinksModule links;
     private final TargetsModule targets;
     private final HistoryService service;
     private final PastMatrix pastMatrix;
+    private final MeshNodes nodes;
+    private final ArchiveService archiveService;
+    private final Optional<Archiver> archiver;
 
     public HistoryModule(
             NodeContext context,
@@ -24,34 +34,71 @@ public final class HistoryModule implements NodeModule {
             MembershipModule membership,
             ReplicationModule replication,
             LinksModule links,
-            TargetsModule targets) {
+            TargetsModule targets,
+            AlertingModule alerting) {
+        this.context = context;
         this.store = store;
+        this.replication = replication;
         this.links = links;
         this.targets = targets;
         WorkerPool readers = context.scheduler().readers();
+        MemberDirectory members = membership.directory();
         LongSupplier aheadMillis = links.meter()::windowNamesAheadMillis;
         this.service = new HistoryService(
-                membership.directory(),
+                members,
                 membership.fanout(),
                 readers,
-                new LocalHistory(store.reader(), context.clock(), aheadMillis),
+                new LocalHistory(store, context.clock(), aheadMillis),
                 replication.control()::view,
-                targets::historyId);
+                targets::historyId,
+                () -> replication.consensus().view().voters().stream()
+                        .map(voter -> members.ref(voter.node()))
+                        .toList());
         this.pastMatrix = new PastMatrix(
-                membership.directory(),
+                members,
                 membership.fanout(),
                 readers,
                 new LocalPastMatrix(context.self(), store.reader(), context.clock(), aheadMillis),
                 context.apiTally());
+        AlertsRequest all = AlertsRequest.newBuilder()
+                .setIncludeResolved(true)
+                .setBrief(true)
+                .build();
+        this.archiver = store.archive()
+                .map(archive -> new Archiver(
+                        context, archive, membership::view, replication.control()::view, () -> alerting.service()
+                                .localAlerts(all)
+                                .getAlertsList()));
+        this.nodes = new MeshNodes(
+                members, membership.fanout(), context.config().api().fanoutTimeout(), readers);
+        this.archiveService = new ArchiveService(context, store, nodes, () -> archiver.ifPresent(Archiver::onRestore));
     }
 
     @Override
     public void register(Registry registry) {
         service.register(registry.rpcs());
+        archiveService.register(registry.rpcs());
         registry.metrics().addAll(store::tallies);
+        registry.addProblems(store::problems);
         links.service().setPastMatrix(pastMatrix::gather);
         links.windows().subscribe(store::keep);
         targets.windows().subscribe(store::keep);
+        archiver.ifPresent(feed -> {
+            registry.addProblems(feed::problems);
+            links.deliveries().subscribe(feed::onDelivery);
+            replication.stateChanges().subscribe(view -> feed.onChange());
+            context.events().listen(event -> feed.onChange());
+        });
+    }
+
+    @Override
+    public void start() {
+        archiver.ifPresent(Archiver::start);
+    }
+
+    @Override
+    public Runnable prepareReload(GossamerConfig config) {
+        return () -> archiver.ifPresent(Archiver::maintainSoon);
     }
 
     public HistoryService service() {
@@ -60,5 +107,15 @@ public final class HistoryModule implements NodeModule {
 
     public HistoryStore store() {
         return store;
+    }
+
+    public MeshNodes nodes() {
+        return nodes;
+    }
+
+    @Override
+    public void close() {
+        archiveService.close();
+        archiver.ifPresent(Archiver::close);
     }
 }

@@ -8,22 +8,25 @@ import io.gossamer.api.RpcRegistry;
 import io.gossamer.api.WorkerPool;
 import io.gossamer.control.ControlView;
 import io.gossamer.membership.MemberDirectory;
-import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.HistoryReply;
 import io.gossamer.proto.HistoryRequest;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.NodeRef;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The RPC that reads the history of a link or target from the node that measured it. Disk reads use their own threads. */
+/** The RPC that reads the history of a link or target from the node that measured it, or else from the voters. Disk reads use their own threads. */
 public final class HistoryService {
     static final int HISTORY_POINTS_MAX = 20_000;
     static final double HISTORY_STEP_SECONDS_MIN = 10;
     static final long HISTORY_STEP_DAYS_MAX = 20;
-    static final long HISTORY_RANGE_DAYS_MAX = 366;
+    static final long HISTORY_RANGE_DAYS_MAX = 400;
 
     private final MemberDirectory members;
     private final Fanout fanout;
@@ -31,6 +34,7 @@ public final class HistoryService {
     private final LocalHistory local;
     private final Supplier<ControlView> control;
     private final Function<String, NodeId> targetIds;
+    private final Supplier<List<NodeRef>> voters;
 
     HistoryService(
             MemberDirectory members,
@@ -38,7 +42,9 @@ public final class HistoryService {
             WorkerPool readers,
             LocalHistory local,
             Supplier<ControlView> control,
-            Function<String, NodeId> targetIds) {
+            Function<String, NodeId> targetIds,
+            Supplier<List<NodeRef>> voters) {
+        this.voters = voters;
         this.members = members;
         this.fanout = fanout;
         this.readers = readers;
@@ -58,9 +64,24 @@ public final class HistoryService {
         if (request.getFrom().isEmpty() || request.getTo().isEmpty()) {
             throw CallFailure.invalid("a history is of one link", "give both `from` and `to`");
         }
-        NodeRef from = members.resolve(request.getFrom());
-        NodeRef to = FormerNode.of(members.view(), control.get(), request.getTo())
-                .orElseThrow(() -> CallFailure.noMember(request.getTo()));
+        return resolve(request.getFrom())
+                .thenCompose(from -> resolve(request.getTo()).thenCompose(to -> historyOfLink(from, to, request)));
+    }
+
+    /** Finds a member, or a former one that the archive still names. */
+    private CompletableFuture<NodeRef> resolve(String name) {
+        return FormerNode.of(members.view(), control.get(), name)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> readers.submit(() -> local.idsNamed(name, false).stream()
+                        .findFirst()
+                        .map(id -> NodeRef.newBuilder()
+                                .setId(id.toString())
+                                .setName(name)
+                                .build())
+                        .orElseGet(() -> members.resolve(name))));
+    }
+
+    private CompletableFuture<HistoryReply> historyOfLink(NodeRef from, NodeRef to, HistoryRequest request) {
         checkRange(request);
         if (from.getId().equals(to.getId())) {
             throw new CallFailure(
@@ -94,17 +115,38 @@ public final class HistoryService {
         if (request.getLocalOnly() || members.isSelf(from)) {
             return readers.submit(() -> readLocal(from, to, there));
         }
-        return fanout.one(from, Fanout.call(MeshGrpc.getHistoryMethod(), there)).exceptionally(failure -> {
-            if (!Fanout.isSilence(failure)) {
-                throw CallFailure.of(failure);
-            }
-            return HistoryReply.newBuilder()
-                    .setFrom(from)
-                    .setTo(to)
-                    .setStepSeconds(request.getStepSeconds())
-                    .addUnreached(fanout.unreached(from, failure))
-                    .build();
-        });
+        return fanout.one(from, Fanout.call(MeshGrpc.getHistoryMethod(), there))
+                .thenApply(reply -> reply.toBuilder().setTo(to).build())
+                .exceptionallyCompose(failure -> {
+                    if (!Fanout.isSilence(failure)) {
+                        throw CallFailure.of(failure);
+                    }
+                    return fullestCopy(from, to, there).thenApply(copy -> copy.toBuilder()
+                            .setFrom(from)
+                            .setTo(to)
+                            .addUnreached(fanout.unreached(from, failure))
+                            .build());
+                });
+    }
+
+    /** What this node or a voter holds of a silent node's link. */
+    private CompletableFuture<HistoryReply> fullestCopy(NodeRef from, NodeRef to, HistoryRequest request) {
+        HistoryReply empty = HistoryReply.newBuilder()
+                .setStepSeconds(request.getStepSeconds())
+                .build();
+        List<NodeRef> others = voters.get().stream()
+                .filter(voter -> !members.isSelf(voter) && !voter.getId().equals(from.getId()))
+                .toList();
+        CompletableFuture<HistoryReply> own = readers.submit(() -> readLocal(from, to, request))
+                .completeOnTimeout(empty, 5, TimeUnit.SECONDS)
+                .exceptionally(failure -> empty);
+        return fanout.all(others, Fanout.call(MeshGrpc.getHistoryMethod(), request))
+                .thenCombine(
+                        own, (gathered, mine) -> Stream.concat(Stream.of(mine), gathered.replies().values().stream())
+                                .max(Comparator.comparingLong(reply -> reply.getPointsList().stream()
+                                        .mapToLong(point -> point.getMeasures().getSent())
+                                        .sum()))
+                                .orElse(empty));
     }
 
     private static void checkRange(HistoryRequest request) {
@@ -137,7 +179,7 @@ public final class HistoryService {
 
     private HistoryReply readLocal(NodeRef from, NodeRef to, HistoryRequest request) {
         NodeId toId = request.getTarget().isEmpty() ? NodeId.parse(to.getId()) : targetIds.apply(request.getTarget());
-        return local.history(members.view(), new LinkId(NodeId.parse(from.getId()), toId), request).toBuilder()
+        return local.history(from, members.isSelf(from), toId, request).toBuilder()
                 .setTo(to)
                 .build();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.environment.StartupException;
 import io.gossamer.events.EventLog;
+import io.gossamer.history.timeline.EventArchive;
 import io.gossamer.host.Niceness;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.Tally;
@@ -11,6 +12,7 @@ import io.gossamer.proto.Event;
 import io.gossamer.proto.SummaryBatch;
 import io.gossamer.relay.SummarySpool;
 import io.gossamer.storage.LocalStorage;
+import io.gossamer.storage.archive.HistoryArchive;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.database.StorageLimits;
 import io.gossamer.storage.history.LinkHistoryReader;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +43,16 @@ public final class HistoryStore implements AutoCloseable {
     private final ThreadPoolExecutor disk;
     private volatile boolean failing;
 
-    private HistoryStore(LocalStorage storage) {
+    private Optional<HistoryArchive> archive = Optional.empty();
+    private String archiveProblem = "";
+
+    private HistoryStore(Path archiveDirectory, Clock clock, LocalStorage storage) {
+        try {
+            archive = Optional.of(HistoryArchive.open(archiveDirectory, storage, clock));
+        } catch (StorageException e) {
+            archiveProblem = "Long-term history is unavailable until the next restart: " + e.getMessage();
+            LOG.error("{}", archiveProblem);
+        }
         this.storage = storage;
         this.disk = new ThreadPoolExecutor(
                 1,
@@ -55,15 +67,18 @@ public final class HistoryStore implements AutoCloseable {
     public static HistoryStore open(Path directory, GossamerConfig.History config, Clock clock)
             throws StartupException {
         try {
-            return new HistoryStore(LocalStorage.open(
-                    directory,
-                    new StorageLimits(
-                            config.retention(),
-                            config.flushPeriod(),
-                            config.diskFreeMinBytes(),
-                            config.spoolRetention(),
-                            StorageLimits.SPOOL_BYTES_MAX),
-                    clock));
+            return new HistoryStore(
+                    directory.resolveSibling("archive"),
+                    clock,
+                    LocalStorage.open(
+                            directory,
+                            new StorageLimits(
+                                    config.retention(),
+                                    config.flushPeriod(),
+                                    config.diskFreeMinBytes(),
+                                    config.spoolRetention(),
+                                    StorageLimits.SPOOL_BYTES_MAX),
+                            clock));
         } catch (StorageException unusable) {
             throw new StartupException("history at " + directory + ": " + unusable.getMessage(), unusable);
         }
@@ -73,17 +88,21 @@ public final class HistoryStore implements AutoCloseable {
     public void keep(List<LinkSummary> window) {
         disk.execute(() -> {
             try {
-                storage.history().append(window);
+                if (archive.isPresent()) {
+                    archive.get().own().append(window);
+                } else {
+                    storage.history().append(window);
+                }
                 tally.add("summaries_kept", "", window.size());
                 if (failing) {
                     failing = false;
-                    LOG.info("history is kept again");
+                    LOG.info("History is being written again");
                 }
             } catch (StorageException refused) {
                 tally.add("summaries_dropped", "disk", window.size());
                 if (!failing) {
                     failing = true;
-                    LOG.warn("history is not kept for now: {}", refused.getMessage());
+                    LOG.warn("History writes are paused: {}", refused.getMessage());
                 }
             }
         });
@@ -105,10 +124,21 @@ public final class HistoryStore implements AutoCloseable {
             LOG.warn("events of earlier runs cannot be read: {}", unreadable.getMessage());
         }
         events.remember(kept);
+        disk.execute(() -> kept.forEach(this::archiveEvent)); // those recorded before there was an archive
         events.listen(event -> disk.execute(() -> note(event)));
     }
 
+    /** Adds an event to the long-term record. Idempotent; waits for the disk. */
+    public void archiveEvent(Event event) {
+        try {
+            new EventArchive(requireArchive().events()).record(event);
+        } catch (StorageException e) {
+            tally.count("events_dropped", "archive");
+        }
+    }
+
     private void note(Event event) {
+        archiveEvent(event);
         try {
             storage.events().append(event.toByteArray());
         } catch (StorageException refused) {
@@ -122,11 +152,25 @@ public final class HistoryStore implements AutoCloseable {
     }
 
     public LinkHistoryReader reader() {
-        return storage.history();
+        return archive.isPresent() ? archive.get().own() : storage.history();
+    }
+
+    /** Empty if the archive could not be opened; raw history works without it. */
+    public Optional<HistoryArchive> archive() {
+        return archive;
+    }
+
+    HistoryArchive requireArchive() throws StorageException {
+        return archive.orElseThrow(() -> new StorageException(archiveProblem));
+    }
+
+    List<String> problems() {
+        return archive.isPresent() ? List.of() : List.of(archiveProblem);
     }
 
     List<Tally> tallies() {
-        return List.of(tally, storage.tally());
+        return Stream.concat(Stream.of(tally, storage.tally()), archive.map(HistoryArchive::tally).stream())
+                .toList();
     }
 
     /** The spool as the relay wants it. */
@@ -164,6 +208,7 @@ public final class HistoryStore implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        archive.ifPresent(HistoryArchive::close);
         storage.close();
     }
 }

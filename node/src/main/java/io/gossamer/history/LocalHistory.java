@@ -1,98 +1,157 @@
 package io.gossamer.history;
 
-import io.gossamer.events.EventLog;
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.history.series.TimeRange;
 import io.gossamer.links.LinkMeasuresWords;
-import io.gossamer.membership.MemberMapper;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
-import io.gossamer.model.MembershipView;
+import io.gossamer.model.NodeId;
 import io.gossamer.proto.HistoryPoint;
 import io.gossamer.proto.HistoryReply;
 import io.gossamer.proto.HistoryRequest;
+import io.gossamer.proto.NodeRef;
+import io.gossamer.storage.archive.TieredHistory;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.history.LinkHistoryReader;
+import io.gossamer.storage.history.Rollup;
 import io.gossamer.time.Clock;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/** Answers from this host's history. Reads the disk: never on a protocol or network thread. */
-public final class LocalHistory {
+/** Reads the history of one link from this node's disk. Never call it on a protocol or network thread. */
+final class LocalHistory {
     private static final int POINTS_DEFAULT = 1_000;
-    private static final int POINTS_MAX = 20_000;
     private static final int POINTS_AIM = 300;
-    private static final long HOUR_MILLIS = 3_600_000L;
-    private static final long STEP_MILLIS_MIN = 10_000;
-    private static final long STEP_MILLIS_MAX = 20 * 86_400_000L;
-    /** Read, and made part of the answer, at once: a point in memory is several times as large as in an answer. */
+    private static final long STEP_MILLIS_MAX = HistoryService.HISTORY_STEP_DAYS_MAX * TimeRange.DAY_MILLIS;
+    /** Points are converted page by page: one in memory is several times as large as in a reply. */
     private static final int PAGE_POINTS = 500;
 
-    private final LinkHistoryReader history;
+    private final HistoryStore store;
     private final Clock clock;
     private final LongSupplier namesAheadMillis;
 
-    /** @param namesAheadMillis how far windows are named ahead of a wall clock that was set back */
-    public LocalHistory(LinkHistoryReader history, Clock clock, LongSupplier namesAheadMillis) {
-        this.history = history;
+    /** The last argument tells how far windows are named ahead of a wall clock that was set back. */
+    LocalHistory(HistoryStore store, Clock clock, LongSupplier namesAheadMillis) {
+        this.store = store;
         this.clock = clock;
         this.namesAheadMillis = namesAheadMillis;
     }
 
-    /** Throws IllegalArgumentException with a sentence on a range that means nothing. */
-    public HistoryReply history(MembershipView view, LinkId link, HistoryRequest request) {
-        // "Now" is where the newest windows are.
+    /** The ids under which a node or target of this name was ever recorded here. */
+    List<NodeId> idsNamed(String name, boolean target) {
+        try {
+            return store
+                    .requireArchive()
+                    .catalog()
+                    .find(end -> end.getTarget() == target && end.getName().equals(name))
+                    .stream()
+                    .map(end -> NodeId.parse(end.getId()))
+                    .toList();
+        } catch (StorageException e) {
+            return List.of(); // current members stay readable without the archive
+        }
+    }
+
+    /** Throws IllegalArgumentException for an invalid range. */
+    HistoryReply history(NodeRef from, boolean isSelf, NodeId to, HistoryRequest request) {
         long end = request.hasEnd()
-                ? millis(request.getEnd())
+                ? Timestamps.toMillis(request.getEnd())
                 : clock.wallMillis() + Math.max(0, namesAheadMillis.getAsLong());
-        long start = request.hasStart() ? millis(request.getStart()) : end - HOUR_MILLIS;
+        long start = request.hasStart() ? Timestamps.toMillis(request.getStart()) : end - TieredHistory.HOUR_MILLIS;
         if (start >= end) {
             throw new IllegalArgumentException("the range ends before it begins: start must be before end");
         }
-        int limit = request.getLimit() == 0 ? POINTS_DEFAULT : request.getLimit();
-        if (limit < 1 || limit > POINTS_MAX) {
-            throw new IllegalArgumentException("limit is from 1 to " + POINTS_MAX);
+        // A reinstalled host has a new id, and its restored history the old one.
+        List<LinkId> links = Stream.concat(
+                        Stream.of(NodeId.parse(from.getId())),
+                        isSelf ? idsNamed(from.getName(), false).stream() : Stream.empty())
+                .distinct()
+                .map(id -> new LinkId(id, to))
+                .toList();
+        try {
+            LinkHistoryReader reader = store.reader();
+            if (!isSelf
+                    && reader.readSteps(links.get(0), start, end, TieredHistory.MINUTE_MILLIS, 1)
+                            .isEmpty()) {
+                reader = store.requireArchive().replicas();
+            }
+            int resolution = TieredHistory.WINDOW_MILLIS;
+            if (reader instanceof TieredHistory tiers) {
+                for (LinkId link : links) {
+                    resolution = Math.max(resolution, tiers.resolutionMillis(link, start, end));
+                }
+            }
+            return read(
+                            reader,
+                            links,
+                            start,
+                            end,
+                            stepMillis(request, end - start, resolution),
+                            request.getLimit() == 0 ? POINTS_DEFAULT : request.getLimit())
+                    .setFrom(from)
+                    .build();
+        } catch (StorageException e) {
+            throw new IllegalStateException("this node cannot read its history: " + e.getMessage(), e);
         }
-        int step = stepMillis(request, end - start);
-        HistoryReply.Builder reply = HistoryReply.newBuilder()
-                .setFrom(MemberMapper.ref(view, link.from()))
-                .setTo(MemberMapper.ref(view, link.to()))
-                .setStepSeconds(step / 1e3);
-        long from = start;
-        boolean more = true;
-        while (more && reply.getPointsCount() < limit && from < end) {
+    }
+
+    private static HistoryReply.Builder read(
+            LinkHistoryReader reader, List<LinkId> links, long start, long end, int step, int limit)
+            throws StorageException {
+        HistoryReply.Builder reply = HistoryReply.newBuilder().setStepSeconds(step / 1e3);
+        for (long from = start; from < end && reply.getPointsCount() < limit; ) {
             int wanted = Math.min(PAGE_POINTS, limit - reply.getPointsCount());
-            List<LinkSummary> page = read(link, from, end, step, wanted);
+            SortedMap<Long, LinkSummary> points = new TreeMap<>();
+            for (LinkId link : links) {
+                reader.readSteps(link, from, end, step, wanted)
+                        .forEach(point ->
+                                points.merge(point.window().startUnixMillis(), point, (a, b) -> new Rollup(a, step)
+                                        .add(asLink(a.link(), b))
+                                        .summary()));
+            }
+            List<LinkSummary> page = points.values().stream().limit(wanted).toList();
             page.forEach(point -> reply.addPoints(HistoryPoint.newBuilder()
-                    .setStart(EventLog.timestamp(point.window().startUnixMillis()))
+                    .setStart(Timestamps.fromMillis(point.window().startUnixMillis()))
                     .setState(LinkMeasuresWords.state(point.state()))
                     .setMeasures(LinkMeasuresWords.of(point))));
-            more = page.size() == wanted;
-            from = more ? page.get(wanted - 1).window().endUnixMillis() : end;
+            from = page.size() == wanted ? page.get(wanted - 1).window().endUnixMillis() : end;
         }
-        return reply.setTruncated(reply.getPointsCount() == limit).build();
+        return reply.setTruncated(reply.getPointsCount() == limit);
     }
 
-    private List<LinkSummary> read(LinkId link, long start, long end, int step, int limit) {
-        try {
-            return history.readSteps(link, start, end, step, limit);
-        } catch (StorageException failed) {
-            throw new IllegalStateException("this node cannot read its history: " + failed.getMessage(), failed);
-        }
+    private static LinkSummary asLink(LinkId link, LinkSummary row) {
+        return new LinkSummary(
+                link,
+                row.epoch(),
+                row.window(),
+                row.counts(),
+                row.rtt(),
+                row.ipdv(),
+                row.baselineRttNanos(),
+                row.state(),
+                row.stateSinceUnixMillis(),
+                row.selfImpaired(),
+                row.kernelStamps(),
+                row.traits(),
+                row.detail());
     }
 
-    /** As asked, in whole windows; else so that about {@value #POINTS_AIM} points come back. */
-    private static int stepMillis(HistoryRequest request, long rangeMillis) {
-        double asked = request.hasStepSeconds() ? request.getStepSeconds() * 1e3 : (double) rangeMillis / POINTS_AIM;
-        if (!(asked > 0) || asked > STEP_MILLIS_MAX) {
-            throw new IllegalArgumentException("step is from 10 s to " + STEP_MILLIS_MAX / 86_400_000 + " days");
+    /** The requested step in whole rows. The default gives at most about {@value #POINTS_AIM} points and fits the rollups. */
+    private static int stepMillis(HistoryRequest request, long rangeMillis, int resolutionMillis) {
+        double wanted = request.hasStepSeconds() ? request.getStepSeconds() * 1e3 : (double) rangeMillis / POINTS_AIM;
+        if (wanted > STEP_MILLIS_MAX) {
+            throw new IllegalArgumentException(
+                    "step is from 10 s to " + HistoryService.HISTORY_STEP_DAYS_MAX + " days");
         }
-        if (request.hasStepSeconds() && asked < STEP_MILLIS_MIN) {
-            throw new IllegalArgumentException("step is at least 10 s: that is how long a window is");
+        int unit = resolutionMillis;
+        if (!request.hasStepSeconds() && wanted > TieredHistory.MINUTE_MILLIS) {
+            unit = Math.max(
+                    unit,
+                    wanted > TieredHistory.HOUR_MILLIS / 2.0 ? TieredHistory.HOUR_MILLIS : TieredHistory.MINUTE_MILLIS);
         }
-        long windows = (long) Math.ceil(asked / STEP_MILLIS_MIN);
-        return Math.toIntExact(Math.max(1, windows) * STEP_MILLIS_MIN);
-    }
-
-    private static long millis(com.google.protobuf.Timestamp timestamp) {
-        return timestamp.getSeconds() * 1_000 + timestamp.getNanos() / 1_000_000;
+        return (int) Math.ceil(wanted / unit) * unit;
     }
 }

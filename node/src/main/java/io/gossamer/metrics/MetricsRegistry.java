@@ -7,7 +7,10 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -20,6 +23,8 @@ public final class MetricsRegistry implements AutoCloseable {
     /** So many names and reasons of tallies; more would be a bug, and is counted. */
     static final int COUNTERS_MAX = 4000;
 
+    private static final int SCRAPERS_MAX = 64;
+
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     private final Set<String> counters = new HashSet<>();
@@ -30,6 +35,11 @@ public final class MetricsRegistry implements AutoCloseable {
 
     private final List<Supplier<? extends Collection<Tally>>> tallies = new CopyOnWriteArrayList<>();
     private final List<Runnable> refreshers = new CopyOnWriteArrayList<>();
+
+    /** How many tally counters each recent scraper has seen, least recently active first. */
+    private final Map<String, Integer> countersSeen = new LinkedHashMap<>();
+    /** Tally counters from this index on read as zero in the current scrape. */
+    private int firstUnseen = Integer.MAX_VALUE;
 
     public MetricsRegistry() {
         process.addTo(registry);
@@ -61,6 +71,23 @@ public final class MetricsRegistry implements AutoCloseable {
         refreshers.add(refresh);
     }
 
+    /**
+     * Renders all series for a recurring scraper. Tally counters come into being with their first increment, which {@code increase()}
+     * would miss. So a counter that is new since this scraper's last visit reads zero once, and has its value from the next visit on.
+     */
+    public synchronized String scrape(String scraper) {
+        firstUnseen = Objects.requireNonNullElse(countersSeen.remove(scraper), Integer.MAX_VALUE);
+        try {
+            return scrape();
+        } finally {
+            firstUnseen = Integer.MAX_VALUE;
+            countersSeen.put(scraper, counters.size());
+            if (countersSeen.size() > SCRAPERS_MAX) {
+                countersSeen.remove(countersSeen.keySet().iterator().next());
+            }
+        }
+    }
+
     /** Renders all series in text format 0.0.4. */
     public synchronized String scrape() {
         for (Runnable refresh : refreshers) {
@@ -85,9 +112,13 @@ public final class MetricsRegistry implements AutoCloseable {
                 tally.count("counters_dropped", "too_many");
                 return;
             }
+            int index = counters.size();
             counters.add(key);
             String full = "gossamer_" + component.component() + "_" + name.name();
-            FunctionCounter.builder(full, component, source -> source.value(name.name(), name.reason()))
+            FunctionCounter.builder(
+                            full,
+                            component,
+                            source -> index >= firstUnseen ? 0 : source.value(name.name(), name.reason()))
                     .description("Count of " + name.name().replace('_', ' ') + " in " + component.component()
                             + ", by reason.")
                     .tags(Tags.of("reason", name.reason()))

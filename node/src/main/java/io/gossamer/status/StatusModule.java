@@ -1,6 +1,7 @@
 package io.gossamer.status;
 
 import io.gossamer.alerting.AlertingModule;
+import io.gossamer.api.Caller;
 import io.gossamer.api.Fanout;
 import io.gossamer.api.Permission;
 import io.gossamer.config.GossamerConfig;
@@ -18,6 +19,7 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.replication.ReplicationModule;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +77,8 @@ public final class StatusModule implements NodeModule {
                 .onEventLoop();
         http.get("/readyz", Permission.PUBLIC, call -> readiness(node.notReady(), node.undecided()))
                 .anyHost();
-        http.get("/metrics", Permission.READ, call -> scrape(metrics)).anyHost();
+        http.get("/metrics", Permission.READ, call -> scrape(metrics, call.caller()))
+                .anyHost();
     }
 
     private CompletableFuture<StatusReply> status(Registry registry, StatusRequest request) {
@@ -106,11 +109,12 @@ public final class StatusModule implements NodeModule {
                 "ok\n" + raftProblem.map(problem -> problem + "\n").orElse(""));
     }
 
-    private static HttpReply scrape(MetricsRegistry metrics) {
+    private static HttpReply scrape(MetricsRegistry metrics, Caller caller) {
+        String text = caller.header("x-prometheus-scrape-timeout-seconds").isPresent()
+                        && caller.remote() instanceof InetSocketAddress scraper
+                ? metrics.scrape(scraper.getHostString())
+                : metrics.scrape();
         return new HttpReply(
-                200,
-                "text/plain; version=0.0.4; charset=utf-8",
-                metrics.scrape().getBytes(StandardCharsets.UTF_8),
-                Map.of());
+                200, "text/plain; version=0.0.4; charset=utf-8", text.getBytes(StandardCharsets.UTF_8), Map.of());
     }
 }

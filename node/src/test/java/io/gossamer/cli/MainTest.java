@@ -255,7 +255,7 @@ class MainTest {
         terminal.run("history", "n1", "n2", "--since", "2026-02-28", "--at", server.at());
         assertThat(terminal.code()).isEqualTo(5);
         assertThat(terminal.out()).isEqualTo("""
-                        n1 → n2 is not known: only n1 keeps it, and that cannot be asked now
+                        n1 → n2 is not known: n1 did not answer, and no voter has a copy
                         not reached: n1 (no answer in time)
                         """);
     }

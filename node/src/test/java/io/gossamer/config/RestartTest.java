@@ -18,6 +18,7 @@ class RestartTest {
                 "log.level", "debug",
                 "node.zone", "eu/fra/r1",
                 "network.join", "a",
+                "history.retention", "20d",
                 "probe.authentication.stage", "accept",
                 "probe.authentication.key", "sixteen characters and more",
                 "api.allow_remote_changes", "true",
@@ -77,7 +78,6 @@ class RestartTest {
                 "probe.dscp", "10",
                 "probe.classes", "34"));
         changed.putAll(Map.of(
-                "history.retention", "20d",
                 "history.flush_period", "3s",
                 "history.disk_free_min", "1GiB",
                 "history.spool_retention", "3m",

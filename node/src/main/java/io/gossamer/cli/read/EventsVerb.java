@@ -17,6 +17,7 @@ import io.gossamer.cli.output.Yaml;
 import io.gossamer.config.value.Nearest;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.EventsRequest;
+import io.gossamer.text.Escape;
 import io.grpc.StatusRuntimeException;
 import java.io.PrintStream;
 import java.util.Iterator;
@@ -30,11 +31,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "events",
         description = {
-            "Show what happened, as the node asked saw it; with -f go on as it happens.",
-            "json: one object a line. yaml: one document an event."
+            "Show or follow one node's recent events.",
+            "JSON output has one object per line. `gossamer timeline` covers all nodes.",
+            "",
+            "Example: gossamer events -f --kind link"
         })
 public final class EventsVerb extends Verb {
-    private static final List<String> FAMILIES = List.of("member", "link", "alert", "raft", "node", "self");
+    private static final List<String> FAMILIES = List.of("member", "link", "alert", "raft", "node", "self", "report");
     /** So many does a node keep. */
     private static final int LINES_MAX = 1000;
 
@@ -43,21 +46,21 @@ public final class EventsVerb extends Verb {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on until interrupted.")
+            description = "Print new events until interrupted.")
     boolean follow;
 
     @Option(
             names = {"-n", "--lines"},
             paramLabel = "N",
             defaultValue = "50",
-            description = "At most so many kept events (default: 50).")
+            description = "Number of past events (default: 50).")
     int lines;
 
     @Option(
             names = "--kind",
             paramLabel = "PREFIX",
             defaultValue = "",
-            description = "member, link, alert, raft, node, self, or a longer beginning such as link.down.")
+            description = "member, link, alert, raft, node, self, report, or a longer prefix such as link.down.")
     String kind;
 
     @Mixin
@@ -131,13 +134,13 @@ public final class EventsVerb extends Verb {
         String time = Units.time(Units.instant(event.getAt()), terminal().now().get());
         return style.paint(Tone.FAINT, time) + "  "
                 + style.paint(tone(event.getKind()), String.format("%-18s", event.getKind())) + "  "
-                + subject(event, style) + event.getText();
+                + subject(event, style) + Escape.line(event.getText());
     }
 
     /** Most texts are about their subject without naming it. */
     private static String subject(Event event, Style style) {
         boolean named = event.getSubject().isEmpty() || event.getText().startsWith(event.getSubject());
-        return named ? "" : style.paint(Tone.HEAD, event.getSubject()) + ": ";
+        return named ? "" : style.paint(Tone.HEAD, Escape.line(event.getSubject())) + ": ";
     }
 
     private static Tone tone(String kind) {

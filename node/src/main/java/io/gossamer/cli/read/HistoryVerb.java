@@ -19,12 +19,10 @@ import io.gossamer.proto.HistoryReply;
 import io.gossamer.proto.HistoryRequest;
 import io.gossamer.proto.LinkDetail;
 import io.gossamer.proto.LinkMeasures;
+import io.gossamer.text.Times;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -35,7 +33,11 @@ import picocli.CommandLine.Parameters;
 @TopLevel(TopLevel.Group.HISTORY)
 @Command(
         name = "history",
-        description = "Show what the link FROM → TO was like, from the history of the node that measured it.")
+        description = {
+            "Show the loss and RTT history of one link or target.",
+            "",
+            "Example: gossamer history n1 n2 --since 7d --step 6h"
+        })
 public final class HistoryVerb extends ReadVerb<HistoryReply> {
     private static final int BAR_COLUMNS = 8;
     /** The daemon's own limit; more in one page is of no use to a person. */
@@ -49,37 +51,37 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
             index = "0",
             arity = "0..1",
             paramLabel = "FROM",
-            description = "The node that measured; a name or the start of an id.")
+            description = "The measuring node: a name or id prefix.")
     String from;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "The node it measured to.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "The measured node.")
     String to;
 
     @Option(
             names = "--target",
             paramLabel = "NAME",
             defaultValue = "",
-            description = "Instead of TO: a target outside the mesh, as FROM, or the node that is asked, saw it.")
+            description = "Show a target instead of TO, as measured by FROM (default: the queried node).")
     String target;
 
-    @Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", description = "From when: " + WHEN + ".")
+    @Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", description = "Start: " + WHEN + ".")
     String since;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Up to when (default: now).")
+    @Option(names = "--until", paramLabel = "TIME", description = "End (default: now).")
     String until;
 
     @Option(
             names = "--step",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "One line for so much time (default: so that the page stays short; at least 10s).")
+            description = "Time per line, at least 10s (default: about 300 lines).")
     Duration step;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "At most so many lines (default: 1000).")
+            description = "Maximum number of lines (default: 1000).")
     int limit;
 
     @Override
@@ -108,19 +110,9 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
 
     private static Instant moment(String option, String text, Instant now) {
         try {
-            if (text.matches("\\d{4}-\\d{2}-\\d{2}")) {
-                return LocalDate.parse(text)
-                        .atStartOfDay(ZoneId.systemDefault())
-                        .toInstant();
-            }
-            if (!text.contains("T")) {
-                return now.minus(DurationConverter.parse(text));
-            }
-            return text.endsWith("Z")
-                    ? Instant.parse(text)
-                    : LocalDateTime.parse(text).atZone(ZoneId.systemDefault()).toInstant();
-        } catch (DateTimeParseException | picocli.CommandLine.TypeConversionException wrong) {
-            throw new CommandException(ExitCode.USAGE, option + ": '" + text + "' is not " + WHEN, wrong);
+            return Times.parse(text, now, ZoneId.systemDefault());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.USAGE, option + ": " + e.getMessage(), e);
         }
     }
 
@@ -142,8 +134,8 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
     @Override
     protected void page(HistoryReply reply, Page page) {
         if (isUnknown(reply)) {
-            page.line(Words.name(reply.getFrom()) + " → " + Words.name(reply.getTo()) + " is not known: only "
-                    + Words.name(reply.getFrom()) + " keeps it, and that cannot be asked now");
+            page.line(Words.name(reply.getFrom()) + " → " + Words.name(reply.getTo()) + " is not known: "
+                    + Words.name(reply.getFrom()) + " did not answer, and no voter has a copy");
             Words.unreached(reply.getUnreachedList(), page);
             return;
         }
@@ -151,7 +143,7 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
                 + Units.age(reply.getStepSeconds()));
         Table table = table(reply, page);
         if (table.isEmpty()) {
-            page.line("nothing was measured in that time; --since asks for more");
+            page.line("No measurements in this range; try an earlier --since.");
         } else {
             page.table(table);
         }

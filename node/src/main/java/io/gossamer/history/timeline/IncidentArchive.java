@@ -1,10 +1,11 @@
 package io.gossamer.history.timeline;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.history.series.TimeRange;
-import io.gossamer.proto.AlertPhase;
-import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.Alert;
+import io.gossamer.proto.AlertState;
 import io.gossamer.proto.PastIncident;
 import io.gossamer.proto.PastIncidentsReply;
 import io.gossamer.proto.PastIncidentsRequest;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** This node's record of the alerts that fired. Any thread may read; one thread records. */
@@ -27,7 +29,9 @@ public final class IncidentArchive {
     /** The stored incidents that have no end yet. */
     private final Map<String, PastIncident> firing = new HashMap<>();
 
-    private Map<String, Long> revisions = Map.of();
+    /** A hash of what was last written for each current alert. */
+    private Map<String, Integer> written = Map.of();
+
     private volatile boolean loaded;
 
     public IncidentArchive(RecordLog log) {
@@ -35,10 +39,10 @@ public final class IncidentArchive {
     }
 
     /**
-     * Records changes. Call only with a current view of all alerts: an incident that is absent from it ended while this node was not
-     * looking, and is closed at the time it was last seen.
+     * Records changes. An unfinished incident that is not among these alerts ended while this node was not
+     * looking, and is closed at the time it was last seen. It is reopened if it appears again.
      */
-    public void record(Collection<AlertRecord> alerts, long nowMillis) throws StorageException {
+    public void record(Collection<Alert> alerts, long nowMillis) throws StorageException {
         if (!loaded) {
             log.scanBackwards(Long.MAX_VALUE, "", bytes -> {
                 parse(bytes)
@@ -48,22 +52,24 @@ public final class IncidentArchive {
             });
             loaded = true;
         }
-        Map<String, Long> seen = new HashMap<>();
-        for (AlertRecord alert : alerts) {
+        Map<String, Integer> seen = new HashMap<>();
+        for (Alert alert : alerts) {
             if (!alert.hasFiringAt()) {
                 continue;
             }
-            seen.put(alert.getId(), alert.getRevision());
+            PastIncident incident = describe(alert);
+            seen.put(alert.getId(), incident.hashCode());
             PastIncident open = firing.get(alert.getId());
             boolean stale = open != null
-                    && (alert.getPhase() == AlertPhase.PHASE_RESOLVED
+                    && (incident.hasResolvedAt()
                             || Math.abs(nowMillis - Timestamps.toMillis(open.getSeenAt())) >= REFRESH_MILLIS);
-            if (stale || revisions.getOrDefault(alert.getId(), -1L) != alert.getRevision()) {
-                PastIncident.Builder incident = describe(alert, nowMillis);
-                put((open == null ? incident : incident.setFiringAt(open.getFiringAt())).build());
+            if (stale || !Objects.equals(written.get(alert.getId()), incident.hashCode())) {
+                put(incident.toBuilder()
+                        .setSeenAt(later(incident.getFiringAt(), Timestamps.fromMillis(nowMillis)))
+                        .build());
             }
         }
-        revisions = seen;
+        written = seen;
         for (PastIncident open : List.copyOf(firing.values())) {
             if (!seen.containsKey(open.getId())) {
                 put(open.toBuilder()
@@ -79,25 +85,26 @@ public final class IncidentArchive {
         loaded = false;
     }
 
-    private static PastIncident.Builder describe(AlertRecord alert, long nowMillis) {
-        long start = alert.getFiringAt().getWallUnixMillis();
+    private static PastIncident describe(Alert alert) {
         PastIncident.Builder incident = PastIncident.newBuilder()
                 .setId(alert.getId())
                 .setRule(alert.getRule())
                 .setSeverity(alert.getSeverity())
                 .setSubject(Escape.truncate(alert.getSubject(), TEXT_MAX))
                 .setSummary(Escape.truncate(alert.getSummary(), TEXT_MAX))
-                .setFiringAt(Timestamps.fromMillis(start))
-                .setAcknowledgedBy(alert.getAcknowledged().getBy())
-                .setSilenced(!alert.getSilencedBy().isEmpty())
-                .setInhibited(!alert.getInhibitedBy().isEmpty())
-                .setSeenAt(Timestamps.fromMillis(Math.max(start, nowMillis)));
-        if (alert.getPhase() == AlertPhase.PHASE_RESOLVED) {
-            incident.setResolvedAt(Timestamps.fromMillis(
-                            Math.max(start, alert.getResolvedAt().getWallUnixMillis())))
+                .setFiringAt(alert.getFiringAt())
+                .setAcknowledgedBy(alert.getAcknowledgedBy())
+                .setSilenced(alert.getSilenced())
+                .setInhibited(alert.getInhibited());
+        if (alert.getState() == AlertState.RESOLVED) {
+            incident.setResolvedAt(later(alert.getFiringAt(), alert.getResolvedAt()))
                     .setResolveReason(alert.getResolveReason());
         }
-        return incident;
+        return incident.build();
+    }
+
+    private static Timestamp later(Timestamp a, Timestamp b) {
+        return Timestamps.compare(a, b) > 0 ? a : b;
     }
 
     private void put(PastIncident incident) throws StorageException {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,7 @@ public final class Downloads implements HttpStream {
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final long STALL_SECONDS_MAX = 60;
 
-    /** A reply whose body has yet to be written. */
+    /** A reply whose body has yet to be written. The body may add to the headers before its first write. */
     public record Download(String contentType, Map<String, String> headers, Body body) {}
 
     /** Writes the body. May block. */
@@ -69,7 +70,7 @@ public final class Downloads implements HttpStream {
     }
 
     private static void send(Channel channel, HttpCall call, Download download) {
-        Chunks chunks = new Chunks(channel, head(200, download.contentType(), download.headers()));
+        Chunks chunks = new Chunks(channel, () -> head(200, download.contentType(), download.headers()));
         try {
             try {
                 OutputStream out = new BufferedOutputStream(chunks, CHUNK_BYTES);
@@ -80,7 +81,7 @@ public final class Downloads implements HttpStream {
                     throw e;
                 }
                 HttpReply error = call.failed(e);
-                chunks = new Chunks(channel, head(error.status(), error.contentType(), error.headers()));
+                chunks = new Chunks(channel, () -> head(error.status(), error.contentType(), error.headers()));
                 chunks.write(error.body());
             }
             chunks.send(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -104,10 +105,10 @@ public final class Downloads implements HttpStream {
     /** Sends each write as chunks, and waits until the socket has taken them. */
     private static final class Chunks extends OutputStream {
         private final Channel channel;
-        private final HttpResponse head;
+        private final Supplier<HttpResponse> head;
         private boolean started;
 
-        Chunks(Channel channel, HttpResponse head) {
+        Chunks(Channel channel, Supplier<HttpResponse> head) {
             this.channel = channel;
             this.head = head;
         }
@@ -128,7 +129,7 @@ public final class Downloads implements HttpStream {
         void send(HttpContent content) throws IOException {
             if (!started) {
                 started = true;
-                channel.write(head);
+                channel.write(head.get());
             }
             ChannelFuture written = channel.writeAndFlush(content);
             if (!written.awaitUninterruptibly(STALL_SECONDS_MAX, TimeUnit.SECONDS) || !written.isSuccess()) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds a font for each character: the bundled DejaVu Sans, then configured fonts, then the host's, then the standard CJK fonts that
- * PDF viewers supply. A character that none has is written as its code point, so nothing vanishes.
+ * PDF viewers supply. A character that none has is written as its code point.
  */
 final class PdfFonts {
     private static final String BUNDLED = "net/sf/jasperreports/fonts/dejavu/";

@@ -33,19 +33,19 @@ public final class BackupFile {
         void accept(BackupPage page) throws E;
     }
 
-    /** Writes all pages, closes the stream and returns the number of rows. */
+    /** Writes all pages, leaves the stream open and returns the number of rows. */
     public static <E extends Exception> long write(OutputStream out, Source<E> source) throws IOException, E {
         long rows = 0;
-        try (OutputStream zip = new GZIPOutputStream(out, 1 << 16)) {
-            zip.write(HEADER);
-            ByteString cursor = ByteString.EMPTY;
-            do {
-                BackupPage page = source.page(cursor);
-                page.writeDelimitedTo(zip);
-                rows += page.getRowsCount();
-                cursor = page.getNextCursor();
-            } while (!cursor.isEmpty());
-        }
+        GZIPOutputStream zip = new GZIPOutputStream(out, 1 << 16);
+        zip.write(HEADER);
+        ByteString cursor = ByteString.EMPTY;
+        do {
+            BackupPage page = source.page(cursor);
+            page.writeDelimitedTo(zip);
+            rows += page.getRowsCount();
+            cursor = page.getNextCursor();
+        } while (!cursor.isEmpty());
+        zip.finish();
         return rows;
     }
 

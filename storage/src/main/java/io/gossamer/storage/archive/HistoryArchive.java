@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 /**
  * The archive database, together with the raw rows of the history database that it is computed from.
  *
- * <p>Thread-safe. It starts no thread: the owner calls {@link #maintain} every few seconds.
+ * <p>Thread-safe. It starts no thread: the owner calls {@link #upkeep} and {@link #maintain} regularly.
  */
 public final class HistoryArchive implements AutoCloseable {
     /** Replicated windows must be this close to the local clock, so that they never arrive for an hour that is rolled up. */
@@ -96,6 +96,16 @@ public final class HistoryArchive implements AutoCloseable {
         return catalog;
     }
 
+    /** Whether the history database, which shares the disk, accepts writes. */
+    public boolean isSourceWritable() {
+        return own.raw.table().store().health().writable();
+    }
+
+    /** Syncs the write-ahead log, checks free space and reopens a failed database. Call it every few seconds. */
+    public void upkeep() {
+        store.upkeep();
+    }
+
     public Tally tally() {
         return store.tally();
     }
@@ -105,7 +115,6 @@ public final class HistoryArchive implements AutoCloseable {
      * a full disk is the likely cause.
      */
     public synchronized void maintain(RetentionPolicy policy, BooleanSupplier proceed) throws StorageException {
-        store.upkeep();
         long settled = store.clock().wallMillis() - SETTLE_MILLIS;
         try {
             boolean more = true;

@@ -92,7 +92,8 @@ public final class RocksHandle implements AutoCloseable {
     RocksHandle(Path directory, List<Family> schema) throws RocksDBException {
         Cache cache = own(new LRUCache(CACHE_BYTES));
         WriteBufferManager buffers = own(new WriteBufferManager(WRITE_BUFFERS_BYTES, cache, false));
-        DBOptions options = own(databaseOptions(buffers));
+        // The archive reserves no space ahead: on a nearly full disk, raw history needs it more.
+        DBOptions options = own(databaseOptions(buffers).setAllowFAllocate(schema.equals(Family.HISTORY)));
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (Family family : schema) {
             descriptors.add(new ColumnFamilyDescriptor(family.bytes(), own(familyOptions(family, cache))));

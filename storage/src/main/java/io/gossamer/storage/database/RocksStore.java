@@ -267,7 +267,7 @@ public final class RocksStore implements AutoCloseable {
             failingSinceNanos = OptionalLong.empty();
             problem = "";
         } catch (IOException wrong) {
-            throw new StorageException("cannot make " + directory + ": " + wrong.getMessage(), wrong);
+            throw new StorageException("cannot make " + directory + ": " + wrong, wrong);
         } catch (RocksDBException wrong) {
             throw RocksFault.of(wrong).exception("history in " + directory + " cannot be opened", wrong);
         }

@@ -17,6 +17,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.database.StorageLimits;
 import io.gossamer.time.ManualClock;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -194,7 +195,9 @@ class HistoryArchiveTest {
                 Node copy = new Node(dir.resolve("b"), NOW)) {
             source.maintain(policy(Duration.ofDays(1), 0));
             source.archive.incidents().put(T0, "a1", new byte[] {1});
-            BackupFile.write(Files.newOutputStream(file), new Backups(source.archive)::page);
+            try (OutputStream out = Files.newOutputStream(file)) {
+                BackupFile.write(out, new Backups(source.archive)::page);
+            }
             for (int round = 0; round < 2; round++) {
                 BackupFile.read(file, page -> {
                     assertThat(new Backups(copy.archive).restore(page)).isEqualTo(page.getRowsCount());

@@ -1,0 +1,81 @@
+package io.gossamer.cluster.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.bench.history.GeneratedHistory;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.model.LinkId;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.PastIncident;
+import io.gossamer.proto.SeriesEnd;
+import io.gossamer.storage.archive.HistoryArchive;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The Reports and Timeline views and the HTML report, in a real browser. */
+@Tag("extended")
+@NeedsBrowser
+class ReportsPageIT extends ClusterTest {
+    @Test
+    void viewsShowThePastAndLeadToTheReport() throws Exception {
+        DaemonProcess node = mesh.add("n1", List.of(), Map.of("node.zone", "eu"));
+        LinkId link = new LinkId(GeneratedHistory.identity(node.dataDir()), new NodeId(1, 2));
+        long start = (System.currentTimeMillis() / 3_600_000 - 120) * 3_600_000;
+        try (GeneratedHistory history = new GeneratedHistory(node.dataDir());
+                HistoryArchive archive = history.openArchive()) {
+            for (int hour = 0; hour < 100; hour++) {
+                history.add(link, start + hour * 3_600_000L, 3_600_000, hour == 0 ? 10 : 0, 80);
+            }
+            archive.catalog()
+                    .put(SeriesEnd.newBuilder()
+                            .setId(link.to().toString())
+                            .setName("n2")
+                            .setZone("us")
+                            .build());
+            archive.incidents()
+                    .put(
+                            start,
+                            "a",
+                            PastIncident.newBuilder()
+                                    .setId("a")
+                                    .setSeverity("critical")
+                                    .setSubject("n1 → n2")
+                                    .setSummary("<b>Link</b> is down")
+                                    .setFiringAt(Timestamps.fromMillis(start))
+                                    .setResolvedAt(Timestamps.fromMillis(start + 3_600_000))
+                                    .build()
+                                    .toByteArray());
+        }
+        node.start();
+        mesh.awaitComplete(180);
+        Path shots = Files.createDirectories(checkout().resolve("cluster-tests/target/reports"));
+        try (Browser browser = new Browser(node.port(4))) {
+            browser.size(1280, 800);
+            browser.open("#/timeline");
+            browser.awaitText("#incidents", "<b>Link</b> is down");
+            browser.awaitText("main", "seen by n1");
+            browser.screenshot(shots.resolve("timeline.png"));
+            assertThat(browser.seriousFindings()).isEmpty();
+
+            browser.open("#/reports?since=7d");
+            browser.awaitText("#availability", "99.000%");
+            browser.screenshot(shots.resolve("reports.png"));
+            assertThat(browser.seriousFindings()).isEmpty();
+            assertThat(browser.consoleErrors()).isEmpty();
+
+            browser.script("location.href = document.querySelector('a[href*=\"v1/report\"]').href");
+            browser.awaitText(".tiles", "99.000%");
+            assertThat(browser.script("return getComputedStyle(document.querySelector('.tiles')).display"))
+                    .as("the content security policy allows the styles")
+                    .isEqualTo("grid");
+            browser.size(1100, 2000);
+            browser.screenshot(shots.resolve("report.png"));
+        }
+    }
+}

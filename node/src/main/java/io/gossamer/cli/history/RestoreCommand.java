@@ -1,0 +1,69 @@
+package io.gossamer.cli.history;
+
+import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.ConnectionOptions;
+import io.gossamer.cli.command.TopLevel;
+import io.gossamer.cli.command.Verb;
+import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.exit.ExitCode;
+import io.gossamer.proto.ArchiveGrpc;
+import io.gossamer.storage.archive.BackupFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gossamer restore}. */
+@TopLevel(TopLevel.Group.HISTORY)
+@Command(
+        name = "restore",
+        description = {
+            "Merge a backup into a running node's history.",
+            "Deletes nothing, and is safe to repeat after an interruption.",
+            "",
+            "Example: gossamer restore n1.backup"
+        })
+public final class RestoreCommand extends Verb {
+    @Mixin
+    ConnectionOptions connection = new ConnectionOptions();
+
+    @Parameters(paramLabel = "FILE", description = "A file written by `gossamer backup`.")
+    String file = "";
+
+    @Option(names = "--check", description = "Only verify the file; needs no daemon.")
+    boolean check;
+
+    @Override
+    protected ExitCode run() throws IOException {
+        long rows;
+        try {
+            rows = BackupFile.read(Path.of(file), page -> {});
+        } catch (IOException e) {
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    "cannot read " + file + " as a backup: " + OutputFile.reason(e) + "; nothing was restored",
+                    e);
+        }
+        if (check) {
+            terminal().out().printf(Locale.ROOT, "The backup is intact and has %,d rows%n", rows);
+            return ExitCode.OK;
+        }
+        TransferProgress progress = new TransferProgress(terminal());
+        try (MeshClient mesh = connection.connect(terminal())) {
+            BackupFile.read(
+                    Path.of(file),
+                    page -> progress.add(
+                            mesh.call(ArchiveGrpc.getRestoreMethod(), page).getRows()));
+        }
+        terminal().out().println("Restored " + progress);
+        if (progress.rows() < rows) {
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    (rows - progress.rows()) + " rows were skipped because this version cannot read them");
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,104 @@
+package io.gossamer.history;
+
+import io.gossamer.api.Permission;
+import io.gossamer.api.RpcRegistry;
+import io.gossamer.api.WorkerPool;
+import io.gossamer.history.series.Aggregation;
+import io.gossamer.history.series.LocalSeries;
+import io.gossamer.history.series.TimeRange;
+import io.gossamer.history.timeline.EventArchive;
+import io.gossamer.history.timeline.IncidentArchive;
+import io.gossamer.history.timeline.MeshTimeline;
+import io.gossamer.host.Niceness;
+import io.gossamer.module.NodeContext;
+import io.gossamer.proto.ArchiveGrpc;
+import io.gossamer.proto.BackupPage;
+import io.gossamer.proto.PastIncidentsReply;
+import io.gossamer.proto.PastIncidentsRequest;
+import io.gossamer.proto.RestoreReply;
+import io.gossamer.proto.TimelineReply;
+import io.gossamer.proto.TimelineRequest;
+import io.gossamer.storage.archive.Backups;
+import io.gossamer.storage.database.StorageException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The RPCs of the {@code Archive} service. Mesh-wide queries wait for other nodes, so they run on a pool of their own. */
+final class ArchiveService implements AutoCloseable {
+    private static final int QUERIES_MAX = 2;
+
+    private final NodeContext context;
+    private final HistoryStore store;
+    private final MeshNodes nodes;
+    private final Runnable onRestore;
+    private final WorkerPool queries;
+
+    ArchiveService(NodeContext context, HistoryStore store, MeshNodes nodes, Runnable onRestore) {
+        this.context = context;
+        this.store = store;
+        this.nodes = nodes;
+        this.onRestore = onRestore;
+        this.queries = new WorkerPool(Niceness.threads("gossamer-archive-query"), QUERIES_MAX, context.apiTally());
+    }
+
+    void register(RpcRegistry rpcs) {
+        nodes.serve(rpcs, ArchiveGrpc.getHoldingsMethod(), Permission.PEER, request -> new LocalSeries(
+                        store.requireArchive())
+                .holdings(request));
+        nodes.serve(rpcs, ArchiveGrpc.getScanSeriesMethod(), Permission.PEER, request -> new LocalSeries(
+                        store.requireArchive())
+                .scan(request));
+        nodes.serve(rpcs, ArchiveGrpc.getHistoryUsageMethod(), Permission.READ, request -> store.requireArchive()
+                .usage(ArchiveConfig.policy(context.config())));
+        nodes.serve(
+                rpcs, ArchiveGrpc.getBackupMethod(), Permission.ADMIN, request -> new Backups(store.requireArchive())
+                        .page(request.getCursor()));
+        nodes.serve(rpcs, ArchiveGrpc.getRestoreMethod(), Permission.ADMIN, this::restore);
+        nodes.answerLocally(
+                ArchiveGrpc.getTimelineMethod(),
+                request -> new EventArchive(store.requireArchive().events()).page(request, now()));
+        nodes.answerLocally(
+                ArchiveGrpc.getIncidentsMethod(),
+                request -> new IncidentArchive(store.requireArchive().incidents()).page(request, now()));
+        rpcs.async(
+                ArchiveGrpc.getAggregateMethod(),
+                Permission.READ,
+                (request, caller) -> queries.submit(() -> Aggregation.run(nodes, request, now())));
+        rpcs.async(ArchiveGrpc.getTimelineMethod(), Permission.READ, (request, caller) -> timeline(request));
+        rpcs.async(ArchiveGrpc.getIncidentsMethod(), Permission.READ, (request, caller) -> incidents(request));
+    }
+
+    private CompletableFuture<TimelineReply> timeline(TimelineRequest request) {
+        if (request.getLocalOnly()) {
+            return nodes.askSelf(ArchiveGrpc.getTimelineMethod(), request);
+        }
+        TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(1), now());
+        return queries.submit(() -> new MeshTimeline(nodes).events(range, request.getKindPrefix(), request.getLimit()));
+    }
+
+    private CompletableFuture<PastIncidentsReply> incidents(PastIncidentsRequest request) {
+        if (request.getLocalOnly()) {
+            return nodes.askSelf(ArchiveGrpc.getIncidentsMethod(), request);
+        }
+        TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), now());
+        return queries.submit(
+                () -> new MeshTimeline(nodes).incidents(range, request.getLimit(), request.getPageToken()));
+    }
+
+    private RestoreReply restore(BackupPage page) throws StorageException {
+        int rows = new Backups(store.requireArchive()).restore(page);
+        if (page.getNextCursor().isEmpty()) {
+            onRestore.run();
+        }
+        return RestoreReply.newBuilder().setRows(rows).build();
+    }
+
+    private long now() {
+        return context.clock().wallMillis();
+    }
+
+    @Override
+    public void close() {
+        queries.close(Duration.ZERO);
+    }
+}

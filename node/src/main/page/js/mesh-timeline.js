@@ -1,0 +1,59 @@
+// @ts-check
+// Archived incidents and the events of all nodes.
+import { html } from "./ui.js";
+import { useGet } from "./api.js";
+import { EventLine } from "./events.js";
+import { Refusal } from "./parts.js";
+import { Choice, PERIODS, Unreached } from "./reports.js";
+import { setQuery } from "./route.js";
+import { span } from "./words.js";
+
+const KINDS = { "": "All", "alert.": "Alerts", "link.": "Links", "member.": "Members", "raft.": "Raft" };
+const INCIDENTS_MAX = 50;
+
+/** @param {{firingAt: string, resolvedAt?: string, resolveReason?: string}} incident */
+function lasted({ firingAt, resolvedAt, resolveReason }) {
+  if (!resolvedAt) return "ongoing";
+  return (resolveReason === "unknown" ? "at least " : "") + span((Date.parse(resolvedAt) - Date.parse(firingAt)) / 1000);
+}
+
+/** @param {{incidents: any[]}} props */
+function Incidents({ incidents }) {
+  if (!incidents.length) return html`<p class="soft">No incidents in this period.</p>`;
+  return html`<div class="scroll" tabindex="0"><table id="incidents">
+    <thead><tr><th>Start</th><th>Duration</th><th>Severity</th><th>Subject</th><th>Summary</th></tr></thead>
+    <tbody>${incidents.map((each) => html`<tr key=${each.id} class=${each.inhibited ? "soft" : ""}>
+      <td>${new Date(each.firingAt).toLocaleString()}</td><td>${lasted(each)}</td><td>${each.severity}</td><td>${each.subject}</td>
+      <td style=${{ whiteSpace: "normal" }}>${each.summary}${each.inhibited ? " (inhibited)" : ""}</td></tr>`)}</tbody>
+  </table></div>`;
+}
+
+/** @param {{query: Record<string, string>}} props */
+export default function MeshTimeline({ query }) {
+  const since = query.since || "7d";
+  const incidents = useGet("incidents", { since, limit: INCIDENTS_MAX });
+  const events = useGet("timeline", { since, until: query.until, kind_prefix: query.kind });
+  /** @type {any[]} */
+  const entries = events.data?.entries || [];
+  return html`<div class="stack">
+    <section class="card stack">
+      <div class="bar"><h1>Timeline</h1><${Choice} label="Period" name="since" value=${since} options=${PERIODS} /></div>
+      <${Refusal} failure=${incidents.failure || events.failure} />
+      <${Unreached} nodes=${events.data?.unreached} />
+      <h2>Incidents</h2>
+      ${incidents.data && html`<${Incidents} incidents=${incidents.data.incidents || []} />`}
+      ${incidents.data?.nextPageToken && html`<p class="soft small">The newest ${INCIDENTS_MAX}. Export alerts under Reports to get all.</p>`}
+    </section>
+    <section class="card stack">
+      <div class="bar">
+        <h2>Events on all nodes</h2>
+        <${Choice} label="Kind" name="kind" value=${query.kind || ""} options=${KINDS} />
+        ${query.until && html`<button onClick=${() => setQuery({ until: "" })}>Newest</button>`}
+        ${events.data?.nextUntil && html`<button onClick=${() => setQuery({ until: events.data.nextUntil })}>Older</button>`}
+      </div>
+      ${!entries.length && html`<p class="soft" role="status">${events.loading ? "Reading history…" : "No events in this period."}</p>`}
+      <div>${entries.map(({ event, reporters }) => html`<${EventLine}
+        event=${{ labels: {}, ...event, text: `${event.text} · seen by ${reporters.length > 1 ? reporters.length + " nodes" : reporters[0]}` }} />`)}</div>
+    </section>
+  </div>`;
+}

@@ -1,0 +1,90 @@
+// @ts-check
+// Availability over a past period, with links to the report and the exports of the same selection.
+import { html } from "./ui.js";
+import { url, useGet } from "./api.js";
+import { Refusal } from "./parts.js";
+import { setQuery } from "./route.js";
+import { duration } from "./words.js";
+
+/** @typedef {Record<string, string>} Query */
+
+export const PERIODS = { "1h": "Last hour", "24h": "Last 24 hours", "7d": "Last 7 days", "30d": "Last 30 days", "90d": "Last 90 days", "365d": "Last 365 days" };
+const GROUPS = { zone: "Zone", site: "Site", region: "Region", node: "Node" };
+const FORMATS = { csv: "CSV", jsonl: "JSON Lines", parquet: "Parquet" };
+const ROWS_MAX = 200;
+
+/**
+ * A drop-down that is bound to a query parameter.
+ * @param {{label: string, name: string, value: string, options: Query}} props
+ */
+export function Choice({ label, name, value, options }) {
+  const all = value in options ? options : { ...options, [value]: value };
+  return html`<label>${label + " "}<select name=${name} value=${value} onChange=${(/** @type {any} */ event) => setQuery({ [name]: event.target.value, until: "" })}>
+    ${Object.entries(all).map(([key, text]) => html`<option key=${key} value=${key}>${text}</option>`)}
+  </select></label>`;
+}
+
+/** @param {{nodes?: {node: {name: string}, reason: string}[]}} props */
+export function Unreached({ nodes = [] }) {
+  if (!nodes.length) return null;
+  const shown = nodes.slice(0, 5).map((each) => `${each.node.name} (${each.reason})`).join(", ");
+  return html`<p class="warn" role="status">Incomplete. No answer from ${shown}${nodes.length > 5 ? ` and ${nodes.length - 5} more` : ""}.</p>`;
+}
+
+/**
+ * A percentage that never rounds a fault away to 0% or 100%.
+ * @param {number | undefined} ratio
+ * @param {number} decimals
+ */
+function share(ratio, decimals) {
+  if (ratio === undefined) return "no data";
+  if (ratio === 0 || ratio === 1) return ratio * 100 + "%";
+  const scale = 10 ** decimals;
+  const units = Math.floor(ratio * 100 * scale + 1e-9);
+  return (units ? "" : "<") + (Math.max(1, units) / scale).toFixed(decimals) + "%";
+}
+
+/** @param {{groups: any[]}} props */
+function Groups({ groups }) {
+  if (!groups.length) return html`<p class="soft">No measurements match in this period.</p>`;
+  const worst = [...groups].sort((a, b) => (a.total.availabilityRatio ?? 0) - (b.total.availabilityRatio ?? 0)).slice(0, ROWS_MAX);
+  return html`<div class="scroll" tabindex="0"><table id="availability">
+    <thead><tr><th>From</th><th>To</th>${["Links", "Availability", "Loss", "RTT p50", "RTT p99", "Coverage"].map((text) => html`<th class="number">${text}</th>`)}</tr></thead>
+    <tbody>${worst.map(({ from, to, links, total }) => html`<tr key=${from + " " + to}><td>${from}</td><td>${to}</td>
+      ${[links, share(total.availabilityRatio, 3), share(total.lossRatio, 3), duration(total.rttP50Seconds), duration(total.rttP99Seconds), share(total.coverageRatio, 1)]
+        .map((text) => html`<td class="number">${text}</td>`)}</tr>`)}</tbody>
+  </table></div>
+  <p class="soft small">Lowest availability first${groups.length > ROWS_MAX ? `, ${ROWS_MAX} of ${groups.length}` : ""}. Time without measurements lowers coverage and never counts as uptime.</p>`;
+}
+
+/** @param {{query: Query}} props */
+export default function Reports({ query }) {
+  const period = { since: query.since || "30d", until: query.until };
+  const selection = { ...period, from: query.from, to: query.to };
+  const { data, failure, loading } = useGet("aggregate", { ...selection, by: query.by }, { timeoutSeconds: 300 });
+  const tables = { Links: selection, Targets: selection, Alerts: period, Spans: period };
+  return html`<div class="stack">
+    <section class="card stack">
+      <div class="bar">
+        <h1>Reports</h1>
+        <a href=${url("report", selection)} target="_blank" rel="noopener">Open full report</a>
+        <a href=${url("report", { ...selection, format: "pdf" })} download="">Download PDF</a>
+      </div>
+      <div class="bar">
+        <${Choice} label="Period" name="since" value=${period.since} options=${PERIODS} />
+        <${Choice} label="Group by" name="by" value=${query.by || "zone"} options=${GROUPS} />
+        ${Object.entries({ from: "From ", to: "To " }).map(([name, label]) => html`<label>${label}<input type="text" name=${name} key=${query[name]} defaultValue=${query[name] || ""}
+          placeholder="zone=eu, tag=role=db" onChange=${(/** @type {any} */ event) => setQuery({ [name]: event.target.value })} /></label>`)}
+      </div>
+      <${Refusal} failure=${failure} />
+      ${loading && html`<p class="soft" role="status">Reading history…</p>`}
+      ${data && !failure && html`<${Unreached} nodes=${data.unreached} /><${Groups} groups=${data.groups || []} />`}
+    </section>
+    <section class="card">
+      <h2>Export this period</h2>
+      <table><tbody>${Object.entries(tables).map(([table, parameters]) => html`<tr><td>${table}</td>
+        ${Object.entries(FORMATS).map(([extension, text]) => html`<td>
+          <a href=${url(`export/${table.toLowerCase()}.${extension}`, parameters)} download="" aria-label=${`${table} as ${text}`}>${text}</a></td>`)}</tr>`)}</tbody></table>
+    </section>
+  </div>`;
+}

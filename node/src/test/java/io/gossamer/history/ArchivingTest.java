@@ -1,0 +1,160 @@
+package io.gossamer.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.history.series.TimeRange;
+import io.gossamer.history.timeline.IncidentArchive;
+import io.gossamer.model.LinkId;
+import io.gossamer.model.LinkState;
+import io.gossamer.model.LinkSummary;
+import io.gossamer.model.NodeId;
+import io.gossamer.model.ProbeCounts;
+import io.gossamer.proto.Alert;
+import io.gossamer.proto.AlertState;
+import io.gossamer.proto.PastIncidentsRequest;
+import io.gossamer.storage.archive.HistoryArchive;
+import io.gossamer.storage.archive.RetentionPolicy;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.time.ManualClock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What goes into the archive besides a node's own links. */
+class ArchivingTest {
+    private static final long DAY = TimeRange.DAY_MILLIS;
+
+    private final ManualClock clock = new ManualClock();
+    private final long start = clock.wallMillis();
+
+    @TempDir
+    Path dir;
+
+    private HistoryStore open() throws Exception {
+        return HistoryStore.open(
+                dir.resolve("history"),
+                new GossamerConfig.History(Duration.ofDays(30), Duration.ofSeconds(1), 0, Duration.ofMinutes(2)),
+                clock);
+    }
+
+    private static LinkSummary window(int from, int to, long at) {
+        return new LinkSummary(
+                new LinkId(new NodeId(0, from), new NodeId(1, to)),
+                1,
+                new LinkSummary.Window(at, 10_000),
+                new ProbeCounts(10, 0, 10, OptionalInt.empty(), OptionalInt.empty(), 0, 0, 0),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                LinkState.DOWN,
+                at,
+                false,
+                false);
+    }
+
+    private void passDays(HistoryArchive archive, int days) throws StorageException {
+        clock.advance(TimeUnit.DAYS.toNanos(days));
+        archive.maintain(
+                new RetentionPolicy(Duration.ofDays(30), Duration.ofDays(397), Duration.ofDays(7), 0), () -> true);
+    }
+
+    @Test
+    void incidentsAreKeptForThirteenMonthsAndAnUnseenEndIsMarked() throws Exception {
+        Alert firing = Alert.newBuilder()
+                .setId("a")
+                .setState(AlertState.FIRING)
+                .setFiringAt(Timestamps.fromMillis(start))
+                .build();
+        Alert resolved = firing.toBuilder()
+                .setState(AlertState.RESOLVED)
+                .setResolvedAt(Timestamps.fromMillis(start + 5000))
+                .setResolveReason("recovered")
+                .build();
+        PastIncidentsRequest all = PastIncidentsRequest.newBuilder()
+                .setSince("500d")
+                .setUntil("now")
+                .build();
+        try (HistoryStore store = open()) {
+            HistoryArchive archive = store.requireArchive();
+            passDays(archive, 0);
+            new IncidentArchive(archive.incidents())
+                    .record(
+                            List.of(
+                                    firing,
+                                    firing.toBuilder().setId("b").build(),
+                                    Alert.newBuilder().setId("pending").build()),
+                            start + 1000);
+            IncidentArchive restarted = new IncidentArchive(archive.incidents());
+            restarted.record(List.of(), start + DAY);
+            restarted.record(List.of(resolved), start + DAY);
+            restarted.record(List.of(), start + 8 * DAY);
+            passDays(archive, 396);
+            assertThat(restarted.page(all, clock.wallMillis()).getIncidentsList())
+                    .map(each -> each.getId() + " " + each.getResolveReason() + " "
+                            + (Timestamps.toMillis(each.getResolvedAt()) - start))
+                    .containsExactly("b unknown 1000", "a recovered 5000");
+            passDays(archive, 3);
+            assertThat(restarted.page(all, clock.wallMillis()).getIncidentsList())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void replicasAreKeptAsRollupsForAWeek() throws Exception {
+        LinkSummary window = window(1, 2, start);
+        try (HistoryStore store = open()) {
+            HistoryArchive archive = store.requireArchive();
+            archive.replicas().append(List.of(window, window));
+            passDays(archive, 0);
+            passDays(archive, 6);
+            assertThat(archive.replicas().read(window.link(), 0, Long.MAX_VALUE, 10))
+                    .isEmpty();
+            assertThat(archive.replicas().readSteps(window.link(), 0, Long.MAX_VALUE, 60_000, 10))
+                    .map(LinkSummary::counts)
+                    .containsExactly(window.counts());
+            passDays(archive, 3);
+            assertThat(archive.replicas().links()).isEmpty();
+        }
+    }
+
+    @Test
+    void everyNodeOfALargeMeshGetsAnEqualShareOfReplicas() {
+        ReplicaSelector selector = new ReplicaSelector();
+        for (int node = 0; node < 499; node++) {
+            int from = node;
+            List<LinkSummary> links = IntStream.range(0, 64)
+                    .mapToObj(to -> window(from, to, start))
+                    .toList();
+            assertThat(selector.select(new NodeId(0, node), links, 500, start)).isEqualTo(links.subList(0, 4));
+            assertThat(selector.select(new NodeId(0, node), links.subList(2, 64), 500, start))
+                    .isEqualTo(links.subList(2, 4));
+        }
+        assertThat(selector.select(
+                        new NodeId(0, 0), List.of(window(0, 0, start + DAY), window(1, 0, start)), 500, start))
+                .isEmpty();
+    }
+
+    @Test
+    void rawHistoryWorksWhenTheArchiveCannotBeOpened() throws Exception {
+        Files.writeString(dir.resolve("archive"), "in the way");
+        LinkSummary window = window(1, 2, start);
+        try (HistoryStore store = open()) {
+            store.keep(List.of(window));
+            assertThat(store.problems()).singleElement().asString().contains("Long-term history is unavailable");
+        }
+        try (HistoryStore store = open()) {
+            assertThat(store.reader().read(window.link(), 0, Long.MAX_VALUE, 10))
+                    .containsExactly(window);
+        }
+    }
+}
