@@ -85,7 +85,9 @@ function useTick(fixed) {
 
 async function askDirection(from, to, range) {
   // never longer than the node takes, so that it is the range that it calls absurd
-  const step = Math.min(STEP_SECONDS_MAX, Math.max(10, Math.ceil((range.end - range.start) / POINTS / 10) * 10));
+  const wanted = (range.end - range.start) / POINTS;
+  const unit = wanted > 1800 ? 3600 : wanted > 60 ? 60 : 10; // whole minutes and hours are read from rollups
+  const step = Math.min(STEP_SECONDS_MAX, Math.max(10, Math.ceil(wanted / unit) * unit));
   const [links, history, outlook] = await Promise.all([
     get("links", { from, to }),
     get("history", { from, to, start: range.start, end: range.end, step_seconds: step, limit: 2 * POINTS }),

@@ -7,11 +7,14 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.links.LinksModule;
 import io.gossamer.membership.MemberDirectory;
 import io.gossamer.membership.MembershipModule;
+import io.gossamer.model.LinkSummary;
 import io.gossamer.module.NodeContext;
 import io.gossamer.module.NodeModule;
 import io.gossamer.module.Registry;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.replication.ReplicationModule;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -24,6 +27,8 @@ public final class HistoryModule implements NodeModule {
     private final TargetsModule targets;
     private final HistoryService service;
     private final PastMatrix pastMatrix;
+    private final MembershipModule membership;
+    private final DeadLinks deadLinks;
     private final MeshNodes nodes;
     private final ArchiveService archiveService;
     private final Optional<Archiver> archiver;
@@ -40,6 +45,9 @@ public final class HistoryModule implements NodeModule {
         this.store = store;
         this.replication = replication;
         this.links = links;
+        this.membership = membership;
+        this.deadLinks = new DeadLinks(
+                context.environment().epoch(), context.config().probe().fullMeshMax());
         this.targets = targets;
         WorkerPool readers = context.scheduler().readers();
         MemberDirectory members = membership.directory();
@@ -82,6 +90,7 @@ public final class HistoryModule implements NodeModule {
         registry.addProblems(store::problems);
         links.service().setPastMatrix(pastMatrix::gather);
         links.windows().subscribe(store::keep);
+        links.windows().subscribe(deadLinks::onMeasured);
         targets.windows().subscribe(store::keep);
         archiver.ifPresent(feed -> {
             registry.addProblems(feed::problems);
@@ -94,6 +103,17 @@ public final class HistoryModule implements NodeModule {
     @Override
     public void start() {
         archiver.ifPresent(Archiver::start);
+        context.scheduler().every(Duration.ofSeconds(5), "history of dead links", this::keepDeadLinks);
+    }
+
+    private void keepDeadLinks() {
+        long nowMillis =
+                context.clock().wallMillis() + Math.max(0, links.meter().windowNamesAheadMillis());
+        List<LinkSummary> rows =
+                deadLinks.due(membership.view(), context.clock().monotonicNanos(), nowMillis);
+        if (!rows.isEmpty()) {
+            store.keep(rows);
+        }
     }
 
     @Override

@@ -9,8 +9,14 @@ import io.gossamer.history.timeline.IncidentArchive;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.NodePorts;
+import io.gossamer.model.NodeProfile;
 import io.gossamer.model.ProbeCounts;
+import io.gossamer.model.Zone;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.PastIncidentsRequest;
@@ -21,12 +27,15 @@ import io.gossamer.time.ManualClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,6 +151,39 @@ class ArchivingTest {
         assertThat(selector.select(
                         new NodeId(0, 0), List.of(window(0, 0, start + DAY), window(1, 0, start)), 500, start))
                 .isEmpty();
+    }
+
+    @Test
+    void linkToADeadMemberStaysDownButAStoppedOneAndOwnPausesAreGaps() {
+        NodeProfile profile = new NodeProfile(
+                "peer", Zone.NONE, "127.0.0.1", new NodePorts(1, 2, 3, 4, 5), Map.of(), "", 0, Optional.empty());
+        List<Member> peers = IntStream.of(2, 3, 4)
+                .mapToObj(id -> new Member(
+                        new NodeId(1, id),
+                        profile,
+                        id == 3 ? MemberState.STOPPED : MemberState.DEAD,
+                        0,
+                        0,
+                        List.of(),
+                        0))
+                .toList();
+        MembershipView view =
+                new MembershipView(1, new NodeId(0, 1), new NodeId(9, 9), peers, Optional.empty(), false, 0);
+        DeadLinks dead = new DeadLinks(1, 2); // not a full mesh, and peer 4 was never measured from here
+        dead.onMeasured(List.of(window(1, 2, start), window(1, 3, start)));
+        List<LinkSummary> rows = new ArrayList<>();
+        for (long now = start; now <= start + 3_620_000; now += 5000) {
+            rows.addAll(dead.due(view, 0, now));
+        }
+        assertThat(rows)
+                .allMatch(
+                        row -> row.state() == LinkState.DOWN && row.link().to().low() == 2)
+                .map(row -> row.window().startUnixMillis())
+                .isEqualTo(LongStream.rangeClosed(1, 360)
+                        .mapToObj(i -> start + i * 10_000)
+                        .toList());
+        assertThat(dead.due(view, 0, start + DAY)).isEmpty();
+        assertThat(dead.due(view, 0, start + DAY + 20_000)).hasSize(1);
     }
 
     @Test

@@ -59,7 +59,11 @@ public final class HistoryBench {
     }
 
     private boolean run(DaemonProcess node, Path launcher, Path directory) throws Exception {
-        List<String> release = command("cluster-tests/previous-release").lines().toList();
+        List<String> release = command(Path.of("cluster-tests/previous-release")
+                        .toAbsolutePath()
+                        .toString())
+                .lines()
+                .toList();
         NodeId id = GeneratedHistory.identity(node.dataDir());
         generate(node.dataDir(), id, directory.resolve("samples"));
         LocalHttp http = new LocalHttp(node.port(4));

@@ -1,5 +1,6 @@
 package io.gossamer.reports.render;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.PeriodFigures;
 import java.math.BigDecimal;
@@ -63,12 +64,18 @@ final class Chart {
                     boxes.add(new Box(x + width * 0.14, BOTTOM - height, width * 0.72, height, each.ink));
                 }
             }
-            if (i % ((steps.size() + 4) / 5) == 0) {
+            if (Timestamps.toMillis(step.getStart()) / report.getStepMillis() % stepsPerLabel(report) == 0) {
                 boxes.add(new Box(x + width / 2, BOTTOM, 0.4, 2.5, Ink.MUTED));
                 labels.add(new Label(
                         x + width / 2, BOTTOM + 10, Figures.time(step.getStart(), timePattern(report)), true));
             }
         }
+    }
+
+    /** About five labels. Those that show only a date fall on midnight. */
+    private static long stepsPerLabel(NetworkReport report) {
+        long unit = report.getStepMillis() > 3_600_000 ? Math.max(1, 86_400_000 / report.getStepMillis()) : 1;
+        return ((report.getStepsCount() - 1) / (5 * unit) + 1) * unit;
     }
 
     private static String timePattern(NetworkReport report) {
