@@ -2,12 +2,14 @@
 // A panel on the link page: the service calls that cross this link, with example traces.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
+import { memberIndex } from "../live.js";
 import { href } from "../route.js";
 import { duration } from "../words.js";
 import { Outcome, Service, TraceLink, keepRange, rangeOf, whole } from "./shared.js";
 
 /** @param {import("./shared.js").ViewProps} properties */
-export default function LinkImpact({ args: [from, to], query }) {
+export default function LinkImpact({ args, query }) {
+  const [from, to] = args.map((node) => memberIndex.value.get(node)?.name ?? node);
   const result = useGet("link-impact", { ...rangeOf(query), from, to }, { refreshSeconds: 30 });
   if (!result.data?.calls.length) return null;
   return html`<section class="card stack tracing" id="link-impact">

@@ -55,7 +55,7 @@ function Plot({ reply: { series, metrics: [metric], stepSeconds }, query }) {
     ${metric.type === "histogram" && html`<div class="metrics">${["value", "p50", "p95", "p99", "count"].map((name) =>
       html`<button aria-pressed=${String(name === statistic)} onClick=${() => setQuery({ statistic: name })}>${name === "value" ? "mean" : name}</button>`)}</div>`}</div>
     <${Chart} title=${(metric.description || metric.name) + (metric.type === "counter" ? " (per second)" : "")} times=${times} series=${lines} height=${260}
-      range=${[times[0] - stepSeconds, times[times.length - 1] + stepSeconds]} words=${words} onZoom=${zoomTo} />
+      range=${[times[0] - stepSeconds / 5, times[times.length - 1] + stepSeconds / 5]} words=${words} onZoom=${zoomTo} />
     ${matching.length > LINES_MAX && html`<p class="soft small">Showing ${LINES_MAX} of ${matching.length} series. Use “Series contains” to choose others.</p>`}
   </section>`;
 }

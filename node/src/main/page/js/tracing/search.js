@@ -8,6 +8,9 @@ import { Choice, Field, GettingStarted, Outcome, RangeSelect, Service, faultyLin
 
 const SERVICES_SHOWN = 4;
 
+/** A long but healthy link is not highlighted. @param {any} trace */
+const hasFault = (trace) => trace.networkCall && trace.networkCall.cause !== "distance";
+
 /** @param {import("./shared.js").ViewProps} properties */
 export default function TraceSearch({ query }) {
   const names = useGet("service-names", { service: query.service });
@@ -37,7 +40,7 @@ export default function TraceSearch({ query }) {
       <${Field} label="Min (ms)" name="min" query=${query} type="number" min="0" step="any" />
       <${Field} label="Max (ms)" name="max" query=${query} type="number" min="0" step="any" />
       <${Choice} label="Status" name="status" query=${query} options=${["error"]} />
-      <${Choice} label="Verdict" name="verdict" query=${query} options=${["network", "application", "unknown"]} />
+      <${Choice} label="Verdict" name="verdict" query=${query} options=${["network", "fault", "application", "unknown"]} />
       ${link && html`<${Choice} label="Link" name="link" query=${query} />`}
       <${RangeSelect} query=${query} />
       <button class="main">Search</button>
@@ -69,11 +72,11 @@ function Scatter({ traces }) {
         return html`<text x=${x(time)} y="180" text-anchor=${anchor}>${clock(time)}</text>`;
       })}
       ${traces.map((trace, at) => html`<path key=${trace.traceId} transform=${`translate(${x(times[at])} ${y(powers[at])})`}
-        class=${trace.errors ? "bad" : trace.networkCall ? "warn" : "there"} onClick=${() => go("trace", [trace.traceId])}
-        d=${trace.errors ? "M0-6 6 5H-6Z" : trace.networkCall ? "M0-6 6 0 0 6-6 0Z" : "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0"}>
+        class=${trace.errors ? "bad" : hasFault(trace) ? "warn" : "there"} onClick=${() => go("trace", [trace.traceId])}
+        d=${trace.errors ? "M0-6 6 5H-6Z" : hasFault(trace) ? "M0-6 6 0 0 6-6 0Z" : "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0"}>
         <title>${trace.service} ${trace.operation}: ${duration(trace.durationSeconds)}</title></path>`)}
     </svg></div>
-    <div class="legend"><span><b class="there">●</b> Trace</span><span><b class="bad">▲</b> With errors</span><span><b class="warn">◆</b> Slowed by the network</span></div>
+    <div class="legend"><span><b class="there">●</b> Trace</span><span><b class="bad">▲</b> With errors</span><span><b class="warn">◆</b> Slowed by a network fault</span></div>
   </section>`;
 }
 
@@ -94,7 +97,7 @@ function Results({ traces, query }) {
         <td class="small">${trace.services.slice(0, SERVICES_SHOWN).map((/** @type {string} */ name) => html`<${Service} name=${name} query=${query} /> `)}
           ${trace.services.length > SERVICES_SHOWN && "+" + (trace.services.length - SERVICES_SHOWN)}</td>
         <td>${trace.errors > 0 && html`<span class="tag bad">▲ ${count(trace.errors, "error")}</span>`}
-          ${trace.networkCall && html`<span class="tag warn">◆ ${trace.networkCall.cause} ${faultyLink(trace.networkCall)}</span>`}
+          ${trace.networkCall && html`<span class=${hasFault(trace) ? "tag warn" : "tag"}>${hasFault(trace) && "◆ "}${trace.networkCall.cause} ${faultyLink(trace.networkCall)}</span>`}
           ${trace.missingParents > 0 && html`<span class="tag">incomplete</span>`}</td>
       </tr>`)}</tbody></table>
   </section>`;

@@ -37,21 +37,22 @@ export function ServicePage({ args: [service], query }) {
     ${stats.data && !total && html`<div class="empty"><h2>This service reported no requests in this time range</h2></div>`}
     ${total && html`<div class="figures">${[["Requests", whole(total.count)], ["Rate", rate(total.perSecond)], ["Errors", percent(total.errors / total.count)],
       ["Median", duration(total.p50Seconds)], ["p99", duration(total.p99Seconds)]].map(([label, value]) => html`<div class="card"><span class="soft small">${label}</span><b>${value}</b></div>`)}</div>
-      <${History} series=${stats.data.series} step=${stats.data.stepSeconds} />
+      <${History} series=${stats.data.series} step=${stats.data.stepSeconds} end=${Number(query.end) || Date.now() / 1000} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations}
         name=${(/** @type {any} */ row) => html`<a href=${href("traces", [], { ...scope, operation: row.operation })}>${row.operation || "(unnamed)"}</a>`} />`}
     ${all.data && graph.data && html`<${ServiceMap} dependencies=${graph.data.dependencies} services=${all.data.services} query=${query} />`}
   </div>`;
 }
 
-/** @param {{series: any[], step: number}} properties */
-function History({ series, step }) {
+/** @param {{series: any[], step: number, end: number}} properties */
+function History({ series, step, end }) {
   const points = new Map(series.map((point) => [Date.parse(point.start) / 1000, point]));
+  // The axis reaches the last complete step, so a service that has stopped drops to zero.
   /** @type {number[]} */
-  const times = useMemo(() => timeAxis([...points.keys()], step), [series]);
+  const times = useMemo(() => timeAxis([...points.keys(), (Math.floor(end / step) - 1) * step], step), [series]);
   const line = (/** @type {string} */ label, /** @type {string} */ colour, /** @type {(point: any) => number} */ read, /** @type {number | null} */ gap) =>
     ({ label, colour, values: times.map((time) => (points.has(time) ? read(points.get(time)) : gap)) });
-  const common = { times, range: [times[0] - step, times[times.length - 1] + step], onZoom: zoomTo };
+  const common = { times, range: [times[0] - step / 5, times[times.length - 1] + step / 5], onZoom: zoomTo };
   return html`<section class="card pair">
     <${Chart} ...${common} title="Requests and errors per second" words=${compact}
       series=${[line("requests", "there", (point) => point.perSecond, 0), line("errors", "bad", (point) => (point.perSecond * point.errors) / point.count, 0)]} />

@@ -139,7 +139,8 @@ export function faultyLink({ from, to, direction }) {
 export function Attributes({ title, values }) {
   const keys = Object.keys(values).sort();
   if (!keys.length) return null;
-  return html`<div>${title && html`<h3>${title}</h3>`}<dl class="attributes">${keys.map((key) => html`<dt>${key}</dt><dd>${values[key]}</dd>`)}</dl></div>`;
+  return html`<div>${title && html`<h3>${title}</h3>`}<dl class="attributes">${keys.map((key) => html`<dt>${key}</dt>
+    <dd ...${values[key].includes("\n") ? { class: "lines", tabindex: 0 } : {}}>${values[key]}</dd>`)}</dl></div>`;
 }
 
 /** @param {number | string} value */

@@ -34,15 +34,17 @@ export default function Trace({ args, query }) {
     ${summary.missingParents > 0 && html`<p class="partial">◐ Incomplete trace: no parent was found for ${count(summary.missingParents, "span")}.</p>`}
     ${summary.networkCall && html`<${Attribution} call=${summary.networkCall} />`}
     <div class=${selected >= 0 ? "split" : "stack"}>
-      <${Waterfall} spans=${spans} total=${summary.durationSeconds} selected=${selected}
-        onSelect=${(/** @type {number} */ index) => setQuery({ span: index < 0 ? "" : spanKey(spans[index]) })} />
+      <div class="stack">
+        <${Waterfall} spans=${spans} total=${summary.durationSeconds} selected=${selected}
+          onSelect=${(/** @type {number} */ index) => setQuery({ span: index < 0 ? "" : spanKey(spans[index]) })} />
+        ${(shifted.length > 0 || query.raw) && html`<p class="soft small" id="clocks">
+          ${query.raw ? "Times are shown as recorded." : "Clock skew corrected: " + shifted.map(describeClock).join("; ") + "."}${" "}
+          <button onClick=${() => setQuery({ raw: query.raw ? "" : "true" })}>${query.raw ? "Correct clock skew" : "Show recorded times"}</button></p>`}
+        ${unmeasured.length > 0 && html`<p class="soft small">No clock measurement for ${unmeasured.map((one) => one.node).join(", ")}: times are shown as recorded.</p>`}
+        ${logs.length > 0 && html`<section class="card"><h2>Logs</h2><${LogLines} logs=${logs} /></section>`}
+      </div>
       ${selected >= 0 && html`<${SpanDetails} span=${spans[selected]} trace=${result.data} />`}
     </div>
-    ${(shifted.length > 0 || query.raw) && html`<p class="soft small" id="clocks">
-      ${query.raw ? "Times are shown as recorded." : "Clock skew corrected: " + shifted.map(describeClock).join("; ") + "."}${" "}
-      <button onClick=${() => setQuery({ raw: query.raw ? "" : "true" })}>${query.raw ? "Correct clock skew" : "Show recorded times"}</button></p>`}
-    ${unmeasured.length > 0 && html`<p class="soft small">No clock measurement for ${unmeasured.map((one) => one.node).join(", ")}: times are shown as recorded.</p>`}
-    ${logs.length > 0 && html`<section class="card"><h2>Logs</h2><${LogLines} logs=${logs} /></section>`}
   </div>`;
 }
 

@@ -94,8 +94,9 @@ export function Waterfall({ spans, total, selected, onSelect }) {
             aria-expanded=${hasChildren(index) ? String(open) : undefined} onClick=${() => onSelect(index)}>
             <span title=${span.service + " " + span.operation} style=${{ paddingLeft: Math.min(span.depth, INDENT_LEVELS_MAX) * 10 + "px" }}>
               <span class="fold" aria-hidden="true" onClick=${(/** @type {Event} */ event) => (event.stopPropagation(), fold(index, open))}>${hasChildren(index) ? (open ? "▾" : "▸") : ""}</span>
+              <span class="service"><i style=${{ background: colourOf(span.service) }}></i>${span.service}</span>
               ${span.error && html`<b class="bad" title="Error">▲ </b>`}${span.call?.verdict === "network" && html`<b class="warn" title="Slowed by the network">◆ </b>`}
-              <span class="service"><i style=${{ background: colourOf(span.service) }}></i>${span.service}</span><span class="soft">${span.operation}</span></span>
+              <span class="soft">${span.operation}</span></span>
             <span class="soft" title=${span.node}>${span.node}</span>
             <span class="time">${duration(span.durationSeconds)}</span>
             <${Track} span=${span} from=${from} length=${length} />

@@ -40,8 +40,7 @@ final class DemoScript {
         this.report = report;
     }
 
-    void run() throws StepFailure, IOException {
-        DemoNode leader = form();
+    void runFailures(DemoNode leader) throws StepFailure, IOException {
         List<DemoNode> others =
                 mesh.nodes().stream().filter(node -> node != leader).toList();
         DemoNode victim = others.get(others.size() - 1);
@@ -58,7 +57,8 @@ final class DemoScript {
         count(victim, killed);
     }
 
-    private DemoNode form() throws StepFailure, IOException {
+    /** Starts the mesh and returns its leader. */
+    DemoNode form() throws StepFailure, IOException {
         mesh.prepare(narrator);
         double began = narrator.seconds();
         for (DemoNode node : mesh.nodes()) {

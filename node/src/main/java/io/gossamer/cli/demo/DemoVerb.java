@@ -39,6 +39,9 @@ public final class DemoVerb extends Verb {
     @Option(names = "--keep", description = "Keep the mesh and the sample services running until Ctrl-C.")
     boolean keep;
 
+    @Option(names = "--tracing-only", description = "Skip the node failures.")
+    boolean tracingOnly;
+
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
@@ -88,7 +91,11 @@ public final class DemoVerb extends Verb {
             narrator.title("Gossamer demo: " + count + " real daemons on " + loopback.getHostAddress()
                     + ", default timings, files in " + mesh.directory());
             try {
-                new DemoScript(mesh, webhook, narrator, report).run();
+                DemoScript script = new DemoScript(mesh, webhook, narrator, report);
+                DemoNode leader = script.form();
+                if (!tracingOnly) {
+                    script.runFailures(leader);
+                }
                 tracing.run(loopback);
             } catch (StepFailure broken) {
                 failed(narrator, report, broken);

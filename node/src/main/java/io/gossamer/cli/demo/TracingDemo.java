@@ -62,7 +62,7 @@ final class TracingDemo implements AutoCloseable {
                         || trace.getSpansList().stream()
                                 .anyMatch(span -> span.getCall().getTo().equals(paymentsNode.name())
                                         && span.getCall().hasBaselineRttSeconds()));
-        narrator.seen(reader.name() + ", which stores none of the spans, assembles a request's trace:");
+        narrator.seen(reader.name() + ", which runs none of them, assembles a request's trace:");
         show(healthy, "traceId");
         report.step("trace assembled", narrator.seconds() - began, STEP_SECONDS_MAX);
         if (link.isEmpty()) {

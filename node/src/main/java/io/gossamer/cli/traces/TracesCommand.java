@@ -75,7 +75,8 @@ public final class TracesCommand extends QueryCommand<SearchTracesReply> {
     @Option(
             names = "--verdict",
             paramLabel = "VERDICT",
-            description = "Where cross-host calls spent their time: network, application or unknown.")
+            description =
+                    "Where cross-host calls spent their time: network, fault (network, other than normal distance), application or unknown.")
     String verdict = "";
 
     @Option(names = "--link", paramLabel = "NODE,NODE", description = "Traces with a call between these two nodes.")

@@ -12,9 +12,10 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceHit;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -101,12 +102,13 @@ public final class LocalShard {
     }
 
     private static void fetch(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
-        List<SpanRecord> records = new ArrayList<>();
+        // A kept span is stored twice and must not count twice against the budget.
+        Set<SpanRecord> records = new LinkedHashSet<>();
         AtomicLong room = new AtomicLong(request.getMaxBytes());
         open.get(
                 request.getFetch().getTraceIdsList().stream().map(TraceId::of).toList(),
-                record -> room.addAndGet(-record.span().getSerializedSize()) >= 0 && records.add(record));
-        Otlp.resourceSpans(records).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
+                record -> !records.add(record) || room.addAndGet(-record.span().getSerializedSize()) >= 0);
+        Otlp.resourceSpans(List.copyOf(records)).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
         reply.setTruncated(room.get() < 0);
     }
 

@@ -28,7 +28,7 @@ final class LogSearch {
     /** OTLP numbers four severities under each name, from 1. */
     private static final List<String> SEVERITIES = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL");
 
-    private record Entry(AppLog log, long nanos, boolean lastKnown) {}
+    private record Entry(AppLog log, String holder, long nanos, boolean lastKnown) {}
 
     private LogSearch() {}
 
@@ -69,16 +69,23 @@ final class LogSearch {
         List<Entry> all = new ArrayList<>();
         replies.forEach((node, reply) -> {
             for (int i = 0; i < reply.getLogsCount(); i++) {
-                AppLog log = reply.getLogs(i).toBuilder().setNode(node).build();
+                // A second copy names the node that first received it.
+                AppLog stored = reply.getLogs(i);
+                AppLog log = stored.getNode().isEmpty()
+                        ? stored.toBuilder().setNode(node).build()
+                        : stored;
                 all.add(new Entry(
-                        log, Timestamps.toNanos(log.getTime()), reply.getTruncated() && i == reply.getLogsCount() - 1));
+                        log,
+                        node,
+                        Timestamps.toNanos(log.getTime()),
+                        reply.getTruncated() && i == reply.getLogsCount() - 1));
             }
         });
         all.sort(Comparator.comparingLong(Entry::nanos).reversed());
         Map<AppLog, String> firstHolder = new HashMap<>();
         List<Entry> merged = new ArrayList<>();
         for (Entry entry : all) {
-            String node = entry.log().getNode();
+            String node = entry.holder();
             if (firstHolder
                     .computeIfAbsent(entry.log().toBuilder().clearNode().build(), absent -> node)
                     .equals(node)) {
@@ -119,6 +126,7 @@ final class LogSearch {
         return AppLog.newBuilder()
                 .setTime(Timestamps.fromNanos(entry.timeNanos()))
                 .setService(entry.service())
+                .setNode(entry.origin().node())
                 .setSeverity(number >= 1 && number <= 24 ? SEVERITIES.get((number - 1) / 4) : log.getSeverityText())
                 .setSeverityNumber(number)
                 .setBody(log.hasBody() ? Attributes.text(log.getBody()) : log.getEventName())

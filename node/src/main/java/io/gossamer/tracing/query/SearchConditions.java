@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** Splits a search into conditions that are each met by a single span, and can therefore be looked up in one node's index. */
 public final class SearchConditions {
     private static final int ATTRIBUTES_MAX = 16;
-    private static final Pattern TERM =
-            Pattern.compile("\\G\\s*([^=\\s][^=]*?)\\s*(?:=\\s*(?:\"([^\"]*)\"|(.*?)))?(?:\\s+(?i:and)\\s+|\\z)");
+    private static final Pattern TERM = Pattern.compile(
+            "\\G([^=]+?)(?:\\s*+=\\s*+(?:\"([^\"]*)\"|(.*?)))?(?:\\s++(?i:and)\\s++|\\z)", Pattern.DOTALL);
 
     private SearchConditions() {}
 

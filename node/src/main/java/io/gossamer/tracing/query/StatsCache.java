@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatsCache {
     private static final long BYTES_MAX = 12 << 20;
+    /** A period must be computable within one query, or it would never be cached. */
+    private static final long PERIOD_SPANS_MAX = 2_000_000;
+
     private static final long MINUTE = TimeRange.MINUTE_NANOS;
 
     /** Minutes since the epoch; the end is exclusive. */
@@ -79,6 +82,10 @@ final class StatsCache {
             periods.add(LongStream.of(step, Math.min(step, 10))
                     .mapToObj(length -> new Period(minute / length * length, minute / length * length + length))
                     .filter(period -> period.first() >= range.firstMinute() && period.end() < minutes.lastKey())
+                    .filter(period -> minutes.subMap(period.first(), period.end()).values().stream()
+                                    .mapToLong(counts -> counts.spans)
+                                    .sum()
+                            <= PERIOD_SPANS_MAX)
                     .findFirst()
                     .orElse(new Period(minute, minute + 1)));
         }

@@ -40,6 +40,9 @@ import java.util.stream.Stream;
 
 /** The handlers of the {@code TraceQuery} service. They block, and any thread may call them. */
 public final class TraceQueries {
+    /** In a search: the network verdict, without links that are merely long. */
+    private static final String FAULT = "fault";
+
     private static final Pattern TRACEPARENT =
             Pattern.compile("\\p{XDigit}{2}-(\\p{XDigit}{32})-\\p{XDigit}{16}-\\p{XDigit}{2}");
 
@@ -133,21 +136,17 @@ public final class TraceQueries {
                 SearchConditions.of(request, SearchConditions.parseAttributes(request.getAttributes()));
         Set<String> link = parseLink(request.getLink());
         String verdict = request.getVerdict();
-        if (!List.of("", Attribution.NETWORK, Attribution.APPLICATION, Attribution.UNKNOWN)
+        if (!List.of("", FAULT, Attribution.NETWORK, Attribution.APPLICATION, Attribution.UNKNOWN)
                 .contains(verdict)) {
             throw CallFailure.invalid(
-                    "'" + Escape.truncate(verdict, 64) + "' is not a verdict", "use network, application or unknown");
+                    "'" + Escape.truncate(verdict, 64) + "' is not a verdict",
+                    "use network, fault, application or unknown");
         }
         return run(run -> {
             TraceSearch.Results<TraceSummary> page =
                     TraceSearch.page(run, conditions, range, limit, request.getPageToken(), traces -> {
                         Map<TraceId, TraceSummary> summaries = summarize(run, traces, link);
-                        summaries
-                                .values()
-                                .removeIf(summary -> verdict.isEmpty()
-                                        ? !link.isEmpty()
-                                                && summary.getVerdict().isEmpty()
-                                        : !summary.getVerdict().equals(verdict));
+                        summaries.values().removeIf(summary -> !hasVerdict(summary, verdict, link));
                         return summaries;
                     });
             return SearchTracesReply.newBuilder()
@@ -156,6 +155,14 @@ public final class TraceQueries {
                     .setCoverage(run.coverage())
                     .build();
         });
+    }
+
+    private static boolean hasVerdict(TraceSummary summary, String verdict, Set<String> link) {
+        return switch (verdict) {
+            case "" -> link.isEmpty() || !summary.getVerdict().isEmpty();
+            case FAULT -> Attribution.isFault(summary.getNetworkCall());
+            default -> summary.getVerdict().equals(verdict);
+        };
     }
 
     /** Summarizes those of the given traces that exist. With a link, only the spans on its two nodes are read. */

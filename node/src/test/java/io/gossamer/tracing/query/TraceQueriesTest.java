@@ -30,6 +30,8 @@ import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.MetricPoint;
 import io.gossamer.storage.trace.MetricSeries;
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.Tier;
+import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -184,7 +186,7 @@ final class TraceQueriesTest {
 
     @Test
     void dependenciesOfRealTracesEqualZipkins() throws Exception {
-        Path directory = Path.of(System.getProperty("gossamer.traces", "../../shared/data/traces"), "zipkin");
+        Path directory = Path.of(System.getProperty("trace.samples", "../../shared/data/traces"), "zipkin");
         Assumptions.assumeTrue(Files.isDirectory(directory), "no sample traces");
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".json"))
@@ -227,6 +229,27 @@ final class TraceQueriesTest {
         assertThat(callees.get()).containsExactly("proxy");
         mesh.down.clear();
         assertThat(callees.get()).containsExactly("api");
+    }
+
+    @Test
+    void aMinuteTooLargeForOneScanIsCountedInPartitions() throws Exception {
+        int batches = StatsScan.CHUNK_SPANS / 2_000 + 1;
+        for (int first = 1; first < batches * 1_000; first += 1_000) {
+            mesh.send(
+                    "n1",
+                    IntStream.range(first, first + 1_000)
+                            .mapToObj(trace -> span(trace, 1, 0, "web", Kind.CLIENT, 0, 9))
+                            .toArray(Span.Builder[]::new));
+            mesh.send(
+                    "n2",
+                    IntStream.range(first, first + 1_000)
+                            .mapToObj(trace -> span(trace, 2, 1, "api", Kind.SERVER, 1, 5))
+                            .toArray(Span.Builder[]::new));
+        }
+        assertThat(mesh.queries.serviceDependencies(ALL).getDependenciesList())
+                .extracting(ServiceDependency::getCalls)
+                .containsExactly(batches * 1_000L);
+        assertThat(mesh.scans).isEqualTo(2);
     }
 
     private GetTraceReply trace(String id) {
@@ -332,6 +355,24 @@ final class TraceQueriesTest {
                         AppLog::getTime, Timestamps.comparator().reversed()))
                 .extracting(AppLog::getBody)
                 .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void aSecondCopyOfALogIsShownOnceUnderItsOriginalHost() throws Exception {
+        LogRecord log = LogRecord.newBuilder()
+                .setTimeUnixNano(BASE_MILLIS * 1_000_000)
+                .setTraceId(new TraceId(0, 1).bytes())
+                .build();
+        mesh.stores.get("n2").appendLogs(List.of(new LogEntry(Origin.of("web"), log)));
+        mesh.stores
+                .get("n1")
+                .append(Tier.KEPT, List.of(new LogEntry(Origin.of("web").withNode("n2"), log)), service -> {});
+        assertThat(mesh.queries
+                        .searchLogs(
+                                SearchLogsRequest.newBuilder().setTraceId("1").build())
+                        .getLogsList())
+                .extracting(AppLog::getNode)
+                .containsExactly("n2");
     }
 
     @Test

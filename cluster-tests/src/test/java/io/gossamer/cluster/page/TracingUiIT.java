@@ -1,0 +1,224 @@
+package io.gossamer.cluster.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.bench.traces.TracingTools;
+import io.gossamer.cli.demo.SampleService;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Command;
+import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.cluster.MeshProcesses;
+import io.gossamer.cluster.Needs;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.openqa.selenium.Keys;
+import zipkin2.Endpoint;
+import zipkin2.Span;
+import zipkin2.codec.SpanBytesEncoder;
+
+/** A request through two services on two daemons, as the web UI, Zipkin Lens and the command line show it. The UI is behind a path prefix. */
+@NeedsBrowser
+@Tag("extended")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class TracingUiIT {
+    private static final Path PICTURES = Path.of("target/page");
+    private static final String MARKUP = "<b>card</b> declined";
+
+    private MeshProcesses mesh;
+    private DaemonProcess first;
+    private DaemonProcess second;
+    private LensProxy proxy;
+    private Browser browser;
+    private String traceId;
+
+    @BeforeAll
+    void start() throws Exception {
+        mesh = new MeshProcesses(ClusterTest.launcher(), Files.createTempDirectory("gossamer-test"));
+        Map<String, String> settings = Map.of("api.fanout_timeout", "20s", "tracing.keep.per_minute", "0");
+        first = mesh.add("n1", List.of(), settings).start();
+        second = mesh.add("n2", List.of(first.gossipAddress()), settings).start();
+        mesh.awaitComplete(300);
+        sendLargeTrace();
+        InetSocketAddress any = new InetSocketAddress("127.0.0.1", 0);
+        try (SampleService payments = new SampleService("payments", any, url(second), (service, request) -> {
+                    service.work("authorize", 20);
+                    throw new IOException(MARKUP);
+                });
+                SampleService shop = new SampleService(
+                        "shop",
+                        any,
+                        url(first),
+                        (service, request) -> service.call(SampleService.url(payments.address(), "/charge")))) {
+            traceId = SampleService.request(SampleService.url(shop.address(), "/buy"));
+        }
+        proxy = new LensProxy(first.port(4));
+        browser = new Browser(proxy.port());
+        browser.scheme("light");
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        for (AutoCloseable part : Arrays.asList(browser, proxy, mesh)) {
+            if (part != null) {
+                part.close();
+            }
+        }
+    }
+
+    private static String url(DaemonProcess daemon) {
+        return "http://127.0.0.1:" + daemon.port(4);
+    }
+
+    private void sendLargeTrace() throws IOException {
+        long start = (System.currentTimeMillis() - 60_000) * 1_000;
+        for (DaemonProcess daemon : List.of(first, second)) {
+            List<Span> spans = IntStream.range(0, 10_000)
+                    .filter(i -> (i % 100 == 1) == daemon.equals(first))
+                    .mapToObj(i -> Span.newBuilder()
+                            .traceId("b16")
+                            .id(i + 1L)
+                            .parentId(i == 0 ? 0 : i % 100 == 0 ? 1 : i / 100 * 100L + 1)
+                            .name("step " + i % 100)
+                            .localEndpoint(
+                                    Endpoint.newBuilder().serviceName("batch").build())
+                            .putTag("item", "i" + i)
+                            .putTag("db.query.text", "select * from orders ".repeat(12))
+                            .timestamp(start + i * 1_000L)
+                            .duration(i == 0 ? 10_000_000L : i % 100 == 0 ? 100_000L : 900L)
+                            .build())
+                    .toList();
+            HttpURLConnection post = (HttpURLConnection)
+                    URI.create(url(daemon) + "/api/v2/spans").toURL().openConnection();
+            post.setDoOutput(true);
+            post.setRequestProperty("content-type", "application/x-protobuf");
+            post.getOutputStream().write(SpanBytesEncoder.PROTO3.encodeList(spans));
+            assertThat(post.getResponseCode()).isEqualTo(202);
+        }
+    }
+
+    private void visit(String path) {
+        browser.script("location.href = arguments[0]", "http://127.0.0.1:" + proxy.port() + path);
+    }
+
+    private void check(String picture) throws IOException {
+        browser.screenshot(PICTURES.resolve(picture + ".png"));
+        assertThat(browser.seriousFindings()).as(picture).isEmpty();
+    }
+
+    @Test
+    @Order(1)
+    void theWebUiLeadsFromSearchToSpansServicesLogsAndMetrics() throws Exception {
+        visit("/gossamer/#/traces?service=payments");
+        browser.awaitText("#traces", "GET /buy");
+        assertThat(browser.has("#scatter path.bad")).isTrue();
+        check("traces");
+        browser.type("#search", "http.route=/other\n");
+        browser.awaitText(".empty", "No matching traces");
+        browser.type("[name=trace]", traceId + "\n");
+        browser.click("#span-2");
+        browser.awaitText("#span-details", MARKUP);
+        assertThat(browser.text("#span-details"))
+                .contains("n2", "http.route", "exception.stacktrace", "Request failed");
+        assertThat(browser.has("#span-3 .critical")).isTrue();
+        browser.scheme("dark");
+        check("trace");
+        browser.scheme("light");
+        browser.click("#span-details a.service");
+        browser.awaitText("#stats", "authorize");
+        browser.awaitText("#service-map", "shop");
+        check("service");
+        visit("/gossamer/#/logs?severity=error&text=declined");
+        browser.awaitText("#logs", MARKUP);
+        check("logs");
+        visit("/gossamer/#/metrics?name=http.server.request.duration");
+        browser.awaitText("#plot", "payments@n2");
+        visit("/gossamer/#/link/n2/n1");
+        browser.awaitText("#link-impact", traceId.substring(0, 8));
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void tenThousandSpansCanBeScrolledFilteredAndFolded() throws Exception {
+        visit("/gossamer/#/trace/b16");
+        browser.type("#spans", Keys.END.toString());
+        browser.awaitText("#span-9999", "step 99");
+        assertThat((Long) browser.script("return document.querySelectorAll('.span-row').length"))
+                .isLessThan(100);
+        browser.click("#fold");
+        browser.awaitText("#shown", "199 of 10,000");
+        browser.screenshot(PICTURES.resolve("large-trace.png"));
+        browser.type("#search", "item=i7777");
+        browser.awaitText("#span-7777", "step 77");
+        browser.awaitText("#shown", "1 of 10,000");
+    }
+
+    @Test
+    @Order(3)
+    void lensFindsAndShowsTheTrace() throws Exception {
+        Needs.that(Files.exists(TracingTools.ZIPKIN), "cluster-tests/tracing-tools has run");
+        visit("/zipkin/?serviceName=payments&lookback=1h&limit=10&endTs=" + System.currentTimeMillis());
+        browser.click("a[href$='" + traceId + "']");
+        browser.awaitText("#root", "authorize");
+        browser.screenshot(PICTURES.resolve("lens.png"));
+        assertThat(browser.text("#root")).contains(traceId, "shop", "get /charge");
+    }
+
+    private String gossamer(String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of(ClusterTest.launcher().toString()));
+        command.addAll(List.of(words));
+        command.addAll(List.of("--at", "127.0.0.1:" + first.port(3)));
+        Command.Outcome outcome = Command.run(
+                Map.of(
+                        "PATH",
+                        System.getenv("PATH"),
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "GOSSAMER_CDS",
+                        "off"),
+                120,
+                command);
+        assertThat(outcome.code()).as(outcome.text()).isZero();
+        return outcome.text();
+    }
+
+    @Test
+    @Order(4)
+    void commandsShowTheSameAndAKilledNodeIsNamed() throws Exception {
+        assertThat(gossamer("trace", traceId, "--details"))
+                .contains("4 spans, 2 services, 2 hosts", "✗ payments GET /charge", "█", "http.route = /buy", MARKUP);
+        assertThat(gossamer("trace", traceId, "-o", "csv")).contains("payments,authorize,internal,n2");
+        assertThat(gossamer("services", "--dependencies")).containsPattern("shop +payments +1 +100");
+        assertThat(gossamer("logs", "declined")).contains(traceId, MARKUP);
+        assertThat(gossamer("metrics", "http.server.request.duration", "-o", "csv"))
+                .contains("payments,n2,", "http.route=/charge");
+        second.kill();
+        assertThat(gossamer("traces", "--attribute", "http.route=/buy", "--since", "all"))
+                .contains(traceId, "n2 did not answer");
+        assertThat(URI.create(url(first) + "/api/v2/trace/" + traceId)
+                        .toURL()
+                        .openConnection()
+                        .getHeaderField("gossamer-missing-nodes"))
+                .isEqualTo("n2");
+        visit("/gossamer/#/trace/" + traceId);
+        browser.awaitText(".partial", "did not answer: n2");
+    }
+}
