@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * {@code bench traces [--n SPANS] [--against none]}: ingest cost, size and query latency of one daemon with the shipped settings, beside
- * Zipkin on the same bytes. Ingest is compared cold (the first 500,000 spans) and warm (the second million).
+ * Zipkin on the same bytes. Ingest is compared cold (the first 500,000 spans) and warm (from 1.5 to 2.5 million).
  */
 public final class TracesBench {
     private static final int BATCHES_PER_STEP = 500_000 / Workload.SPANS_PER_BATCH;
@@ -64,7 +64,7 @@ public final class TracesBench {
         for (Map.Entry<String, String> query : QUERIES.entrySet()) {
             compareQuery(query.getKey(), "/api/v2/" + query.getValue() + "&lookback=86400000&endTs=");
         }
-        ingest("warming", BATCHES_PER_STEP);
+        ingest("warming", 2 * BATCHES_PER_STEP);
         List<Double> rates = ingest("warm", 2 * BATCHES_PER_STEP);
         TraceServer zipkin = servers.get("zipkin");
         if (zipkin != null) {

@@ -2,13 +2,13 @@ package io.gossamer.tracing.clean;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Applies {@link RedactionRules} to keys and text. Not thread-safe. */
 final class Redactor {
@@ -42,10 +42,25 @@ final class Redactor {
                     "(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+)")
             .map(Pattern::compile)
             .toList();
-    /** Every match of {@link #CREDENTIALS} contains one of these. */
-    private static final String[] HINTS = {
-        "@", "pass", "pwd", "secret", "key", "token", "credential", "authorization", "cookie", "bearer", "sig", "eyj"
-    };
+    /** Every match of {@link #CREDENTIALS} contains an @ or one of these words, which all begin with different letter pairs. */
+    private static final @Nullable String[] HINTS_BY_PAIR = new String[32 * 32];
+
+    static {
+        for (String hint : List.of(
+                "pass",
+                "pwd",
+                "secret",
+                "key",
+                "token",
+                "credential",
+                "authorization",
+                "cookie",
+                "bearer",
+                "sig",
+                "eyj")) {
+            HINTS_BY_PAIR[nextPair(hint.charAt(0), hint.charAt(1))] = hint;
+        }
+    }
 
     private final boolean credentials;
     private final Predicate<String> masked;
@@ -113,17 +128,20 @@ final class Redactor {
     }
 
     private static boolean mayHoldCredential(String text) {
-        if (text.length() < 5
-                || text.indexOf('=') < 0 && text.indexOf(':') < 0 && text.indexOf(' ') < 0 && !text.contains("eyJ")) {
-            return false;
-        }
-        String lower = text.toLowerCase(Locale.ROOT);
-        for (String hint : HINTS) {
-            if (lower.contains(hint)) {
+        int pair = 0;
+        for (int i = 0; i < text.length(); i++) {
+            pair = nextPair(pair, text.charAt(i));
+            String hint = HINTS_BY_PAIR[pair];
+            if (hint != null && text.regionMatches(true, i - 1, hint, 0, hint.length())) {
                 return true;
             }
         }
-        return false;
+        return text.indexOf('@') >= 0;
+    }
+
+    /** The low five bits of two consecutive characters, which ignores the case of letters. */
+    private static int nextPair(int pair, char next) {
+        return (pair & 31) << 5 | next & 31;
     }
 
     private static String mask(Pattern pattern, int group, String text) {

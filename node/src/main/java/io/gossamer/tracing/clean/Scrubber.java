@@ -32,6 +32,9 @@ final class Scrubber implements SpanProcessor {
     private static final KeyValue TRUNCATED = Attributes.of(Attributes.TRUNCATED, true);
 
     private final Redactor redactor;
+    /** Small attributes that recently needed no change. Most repeat from span to span. */
+    private final @Nullable KeyValue[] knownClean = new KeyValue[1024];
+
     private boolean redacted;
     private boolean truncated;
     private boolean invalidUtf8;
@@ -209,6 +212,18 @@ final class Scrubber implements SpanProcessor {
     }
 
     private @Nullable KeyValue attribute(KeyValue attribute) {
+        int slot = Attributes.quickHash(attribute) & knownClean.length - 1;
+        if (attribute.equals(knownClean[slot])) {
+            return attribute;
+        }
+        KeyValue scrubbed = scrubAttribute(attribute);
+        if (scrubbed == attribute && !invalidUtf8 && attribute.getSerializedSize() <= 256) {
+            knownClean[slot] = attribute;
+        }
+        return scrubbed;
+    }
+
+    private @Nullable KeyValue scrubAttribute(KeyValue attribute) {
         String key = truncate(attribute.getKey(), NAME_CHARS_MAX);
         AnyValue value = attribute.getValue();
         Redactor.Action action = redactor.action(key);

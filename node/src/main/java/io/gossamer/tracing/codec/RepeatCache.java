@@ -10,9 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes an embedded message once when a request repeats it byte for byte, as Zipkin's format does with endpoints and most tags. */
+/**
+ * Decodes a small embedded message once when senders repeat it byte for byte, as Zipkin's format does with endpoints and most tags.
+ * Values must be immutable. Threads share it without a lock: a race only costs decoding one again.
+ */
 final class RepeatCache<T> {
-    private static final int SLOTS = 256;
+    private static final int SLOTS = 1024;
+    private static final int CACHED_BYTES_MAX = 256;
     private static final Hasher64 HASHER = Hashing.komihash5_0();
 
     /** Reads a message up to the stream's current limit. */
@@ -20,30 +24,29 @@ final class RepeatCache<T> {
         T decode() throws IOException;
     }
 
-    private record Entry<T>(int start, int end, T value) {}
+    @SuppressWarnings("ArrayRecordComponent") // entries are never compared
+    private record Entry<T>(byte[] encoded, T value) {}
 
     private final List<@Nullable Entry<T>> entries = new ArrayList<>(Collections.nCopies(SLOTS, null));
-    private final byte[] body;
-    private final CodedInputStream in;
 
-    RepeatCache(byte[] body, CodedInputStream in) {
-        this.body = body;
-        this.in = in;
-    }
-
-    T read(Decoder<T> decoder) throws IOException {
+    /** Reads the next length-delimited message from {@code in}, a stream over all of {@code body}. */
+    T read(byte[] body, CodedInputStream in, Decoder<T> decoder) throws IOException {
         int length = in.readRawVarint32();
         int outer = in.pushLimit(length);
         int start = in.getTotalBytesRead();
         int slot = HASHER.hashBytesToInt(body, start, length) & SLOTS - 1;
         Entry<T> entry = entries.get(slot);
-        if (entry != null && Arrays.equals(body, entry.start(), entry.end(), body, start, start + length)) {
+        T value;
+        if (entry != null && Arrays.equals(entry.encoded(), 0, entry.encoded().length, body, start, start + length)) {
             in.skipRawBytes(length);
+            value = entry.value();
         } else {
-            entry = new Entry<>(start, start + length, decoder.decode());
-            entries.set(slot, entry);
+            value = decoder.decode();
+            if (length <= CACHED_BYTES_MAX) {
+                entries.set(slot, new Entry<>(Arrays.copyOfRange(body, start, start + length), value));
+            }
         }
         in.popLimit(outer);
-        return entry.value();
+        return value;
     }
 }

@@ -1,5 +1,7 @@
 package io.gossamer.tracing.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.gossamer.storage.trace.Attributes;
@@ -9,6 +11,7 @@ import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import zipkin2.Endpoint;
 
 /** Reads Zipkin's proto3 {@code ListOfSpans} straight into OTLP spans, leaving invalid ids to cleaning. */
@@ -17,18 +20,18 @@ public final class ZipkinProto {
     private static final int FIXED64 = WireFormat.WIRETYPE_FIXED64;
     private static final int BYTES = WireFormat.WIRETYPE_LENGTH_DELIMITED;
     private static final List<String> KINDS = List.of("", "CLIENT", "SERVER", "PRODUCER", "CONSUMER");
+    private static final RepeatCache<Origin> ORIGINS = new RepeatCache<>();
+    private static final RepeatCache<List<KeyValue>> REMOTES = new RepeatCache<>();
+    private static final RepeatCache<KeyValue> TAGS = new RepeatCache<>();
+    private static final RepeatCache<String> NAMES = new RepeatCache<>();
 
     private final CodedInputStream in;
     private final DecodeBudget budget = new DecodeBudget();
-    private final RepeatCache<Origin> origins;
-    private final RepeatCache<List<KeyValue>> remotes;
-    private final RepeatCache<KeyValue> tags;
+    private final byte[] body;
 
     private ZipkinProto(byte[] body) {
         in = CodedInputStream.newInstance(body);
-        origins = new RepeatCache<>(body, in);
-        remotes = new RepeatCache<>(body, in);
-        tags = new RepeatCache<>(body, in);
+        this.body = body;
     }
 
     public static List<SpanRecord> read(byte[] body) throws IOException {
@@ -60,15 +63,16 @@ public final class ZipkinProto {
                     int kind = in.readEnum();
                     span.kind(kind > 0 && kind < KINDS.size() ? KINDS.get(kind) : "");
                 }
-                case 5 << 3 | BYTES -> span.name(in.readString());
+                case 5 << 3 | BYTES -> span.span.setName(NAMES.read(body, in, this::readName));
                 case 6 << 3 | FIXED64 -> span.timestampMicros = in.readFixed64();
                 case 7 << 3 | VARINT -> span.durationMicros = in.readUInt64();
-                case 8 << 3 | BYTES -> span.origin = origins.read(() -> ZipkinMapper.origin(readEndpoint()));
-                case 9 << 3 | BYTES -> span.remote = remotes.read(() -> ZipkinMapper.remoteAttributes(readEndpoint()));
+                case 8 << 3 | BYTES -> span.origin = ORIGINS.read(body, in, () -> ZipkinMapper.origin(readEndpoint()));
+                case 9 << 3 | BYTES ->
+                    span.remote = REMOTES.read(body, in, () -> ZipkinMapper.remoteAttributes(readEndpoint()));
                 case 10 << 3 | BYTES -> readAnnotation(span);
                 case 11 << 3 | BYTES -> {
                     budget.spend(2);
-                    span.tag(tags.read(this::readTag));
+                    span.tag(TAGS.read(body, in, this::readTag));
                 }
                 case 12 << 3 | VARINT -> span.debug = in.readBool();
                 case 13 << 3 | VARINT -> span.shared = in.readBool();
@@ -93,6 +97,10 @@ public final class ZipkinProto {
         }
         in.popLimit(outer);
         span.annotation(micros, value);
+    }
+
+    private String readName() throws IOException {
+        return new String(in.readRawBytes(in.getBytesUntilLimit()), UTF_8).toLowerCase(Locale.ROOT);
     }
 
     private KeyValue readTag() throws IOException {

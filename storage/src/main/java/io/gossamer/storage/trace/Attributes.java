@@ -76,6 +76,14 @@ public final class Attributes {
         };
     }
 
+    /** A hash for caches that is cheaper than protobuf's, and free when the strings have been hashed before. */
+    public static int quickHash(KeyValue attribute) {
+        AnyValue value = attribute.getValue();
+        return (attribute.getKey().hashCode() + value.getStringValue().hashCode() + (int) value.getIntValue())
+                        * 0x9E3779B9
+                >>> 16;
+    }
+
     /** Returns the attributes as text, sorted by key. */
     public static Map<String, String> toMap(List<KeyValue> attributes) {
         Map<String, String> map = new TreeMap<>();

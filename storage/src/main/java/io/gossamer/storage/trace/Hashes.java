@@ -29,8 +29,8 @@ final class Hashes {
     }
 
     /** The index term of an attribute; with an empty value, of the key's presence. */
-    static long attributeTerm(String key, String value) {
-        return mix(of(key), of(value));
+    static long attributeTerm(long keyHash, String value) {
+        return mix(keyHash, of(value));
     }
 
     /** The index term of a service, operation or remote service. */

@@ -1,23 +1,43 @@
 package io.gossamer.storage.trace;
 
-/** Content hashes of the latest records, in two generations, with a number for each. Not thread-safe. */
+import java.util.Arrays;
+
+/**
+ * Content hashes of about the last 250,000 records, each with the segment it went to. A bucket is a small first-in, first-out list of
+ * the size of a cache line. Not thread-safe.
+ */
 final class RecentContent {
-    private static final int GENERATION_SIZE = 131_072;
+    private static final int WAYS = 8;
+    private static final int BUCKETS = 1 << 15;
+    private static final int LOW_BITS = 0xffff;
 
-    private LongIntMap current = new LongIntMap(16);
-    private LongIntMap previous = new LongIntMap(16);
+    /** The low bits of a hash choose its bucket, so an entry holds the low bits of the segment there instead. */
+    private final long[] entries = new long[BUCKETS * WAYS];
 
+    private int segmentHighBits;
+
+    /** Returns the newest segment with this content, or {@link LongIntMap#ABSENT}. */
     int get(long hash) {
-        return Math.max(current.get(hash), previous.get(hash));
+        int start = bucketStart(hash);
+        for (int i = start; i < start + WAYS; i++) {
+            if (((entries[i] ^ hash) & ~LOW_BITS) == 0) {
+                return segmentHighBits | (int) entries[i] & LOW_BITS;
+            }
+        }
+        return LongIntMap.ABSENT;
     }
 
-    void put(long hash, int value) {
-        if (current.size() >= GENERATION_SIZE) {
-            LongIntMap emptied = previous;
-            emptied.clear();
-            previous = current;
-            current = emptied;
+    void put(long hash, int segment) {
+        if ((segment & ~LOW_BITS) != segmentHighBits) {
+            segmentHighBits = segment & ~LOW_BITS;
+            Arrays.fill(entries, 0);
         }
-        current.put(hash, value);
+        int start = bucketStart(hash);
+        System.arraycopy(entries, start, entries, start + 1, WAYS - 1);
+        entries[start] = hash & ~LOW_BITS | segment & LOW_BITS;
+    }
+
+    private static int bucketStart(long hash) {
+        return ((int) hash & BUCKETS - 1) * WAYS;
     }
 }

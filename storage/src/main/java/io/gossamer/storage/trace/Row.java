@@ -27,12 +27,12 @@ final class Row {
     final int kind;
 
     final SpanName name;
-    final List<KeyValue> attributes;
-    final long[] attributeHashes;
+    final EncodedAttribute[] attributes;
     final List<Span.Event> events;
     /** Every field that has no column, as OTLP protobuf. */
     final byte[] remainder;
 
+    final long shapeHash;
     final long contentHash;
 
     /** A record without any timestamp is indexed at the time that {@code fallbackNanos} gives for its trace. */
@@ -40,6 +40,7 @@ final class Row {
         this.record = record;
         origin = record.origin();
         traceId = record.traceId();
+        List<KeyValue> pairs;
         long start;
         long time;
         if (record instanceof SpanRecord spanRecord) {
@@ -52,7 +53,7 @@ final class Row {
             flags = (spanRecord.error() ? ERROR : 0) | (spanRecord.shared() ? SHARED : 0) | (start == 0 ? UNTIMED : 0);
             kind = span.getKindValue();
             name = new SpanName(origin.service(), span.getName(), spanRecord.remoteService());
-            attributes = span.getAttributesList();
+            pairs = span.getAttributesList();
             events = span.getEventsList();
             remainder = span.toBuilder()
                     .clearTraceId()
@@ -76,7 +77,7 @@ final class Row {
             flags = LOG | (start == 0 ? UNTIMED : 0);
             kind = entry.severity();
             name = new SpanName(origin.service(), "", "");
-            attributes = log.getAttributesList();
+            pairs = log.getAttributesList();
             events = List.of();
             remainder = log.toBuilder()
                     .clearTraceId()
@@ -89,19 +90,17 @@ final class Row {
         }
         indexNanos = time != 0 ? time : fallbackNanos.applyAsLong(traceId);
 
-        long hash = Hashes.mix(origin.contentHash(), Hashes.of(traceId));
+        shapeHash = Hashes.mix(
+                Hashes.mix(origin.contentHash() + kind, Hashes.of(name.operation())),
+                Hashes.of(name.remoteService()) + (flags & LOG));
+        long hash = Hashes.mix(shapeHash, Hashes.of(traceId));
         hash = Hashes.mix(hash, Hashes.mix(spanId, parentId));
-        hash = Hashes.mix(hash, Hashes.mix(start, durationNanos));
-        hash = Hashes.mix(hash + kind, Hashes.mix(Hashes.of(name.operation()) + flags, Hashes.of(remainder)));
-        attributeHashes = new long[attributes.size()];
-        for (int i = 0; i < attributeHashes.length; i++) {
-            attributeHashes[i] = hash(attributes.get(i));
-            hash = Hashes.mix(hash, attributeHashes[i]);
+        hash = Hashes.mix(hash + Hashes.of(remainder), Hashes.mix(start, durationNanos));
+        attributes = new EncodedAttribute[pairs.size()];
+        for (int i = 0; i < attributes.length; i++) {
+            attributes[i] = EncodedAttribute.of(pairs.get(i));
+            hash = Long.rotateLeft(hash, 23) * 0x9E3779B97F4A7C15L + attributes[i].hash;
         }
         contentHash = hash;
-    }
-
-    private static long hash(KeyValue attribute) {
-        return Hashes.of(attribute.toByteArray());
     }
 }

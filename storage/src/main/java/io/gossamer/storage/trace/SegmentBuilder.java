@@ -3,6 +3,7 @@ package io.gossamer.storage.trace;
 import com.google.protobuf.ByteString;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,15 +22,19 @@ final class SegmentBuilder {
     final SegmentInfo info;
     private final ByteSink[] columns = new ByteSink[Part.COLUMNS];
     private final int[] journaled = new int[Part.COLUMNS];
-    private final Map<Segment.Shape, Integer> shapes = new HashMap<>();
+    private final List<Segment.Shape> shapes = new ArrayList<>();
+    private final LongIntMap shapeIndexes = new LongIntMap(256);
     private final LongIntMap origins = new LongIntMap(16);
-    private final LongIntMap ids = new LongIntMap(2 * ROWS_MAX);
+    private final LongIntMap ids = new LongIntMap(ROWS_MAX);
     private final LongIntMap attributes = new LongIntMap(2 * ROWS_MAX);
-    private final LongIntMap terms = new LongIntMap(2 * ROWS_MAX);
+
     private final LongIntMap traces = new LongIntMap(512);
-    private final Set<String> attributeKeys = new HashSet<>();
+    private final Map<String, Long> keyHashes = new HashMap<>();
+    private final Set<String> names = new HashSet<>();
     private final long[] previousIds = new long[Segment.IDS_PER_ROW];
     private long previousStart;
+    private long[] terms = new long[2 * ROWS_MAX];
+    private int termCount;
 
     SegmentBuilder(int id) {
         info = new SegmentInfo(id);
@@ -59,14 +64,14 @@ final class SegmentBuilder {
         addId(3, row.parentId);
         traces.put(Hashes.of(row.traceId), 0);
 
-        ByteSink details = columns[Part.DETAILS].varint(row.attributeHashes.length);
-        for (int i = 0; i < row.attributeHashes.length; i++) {
-            int known = attributes.get(row.attributeHashes[i]);
+        ByteSink details = columns[Part.DETAILS].varint(row.attributes.length);
+        for (EncodedAttribute encoded : row.attributes) {
+            int known = attributes.get(encoded.hash);
             details.varint(known + 1L);
             if (known == LongIntMap.ABSENT) {
-                attributes.put(row.attributeHashes[i], attributes.size());
-                columns[Part.ATTRIBUTES].bytes(row.attributes.get(i).toByteArray());
-                index(row.attributes.get(i));
+                attributes.put(encoded.hash, attributes.size());
+                columns[Part.ATTRIBUTES].bytes(encoded.bytes);
+                index(encoded.attribute);
             }
         }
         details.bytes(row.remainder);
@@ -96,12 +101,22 @@ final class SegmentBuilder {
     }
 
     private int shape(Row row) {
+        long key = withNode(row.shapeHash, row.origin);
+        if (shapeIndexes.get(key) == LongIntMap.ABSENT) {
+            shapeIndexes.put(key, shapes.size());
+            addShape(row);
+        }
+        return shapeIndexes.get(key);
+    }
+
+    private static long withNode(long hash, Origin origin) {
+        return origin.node().isEmpty() ? hash : Hashes.mix(hash, Hashes.of(origin.node()));
+    }
+
+    private void addShape(Row row) {
         Segment.Shape shape = new Segment.Shape(
                 origin(row.origin), row.origin.hashCode() >>> 4, (row.flags & Row.LOG) != 0, row.kind, row.name);
-        Integer known = shapes.get(shape);
-        if (known != null) {
-            return known;
-        }
+
         ByteSink out = columns[Part.SHAPES]
                 .varint(shape.origin())
                 .varint(shape.instance())
@@ -109,16 +124,15 @@ final class SegmentBuilder {
                 .varint(shape.kind());
         for (String name : List.of(row.name.service(), row.name.operation(), row.name.remoteService())) {
             out.string(name);
-            terms.put(Hashes.nameTerm(name), 0);
+            if (names.add(name)) {
+                addTerm(Hashes.nameTerm(name));
+            }
         }
-        shapes.put(shape, shapes.size());
-        return shapes.size() - 1;
+        shapes.add(shape);
     }
 
     private int origin(Origin origin) {
-        long key = origin.node().isEmpty()
-                ? origin.contentHash()
-                : Hashes.mix(origin.contentHash(), Hashes.of(origin.node()));
+        long key = withNode(origin.contentHash(), origin);
         if (origins.get(key) == LongIntMap.ABSENT) {
             origins.put(key, origins.size());
             columns[Part.ORIGINS].bytes(origin.encode()).string(origin.node());
@@ -128,14 +142,25 @@ final class SegmentBuilder {
     }
 
     private void index(KeyValue attribute) {
-        indexKey(attribute.getKey());
-        terms.put(Hashes.attributeTerm(attribute.getKey(), Attributes.text(attribute.getValue())), 0);
+        addTerm(Hashes.attributeTerm(indexKey(attribute.getKey()), Attributes.text(attribute.getValue())));
     }
 
-    private void indexKey(String key) {
-        if (attributeKeys.add(key)) {
-            terms.put(Hashes.attributeTerm(key, ""), 0);
+    /** Returns the hash of the key. */
+    private long indexKey(String key) {
+        Long hash = keyHashes.get(key);
+        if (hash == null) {
+            hash = Hashes.of(key);
+            keyHashes.put(key, hash);
+            addTerm(Hashes.attributeTerm(hash, ""));
         }
+        return hash;
+    }
+
+    private void addTerm(long term) {
+        if (termCount == terms.length) {
+            terms = Arrays.copyOf(terms, termCount * 2);
+        }
+        terms[termCount++] = term;
     }
 
     /** Returns the receive time and what each column gained since the previous call. */
@@ -152,16 +177,16 @@ final class SegmentBuilder {
         return Arrays.stream(columns).map(ByteSink::view).toList();
     }
 
-    Set<Segment.Shape> shapes() {
-        return shapes.keySet();
+    List<Segment.Shape> shapes() {
+        return shapes;
     }
 
     long[] terms() {
-        return terms.keys();
+        return Arrays.copyOf(terms, termCount);
     }
 
     boolean hasTerm(long term) {
-        return terms.get(term) != LongIntMap.ABSENT;
+        return Arrays.stream(terms, 0, termCount).anyMatch(each -> each == term);
     }
 
     long[] traceHashes() {

@@ -1,13 +1,12 @@
 package io.gossamer.storage.trace;
 
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
@@ -37,7 +36,7 @@ final class SpanSearch {
                 terms.add(Hashes.nameTerm(name));
             }
         }
-        filter.attributes().forEach((key, value) -> terms.add(Hashes.attributeTerm(key, value)));
+        filter.attributes().forEach((key, value) -> terms.add(Hashes.attributeTerm(Hashes.of(key), value)));
         return terms;
     }
 
@@ -62,6 +61,7 @@ final class SpanSearch {
                 && nameMatches(filter.service(), shape.name().service())
                 && nameMatches(filter.operation(), shape.name().operation())
                 && nameMatches(filter.remoteService(), shape.name().remoteService()));
+        List<AttributeTest> tests = new ArrayList<>();
         while (row.next()) {
             if (row.startNanos() >= from
                     && row.startNanos() < to
@@ -69,7 +69,7 @@ final class SpanSearch {
                     && (!filter.error() || row.error())
                     && row.durationNanos() >= filter.minDurationNanos()
                     && (filter.maxDurationNanos() == 0 || row.durationNanos() <= filter.maxDurationNanos())
-                    && (filter.attributes().isEmpty() || attributesMatch(row))) {
+                    && (filter.attributes().isEmpty() || attributesMatch(row, tests))) {
                 hits.merge(row.traceId(), row.startNanos(), Math::max);
             }
         }
@@ -82,32 +82,31 @@ final class SpanSearch {
     }
 
     static boolean nameMatches(String wanted, String name) {
-        return wanted.isEmpty() || wanted.toLowerCase(Locale.ROOT).equals(name.toLowerCase(Locale.ROOT));
+        return wanted.isEmpty() || wanted.equalsIgnoreCase(name);
     }
 
-    private boolean attributesMatch(Segment row) throws IOException {
-        List<KeyValue> own = row.details().attributes();
-        List<KeyValue> resource =
-                row.details().origin(row.shape().origin()).resource().getAttributesList();
-        for (Map.Entry<String, String> wanted : filter.attributes().entrySet()) {
-            if (!contains(own, wanted)
-                    && !contains(resource, wanted)
-                    && !(wanted.getValue().isEmpty() && hasEvent(row, wanted.getKey()))) {
+    /** One attribute condition, evaluated against the dictionaries of one segment. */
+    private record AttributeTest(String key, String value, BitSet entries, BitSet origins) {}
+
+    /** Fills {@code tests} when the first row of a segment needs them. */
+    private boolean attributesMatch(Segment row, List<AttributeTest> tests) throws IOException {
+        SegmentDetails details = row.details();
+        if (tests.isEmpty()) {
+            for (Map.Entry<String, String> wanted : filter.attributes().entrySet()) {
+                String key = wanted.getKey();
+                String value = wanted.getValue();
+                tests.add(new AttributeTest(
+                        key, value, details.entriesMatching(key, value), details.originsMatching(key, value)));
+            }
+        }
+        for (AttributeTest test : tests) {
+            if (!details.refersToAny(test.entries())
+                    && !test.origins().get(row.shape().origin())
+                    && !(test.value().isEmpty() && hasEvent(row, test.key()))) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static boolean contains(List<KeyValue> attributes, Map.Entry<String, String> wanted) {
-        for (KeyValue attribute : attributes) {
-            if (attribute.getKey().equals(wanted.getKey())
-                    && (wanted.getValue().isEmpty()
-                            || wanted.getValue().equals(Attributes.text(attribute.getValue())))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean hasEvent(Segment row, String name) throws IOException {

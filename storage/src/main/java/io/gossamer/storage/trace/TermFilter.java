@@ -2,14 +2,14 @@ package io.gossamer.storage.trace;
 
 import com.google.protobuf.ByteString;
 
-/** The Bloom filter of a segment's index terms: 10 bits per term, about 1% false positives. */
+/** The Bloom filter of a segment's index terms: 16 bits per term, about 0.1% false positives. */
 final class TermFilter {
-    private static final int PROBES = 5;
+    private static final int PROBES = 6;
 
     private TermFilter() {}
 
     static byte[] build(long[] terms) {
-        byte[] bits = new byte[terms.length * 10 / 8 + 8];
+        byte[] bits = new byte[terms.length * 2 + 8];
         for (long term : terms) {
             for (int probe = 0; probe < PROBES; probe++) {
                 int bit = bit(term, probe, bits.length);

@@ -32,6 +32,7 @@ class TraceStoreTest {
     private static final long START_MILLIS = 1_800_000_000_000L;
     private static final long START = START_MILLIS * 1_000_000;
     private static final List<Origin> ORIGINS = List.of(Origin.of("Web"), Origin.of("cart"), Origin.of("db"));
+    private static final List<String> ZONES = List.of("a", "b", "ab", "a".repeat(200));
 
     @TempDir
     Path directory;
@@ -76,7 +77,7 @@ class TraceStoreTest {
                 .setStartTimeUnixNano(start)
                 .setEndTimeUnixNano(start + random.nextInt(1000) * 1000L)
                 .addAttributes(Attributes.of("user", random.nextInt(500)))
-                .addAttributes(Attributes.of("zone", "z" + random.nextInt(3)));
+                .addAttributes(Attributes.of("zone", ZONES.get(random.nextInt(4))));
         if (random.nextInt(20) == 0) {
             span.setStatus(Status.newBuilder().setCodeValue(2))
                     .addEvents(Span.Event.newBuilder().setName("exception"));
@@ -123,6 +124,11 @@ class TraceStoreTest {
                     all,
                     SpanFilter.ANY.withDuration(5000, 9000),
                     span -> span.durationNanos() >= 5000 && span.durationNanos() <= 9000);
+            for (String zone : ZONES) {
+                assertFinds(all, SpanFilter.ANY.withAttribute("zone", zone), span -> Attributes.text(
+                                span.span().getAttributesList(), "zone")
+                        .equals(zone));
+            }
             List<Long> scanned = new ArrayList<>();
             store.scan(0, Long.MAX_VALUE, span -> scanned.add(span.spanId()));
             assertThat(scanned).isEqualTo(all.stream().map(SpanRecord::spanId).toList());
