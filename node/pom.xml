@@ -297,10 +297,9 @@
                   </exclusions>
                 </RestrictImports>
                 <RestrictImports>
-                  <reason>A private copy of a library, or one that only comes along with another, as Guava does with gRPC.</reason>
+                  <reason>A private copy of a library, a second YAML parser, or an internal API.</reason>
                   <bannedImports>
                     <bannedImport>io.grpc.netty.shaded.**</bannedImport>
-                    <bannedImport>com.google.common.**</bannedImport>
                     <bannedImport>org.yaml.**</bannedImport>
                     <bannedImport>sun.misc.**</bannedImport>
                   </bannedImports>

@@ -15,12 +15,14 @@ import java.util.concurrent.TimeUnit;
 public class ListLinks {
     public static void main(String[] args) {
         String address = args.length > 0 ? args[0] : "localhost:7404";
-        ManagedChannel channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create()).build();
+        ManagedChannel channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
+                .build();
         try {
             MeshGrpc.MeshBlockingStub mesh = MeshGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
             System.out.println(mesh.status(StatusRequest.getDefaultInstance()).getVerdict());
             for (LinkStatus link : mesh.links(LinksRequest.getDefaultInstance()).getLinksList()) {
-                System.out.printf("%s -> %s %s%n", link.getFrom().getName(), link.getTo().getName(), link.getState());
+                System.out.printf(
+                        "%s -> %s %s%n", link.getFrom().getName(), link.getTo().getName(), link.getState());
             }
         } finally {
             channel.shutdownNow();

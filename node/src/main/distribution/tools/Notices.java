@@ -106,7 +106,9 @@ public final class Notices {
 
     private void write(Path file) throws IOException {
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
-            out.print("Gossamer includes these libraries, unmodified. Their licences and notices follow the list.\n\n");
+            out.print("Gossamer includes these libraries, unmodified. Their licences and notices follow the list.\n");
+            out.print(
+                    "Where a library offers a choice of licences, Gossamer uses the one that is not the GPL or LGPL.\n\n");
             libraries.forEach(library -> out.print(library + "\n"));
             texts.forEach((text, origins) ->
                     out.print("\n" + "=".repeat(78) + "\n" + String.join("\n", origins) + "\n\n" + text + "\n"));

@@ -15,6 +15,7 @@ import io.gossamer.proto.StatusRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How nodes come and go: killed, stopped, leaving, drained, forgotten, back again. */
@@ -104,6 +105,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void aDrainedNodeIsWatchedButNotAlertedOn() throws Exception {
         threeNodes();
         n1.api()
@@ -125,6 +127,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void theLastOfTwoForgetsTheOtherAtAPersonsWord() throws Exception {
         n1 = mesh.add("n1", List.of(), Map.of()).start();
         n2 = mesh.add("n2", List.of(n1.gossipAddress()), Map.of()).start();
@@ -143,6 +146,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void aForgottenNodeResolvesItsAlert() throws Exception {
         threeNodes();
         n3.kill();
@@ -158,6 +162,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void aNodeOfAnotherClusterIsRefusedAndBothSidesSayItOnce() throws Exception {
         n1 = mesh.add("n1", List.of(), Map.of()).start();
         DaemonProcess stranger = mesh.add("stranger", List.of(n1.gossipAddress()), Map.of("network.cluster", "another"))

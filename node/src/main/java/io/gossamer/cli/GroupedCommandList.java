@@ -10,17 +10,19 @@ import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Renders the commands of {@code gossamer --help} under a heading for each group. */
-final class GroupedCommandList {
+final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
     private static final int NAME_WIDTH = 15;
 
     private GroupedCommandList() {}
 
     static void install(CommandLine root) {
         root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, GroupedCommandList::render);
+        // Not a lambda: that would exclude picocli's help classes from the class archive.
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new GroupedCommandList());
     }
 
-    private static String render(Help help) {
+    @Override
+    public String render(Help help) {
         Map<TopLevel.Group, TextTable> groups = new EnumMap<>(TopLevel.Group.class);
         for (Help command : help.subcommands().values()) {
             String firstSentence =

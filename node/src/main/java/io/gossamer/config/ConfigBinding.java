@@ -71,7 +71,8 @@ final class ConfigBinding {
                         get(PROBE_KERNEL_STAMPS),
                         get(PROBE_DSCP),
                         get(PROBE_CLASSES),
-                        new GossamerConfig.Authentication(get(PROBE_AUTHENTICATION), get(PROBE_KEY))),
+                        new GossamerConfig.Authentication(get(PROBE_AUTHENTICATION), get(PROBE_KEY)),
+                        get(PROBE_BUDGET)),
                 new GossamerConfig.Bandwidth(get(BANDWIDTH_PASSIVE), get(BANDWIDTH_PORT), get(BANDWIDTH_THROUGHPUT)),
                 new GossamerConfig.History(
                         get(HISTORY_RETENTION), get(HISTORY_FLUSH), get(HISTORY_DISK_FREE), get(HISTORY_SPOOL)),

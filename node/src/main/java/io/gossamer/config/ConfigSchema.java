@@ -141,7 +141,12 @@ final class ConfigSchema {
             "probe.period",
             Quantity.duration("100ms", "5s"), // two of them at least in a window
             "1s",
-            "Interval between probes on each link. Lengthened automatically to stay under 180 kbit/s.");
+            "Interval between probes on each link. Lengthened automatically to stay within budget_kbps.");
+    static final ConfigKey<Integer> PROBE_BUDGET = key(
+            "probe.budget_kbps",
+            Scalars.whole(10, 10_000),
+            String.valueOf(GossamerConfig.Probe.DEFAULT_BUDGET_KBPS),
+            "Probe traffic in kbit/s, in and out. Half is for this node's own probes; peers pace theirs by their own budget.");
     static final ConfigKey<Duration> PROBE_TIMEOUT = key(
             "probe.timeout",
             Quantity.duration("50ms", "10s"),

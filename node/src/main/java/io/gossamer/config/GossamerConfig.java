@@ -117,7 +117,36 @@ public record GossamerConfig(
             boolean kernelStamps,
             int dscp,
             List<Integer> classes,
-            Authentication authentication) {}
+            Authentication authentication,
+            int budgetKbps) {
+        public static final int DEFAULT_BUDGET_KBPS = 180;
+
+        /** With the default budget. */
+        public Probe(
+                Duration period,
+                Duration timeout,
+                int fullMeshMax,
+                int degreeMax,
+                double degradedLossRatio,
+                Duration window,
+                boolean kernelStamps,
+                int dscp,
+                List<Integer> classes,
+                Authentication authentication) {
+            this(
+                    period,
+                    timeout,
+                    fullMeshMax,
+                    degreeMax,
+                    degradedLossRatio,
+                    window,
+                    kernelStamps,
+                    dscp,
+                    classes,
+                    authentication,
+                    DEFAULT_BUDGET_KBPS);
+        }
+    }
 
     /**
      * {@code probe.authentication}: STAMP's authenticated mode.

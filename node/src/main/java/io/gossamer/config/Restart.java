@@ -74,6 +74,7 @@ public final class Restart {
                 probe.kernelStamps(),
                 probe.dscp(),
                 probe.classes(),
-                GossamerConfig.Authentication.OFF);
+                GossamerConfig.Authentication.OFF,
+                probe.budgetKbps());
     }
 }

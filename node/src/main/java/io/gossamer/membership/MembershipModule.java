@@ -3,6 +3,7 @@ package io.gossamer.membership;
 import io.gossamer.api.Fanout;
 import io.gossamer.api.PeerChannels;
 import io.gossamer.api.Permission;
+import io.gossamer.config.EdgeConfig;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.environment.NodeEnvironment;
 import io.gossamer.environment.Version;
@@ -97,7 +98,8 @@ public final class MembershipModule implements NodeModule {
                 host,
                 ports,
                 Version.get(),
-                context.clock().wallMillis());
+                context.clock().wallMillis(),
+                context.config().section(EdgeConfig.SECTION).traits());
         node.start(
                 new Swim.Self(environment.signer(), environment.epoch(), profile()),
                 mesh,

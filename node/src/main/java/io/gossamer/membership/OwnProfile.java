@@ -15,7 +15,12 @@ final class OwnProfile {
     }
 
     static OwnProfile of(
-            GossamerConfig.Node node, String host, NodePorts ports, String version, long startedUnixMillis) {
+            GossamerConfig.Node node,
+            String host,
+            NodePorts ports,
+            String version,
+            long startedUnixMillis,
+            long traits) {
         return new OwnProfile(new NodeProfile(
                 node.name(),
                 node.zone(),
@@ -25,7 +30,7 @@ final class OwnProfile {
                 version,
                 startedUnixMillis,
                 Optional.empty(),
-                Capability.all()));
+                Capability.all() | traits));
     }
 
     NodeProfile get() {

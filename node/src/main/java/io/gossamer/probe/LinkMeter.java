@@ -295,7 +295,8 @@ public final class LinkMeter implements AutoCloseable {
     /** After whom it probes, or with what, has changed; on the probing thread. */
     private void pace() {
         long before = periodNanos;
-        periodNanos = trials.share(trust.sending().isPresent(), prober.addresses(), linksMax)
+        periodNanos = trials.share(
+                        trust.sending().isPresent(), prober.addresses(), linksMax, 1_000 * config.budgetKbps())
                 .periodNanos();
         prober.pace(periodNanos);
         if (periodNanos > config.period().toNanos() && periodNanos != before) {

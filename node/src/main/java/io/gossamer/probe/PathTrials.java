@@ -66,7 +66,7 @@ final class PathTrials {
      * @param authenticated whether requests carry a code, and are so much longer
      * @param linksMax how many any node has: whoever has fewer is no less often asked by those that have so many
      */
-    ProbeBudget share(boolean authenticated, Collection<InetSocketAddress> targets, int linksMax) {
+    ProbeBudget share(boolean authenticated, Collection<InetSocketAddress> targets, int linksMax, int bitsASecond) {
         double probeBytes = 0;
         double classBytes = 0;
         for (InetSocketAddress target : targets) {
@@ -76,8 +76,8 @@ final class PathTrials {
         double links = Math.max(linksMax, targets.size());
         double targetsMin = Math.max(1, targets.size());
         double classPackets = classes.isEmpty() ? 0 : ClassProbes.packetsASecond(targets.size(), classCount);
-        ProbeBudget budget =
-                ProbeBudget.of(periodNanos, probeBytes / targetsMin * links, classPackets * classBytes / targetsMin);
+        ProbeBudget budget = ProbeBudget.of(
+                periodNanos, probeBytes / targetsMin * links, classPackets * classBytes / targetsMin, bitsASecond);
         sizes.ifPresent(all -> all.allow(budget.sizeBytesASecond()));
         return budget;
     }

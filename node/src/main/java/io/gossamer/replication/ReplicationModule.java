@@ -31,6 +31,7 @@ import io.gossamer.scheduler.Scheduler;
 import io.gossamer.swim.MembershipEvent;
 import io.gossamer.tls.RaftSecurity;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -103,6 +104,12 @@ public final class ReplicationModule implements NodeModule {
         consensus.onSeatChanged(membership::advertiseRaftRole);
         consensus.onViewChanged(new RaftEvents(context.events(), membership.node())::onRaft);
         control.onChange(stateChanges::publish);
+        EphemeralNodes ephemeral = new EphemeralNodes(context, memberService);
+        context.scheduler().every(Duration.ofSeconds(5), "ephemeral node sweep", () -> {
+            if (consensus.view().isLeader()) {
+                ephemeral.sweep(membership.view());
+            }
+        });
         try {
             consensus.start();
         } catch (IOException e) {

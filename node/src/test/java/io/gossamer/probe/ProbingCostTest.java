@@ -109,6 +109,21 @@ class ProbingCostTest {
                 .isEqualTo(1_000_000_000L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5,10000", "20,20000", "63,50000"})
+    void ownProbesAndTheirRepliesTakeHalfOfASmallBudget(int targets, int bitsASecond) {
+        Packets packets = new Packets(false, false);
+        Costs costs = new Costs(targets, targets, 1_500, packets, bitsASecond);
+        double requestBytes = targets * stampBytes(packets) * 1e9 / costs.periodNanos + costs.trialBytesASecond();
+        assertThat(2 * 8 * requestBytes / bitsASecond).isBetween(0.4, 0.51);
+    }
+
+    @Test
+    void noBudgetLeavesAWindowWithoutProbes() {
+        assertThat(new Costs(63, 63, 1_500, new Packets(true, true), 10_000).periodNanos)
+                .isEqualTo(5_000_000_000L);
+    }
+
     private static double bytesASecond(int targets, int linksMax, int deviceBytes, Packets packets) {
         Costs costs = new Costs(targets, linksMax, deviceBytes, packets);
         return targets * stampBytes(packets) * 1e9 / costs.periodNanos + costs.trialBytesASecond();
@@ -135,6 +150,10 @@ class ProbingCostTest {
         private final long periodNanos;
 
         Costs(int targets, int linksMax, int deviceBytes, Packets packets) {
+            this(targets, linksMax, deviceBytes, packets, (int) BITS_A_SECOND_MAX);
+        }
+
+        Costs(int targets, int linksMax, int deviceBytes, Packets packets, int bitsASecond) {
             wire = new CountingWire(deviceBytes, packets);
             Random random = new Random(targets);
             Tally tally = new Tally("probe");
@@ -147,7 +166,7 @@ class ProbingCostTest {
             sizes.setTargets(0, addresses);
             classes.setTargets(0, addresses);
             periodNanos = new PathTrials(1_000_000_000L, CLASSES.size(), Optional.of(sizes), Optional.of(classes))
-                    .share(packets.authenticated(), addresses.values(), linksMax)
+                    .share(packets.authenticated(), addresses.values(), linksMax, bitsASecond)
                     .periodNanos();
         }
 

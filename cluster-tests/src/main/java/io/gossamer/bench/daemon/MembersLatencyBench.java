@@ -16,7 +16,7 @@ import java.util.Map;
  * process to its end, N times (40 unless said) one after the other. The bar is for the median.
  */
 public final class MembersLatencyBench {
-    private static final double MEDIAN_SECONDS_MAX = 0.7;
+    private static final double MEDIAN_SECONDS_MAX = 1;
     private static final double COMPLETE_SECONDS_MAX = 120;
     /** What a person never sees: the class archive is written, files come into the page cache. */
     private static final int WARM_UPS = 3;

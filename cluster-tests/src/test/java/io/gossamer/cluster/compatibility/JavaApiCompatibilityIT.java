@@ -11,6 +11,7 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiHasAccessModifier;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -78,12 +79,22 @@ class JavaApiCompatibilityIT {
     }
 
     private static void report(String where, JApiCompatibility element, List<String> found) {
+        if (element instanceof JApiHasAccessModifier member && wasInternal(member)) {
+            return;
+        }
         for (JApiCompatibilityChange change : element.getCompatibilityChanges()) {
             boolean compatible = change.isBinaryCompatible() && change.isSourceCompatible();
             if (!compatible && change.getType() != JApiCompatibilityChangeType.METHOD_NEW_DEFAULT) {
                 found.add(where + ": " + change.getType());
             }
         }
+    }
+
+    private static boolean wasInternal(JApiHasAccessModifier member) {
+        return member.getAccessModifier()
+                .getOldModifier()
+                .filter(access -> access == AccessModifier.PRIVATE || access == AccessModifier.PACKAGE_PROTECTED)
+                .isPresent();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.gossamer.consensus.CommandLog;
 import io.gossamer.consensus.ConsensusSetup;
 import io.gossamer.consensus.GroupKey;
 import io.gossamer.consensus.PeerCalls;
+import io.gossamer.consensus.RefusedException;
 import io.gossamer.consensus.founding.Bootstrap;
 import io.gossamer.consensus.founding.Founding;
 import io.gossamer.consensus.founding.Recovery;
@@ -25,6 +26,7 @@ import io.gossamer.consensus.voter.Succession;
 import io.gossamer.consensus.voter.VoterSeat;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeProfile.RaftSeat;
+import io.gossamer.model.NodeTrait;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
 import io.grpc.BindableService;
@@ -99,6 +101,8 @@ public final class ConsensusNode implements CommandLog {
     private long viewChangedNanos;
     private volatile boolean closed;
     private volatile boolean resigning;
+    /** A leader that is configured never to vote removes itself from the group. */
+    private CompletableFuture<Void> withdrawal = CompletableFuture.completedFuture(null);
 
     public ConsensusNode(ConsensusSetup setup) {
         this(setup, LogLimits.SHIPPED);
@@ -230,8 +234,22 @@ public final class ConsensusNode implements CommandLog {
 
     private void driveAutopilot() {
         if (seat.division().isPresent() && seat.key().isPresent() && !seat.isSeeding() && !resigning) {
-            autopilot.tick(seat.division().get(), seat.key().get());
+            if (!neverVotes()) {
+                autopilot.tick(seat.division().get(), seat.key().get());
+            } else if (withdrawal.isDone() && seat.division().get().isLeader()) {
+                withdrawal = resignation.run().orTimeout(RESIGN_MILLIS, TimeUnit.MILLISECONDS);
+            }
         }
+    }
+
+    private boolean neverVotes() {
+        return NodeTrait.NON_VOTER.isOn(setup.membership().get(), setup.self());
+    }
+
+    private static CompletableFuture<String> refuseAsNonVoter() {
+        return CompletableFuture.failedFuture(
+                new RefusedException(
+                        "this node is configured to never vote: use another node, or unset raft.never_vote and node.ephemeral"));
     }
 
     private void followOrFound() {
@@ -321,6 +339,9 @@ public final class ConsensusNode implements CommandLog {
 
     /** {@code gossamer raft bootstrap}: completes with a sentence; refused when any group is known. */
     public CompletableFuture<String> bootstrap() {
+        if (neverVotes()) {
+            return refuseAsNonVoter();
+        }
         return control.ask(bootstrap::ask)
                 .thenCompose(ballot -> ballot)
                 .thenCompose(ballot -> control.ask(() -> bootstrap.run(ballot)));
@@ -328,6 +349,9 @@ public final class ConsensusNode implements CommandLog {
 
     /** {@code gossamer raft recover}: completes with a sentence; refused while a quorum answers. See {@link Recovery}. */
     public CompletableFuture<String> recover(List<NodeId> gone) {
+        if (neverVotes()) {
+            return refuseAsNonVoter();
+        }
         return control.ask(() -> {
             NodeId mesh = setup.hooks().meshId().orElseThrow(() -> new IOException("this node is in no mesh"));
             views.refresh();

@@ -127,6 +127,8 @@ public record RatisSettings(
         if (!bindHost.isEmpty()) {
             GrpcConfigKeys.Server.setHost(properties, bindHost);
         }
+        // In portable mode Ratis would try epoll anyway, and log a stack trace before it falls back.
+        GrpcConfigKeys.setUseEpoll(properties, !Boolean.getBoolean("io.netty.transport.noNative"));
         GrpcConfigKeys.Server.setPort(properties, port);
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 1);

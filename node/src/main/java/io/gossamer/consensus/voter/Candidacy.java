@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.gossamer.consensus.ConsensusSetup;
 import io.gossamer.consensus.GroupKey;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.NodeTrait;
 import io.gossamer.proto.PrepareVoterReply;
 import io.gossamer.proto.PrepareVoterRequest;
 import java.io.IOException;
@@ -48,6 +49,10 @@ public final class Candidacy {
     private String refusal(PrepareVoterRequest request) throws IOException {
         if (leaves) {
             return "it leaves";
+        }
+        // Leaders of the previous release do not know the trait, and still ask.
+        if (NodeTrait.NON_VOTER.isOn(setup.membership().get(), setup.self())) {
+            return "it is configured to never vote";
         }
         Optional<NodeId> mesh = setup.hooks().meshId();
         if (mesh.isEmpty()) {

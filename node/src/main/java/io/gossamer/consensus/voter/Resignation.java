@@ -8,6 +8,7 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.NodeTrait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,7 @@ public final class Resignation {
         Optional<NodeId> other = setup.membership().get().members().stream()
                 .filter(member ->
                         member.state() == MemberState.ALIVE && !member.id().equals(setup.self()))
+                .filter(member -> !NodeTrait.NON_VOTER.isOn(member))
                 .map(Member::id)
                 .findFirst();
         return other.map(node -> peers.prepare(node, seat.key().orElseThrow()).thenCompose(reply -> {

@@ -4,6 +4,7 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.NodeTrait;
 import io.gossamer.model.Zone;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +59,7 @@ final class VoterPlan {
     private VoterPlan(Inputs in) {
         this.in = in;
         this.members = (int) in.view().members().stream()
-                .filter(member -> member.state() != MemberState.LEFT)
+                .filter(member -> member.state() != MemberState.LEFT && !NodeTrait.NON_VOTER.isOn(member))
                 .count();
         for (Voter voter : in.voters()) {
             (isGone(voter) ? leaving : staying).add(voter);
@@ -103,7 +104,7 @@ final class VoterPlan {
     }
 
     private Optional<Change> shrink(int goal) {
-        boolean allLeft = leaving.stream().allMatch(voter -> stateOf(voter) == MemberState.LEFT);
+        boolean allLeft = leaving.stream().allMatch(this::hasWithdrawn);
         int total = in.voters().size();
         int survivableNow = staying.size() - (total / 2 + 1);
         int survivableThen = (goal - 1) / 2;
@@ -130,12 +131,17 @@ final class VoterPlan {
         return in.view().member(voter.node()).map(Member::state).orElse(MemberState.DEAD);
     }
 
+    /** It left the mesh, or is now configured never to vote. */
+    private boolean hasWithdrawn(Voter voter) {
+        return stateOf(voter) == MemberState.LEFT || NodeTrait.NON_VOTER.isOn(in.view(), voter.node());
+    }
+
     private boolean isGone(Voter voter) {
         if (voter.node().equals(in.self())) {
             return false;
         }
         Optional<Member> member = in.view().member(voter.node());
-        if (member.isPresent() && member.get().state() == MemberState.LEFT) {
+        if (hasWithdrawn(voter)) {
             return true;
         }
         long silentNanos = voter.silentNanos().orElse(0L);
@@ -177,7 +183,7 @@ final class VoterPlan {
                 .filter(member -> member.state() == MemberState.ALIVE && aliveNanos(member) >= needed)
                 .filter(member -> member.profile().ports().raft() > 0
                         && member.profile().ports().grpc() > 0)
-                .filter(member -> !in.excluded().contains(member.id()))
+                .filter(member -> !in.excluded().contains(member.id()) && !NodeTrait.NON_VOTER.isOn(member))
                 .filter(member ->
                         staying.stream().noneMatch(voter -> voter.node().equals(member.id())))
                 .toList();

@@ -30,6 +30,9 @@ public final class StampCheck {
             if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
                 throw new NoKernelStampsException("only Linux has them");
             }
+            if (Boolean.getBoolean("jna.nounpack")) {
+                throw new NoKernelStampsException("this platform runs in portable mode (see docs/install.md)");
+            }
             if (Native.POINTER_SIZE != 8) {
                 throw new NoKernelStampsException("the layouts are those of 64-bit Linux");
             }

@@ -10,6 +10,7 @@ import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
+import io.gossamer.model.NodeTrait;
 import io.gossamer.model.Zone;
 import io.gossamer.proto.GossipUpdate;
 import io.gossamer.proto.MemberContent;
@@ -81,7 +82,7 @@ class MemberRecordTest {
                 "v".repeat(64),
                 4_000_000_000_000L,
                 Optional.of(new NodeProfile.RaftSeat(new NodeId(-1, -1), 1L << 31, "p".repeat(41))),
-                Capability.all());
+                Capability.all() | NodeTrait.NON_VOTER.mask());
         ByteString content = RecordCodec.content(KEY, -1, Lifecycle.STOPPED, -1, longest);
         assertThat(MemberRecord.of(new NodeId(1, 2), -1, Lifecycle.STOPPED, -1, content, SIGNATURE)
                         .encodedBytes())

@@ -101,8 +101,9 @@ public final class RocksStore implements AutoCloseable {
             RocksDB.loadLibrary();
         } catch (RuntimeException | UnsatisfiedLinkError missing) {
             throw new StorageException(
-                    "RocksDB's native library cannot be loaded: put it on -Djava.library.path, or let java.io.tmpdir"
-                            + " be a directory with 20 MB free that allows execution (" + missing.getMessage() + ")",
+                    "Cannot load RocksDB's native library for " + System.getProperty("os.name") + " "
+                            + System.getProperty("os.arch") + " (" + missing.getMessage()
+                            + "). It needs libstdc++ and, unless it is on java.library.path, a java.io.tmpdir with 20 MB free that allows execution",
                     missing);
         }
     }
