@@ -43,7 +43,7 @@ function Row({ receiver, reload }) {
   return html`<tr data-receiver=${receiver.name}>
     <td><b>${receiver.name}</b></td>
     <td>${receiver.type}</td>
-    <td style=${{ whiteSpace: "normal" }}><span class="badge ${LEVELS[receiver.state] ?? ""}">${receiver.state}</span> ${receiver.error}</td>
+    <td style=${{ whiteSpace: "normal" }}><span class="badge"><b class=${LEVELS[receiver.state]}>${receiver.state}</b></span> ${receiver.error}</td>
     <td class="number">${receiver.queued}</td>
     <td class="number">${receiver.sent}</td>
     <td class="number">${receiver.failed}</td>

@@ -21,6 +21,8 @@ import io.gossamer.bench.measure.DirectionBench;
 import io.gossamer.bench.measure.LabSwitchBench;
 import io.gossamer.bench.measure.PassiveBench;
 import io.gossamer.bench.measure.TargetsBench;
+import io.gossamer.bench.notify.AlertStormBench;
+import io.gossamer.bench.notify.OutboxCrashBench;
 import io.gossamer.bench.protocol.CoordinateBench;
 import io.gossamer.bench.protocol.FlightBench;
 import io.gossamer.bench.protocol.FlightReplayBench;
@@ -79,6 +81,8 @@ public final class Bench {
         all.put("start-orders", StartOrdersBench::run);
         all.put("footprint", FootprintBench::run);
         all.put("tls-cost", TlsCostBench::run);
+        all.put("alert-storm", AlertStormBench::run);
+        all.put("outbox-crashes", OutboxCrashBench::run);
         all.put("connects", ConnectBench::run);
         all.put("members-latency", MembersLatencyBench::run);
         all.put("leader-of-500", LeaderOf500Bench::run);

@@ -20,6 +20,7 @@ import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.email.EmailNotifier;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.replication.ReplicationModule;
+import io.gossamer.security.SecurityConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,12 +97,12 @@ public final class AlertingModule implements NodeModule {
 
     private String webUrl() {
         NodeProfile self = membership.profile();
+        String scheme = context.config().section(SecurityConfig.SECTION).authentication() ? "https://" : "http://";
         return context.config()
                 .section(NotificationConfig.SECTION)
                 .externalUrl()
                 .map(url -> url.toString().replaceFirst("/+$", ""))
-                .orElseGet(
-                        () -> "http://" + new Endpoint(self.host(), self.ports().http()));
+                .orElseGet(() -> scheme + new Endpoint(self.host(), self.ports().http()));
     }
 
     /** Sends mail through the e-mail receivers of the configuration in force. */

@@ -65,7 +65,9 @@ final class Deliveries {
 
     NotifyDriver.Sender sender() {
         return new NotifyDriver.Sender(
-                context.config().network().cluster(), context.config().node().name());
+                context.config().network().cluster(),
+                context.config().node().name(),
+                node -> membership.directory().ref(node).getName());
     }
 
     /** Thread-safe. */
@@ -82,11 +84,15 @@ final class Deliveries {
                 .forEach(counter -> tally.add(counter, name, 0)));
     }
 
-    void tick(AlertParts parts, RaftView raft) {
+    private void followLeader(RaftView raft) {
         if (raft.leader().isPresent() && !raft.leader().equals(lastLeader)) {
             health.forget(name -> true); // another node may have sent since
         }
         lastLeader = raft.leader();
+    }
+
+    void tick(AlertParts parts, RaftView raft) {
+        followLeader(raft);
         if (!parts.receivers().routing().receivers().isEmpty()) {
             dispatcher.tick(new Dispatcher.Moment(
                     replication.control().view(),
@@ -101,6 +107,7 @@ final class Deliveries {
 
     /** After a completed evaluation. A heartbeat means that an alert could be decided and delivered now. */
     void beat(MeshPicture picture) {
+        followLeader(picture.raft());
         ReceiverSet receivers = current;
         if (receivers == null || !picture.raft().isLeader() || !picture.raft().quorum()) {
             return;

@@ -1,7 +1,9 @@
 package io.gossamer.notify;
 
+import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -13,8 +15,18 @@ public record Duty(AlertRecord alert, NotificationRecord record) {
         return record.getReceiver() + "\n" + Notifications.key(alert, record);
     }
 
+    /** For routed receivers: each piece of evidence names the node that reported it. */
     public AlertNotification notification(NotifyDriver.Sender sender) {
-        return Notifications.of(alert, record, sender.cluster(), sender.nodeName());
+        AlertRecord.Builder named = alert.toBuilder();
+        for (EvidenceRecord.Builder evidence : named.getEvidenceBuilderList()) {
+            String reporter = evidence.getReporter().size() == NodeId.BYTES
+                    ? sender.names().apply(NodeId.of(evidence.getReporter().toByteArray()))
+                    : "";
+            if (!reporter.isEmpty() && !evidence.getStatement().startsWith(reporter + " ")) {
+                evidence.setStatement(reporter + ": " + evidence.getStatement());
+            }
+        }
+        return Notifications.of(named.build(), record, sender.cluster(), sender.nodeName());
     }
 
     public NotificationOutcome outcome(NotificationState state, int attempts, String error) {

@@ -3,6 +3,7 @@ package io.gossamer.notify;
 import io.gossamer.alert.FallbackBook;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlView;
+import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.proto.AlertRecord;
@@ -81,8 +82,12 @@ public final class NotifyDriver implements AutoCloseable {
         private long proposedNanos;
     }
 
-    /** Where this node sends from, and how it calls itself. */
-    public record Sender(String cluster, String nodeName) {}
+    /** The sending node. {@code names} gives its name for another node, or "". */
+    public record Sender(String cluster, String nodeName, Function<NodeId, String> names) {
+        public Sender(String cluster, String nodeName) {
+            this(cluster, nodeName, node -> "");
+        }
+    }
 
     public NotifyDriver(
             Supplier<ControlView> state,

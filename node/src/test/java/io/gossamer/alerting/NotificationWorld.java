@@ -1,6 +1,7 @@
 package io.gossamer.alerting;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alert.Evaluator;
 import io.gossamer.alert.FallbackBook;
 import io.gossamer.alert.PaperMesh;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -54,6 +56,8 @@ final class NotificationWorld implements Detector {
     final Map<String, List<Message>> messages = new HashMap<>();
     final Map<String, Function<Message, CompletableFuture<Delivery>>> answers = new HashMap<>();
     final Map<String, Map<String, String>> faults = new TreeMap<>();
+
+    final SortedMap<String, List<TargetEvidence>> targets = new TreeMap<>();
 
     /** One line per attempt: second, receiver and title. */
     final List<String> transcript = new ArrayList<>();
@@ -149,7 +153,10 @@ final class NotificationWorld implements Detector {
                 paper.links(),
                 paper.rows(),
                 paper.control(),
-                false);
+                false,
+                targets,
+                paper.checks(),
+                paper.storage());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gossamer.alerting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alert.match.Matchers;
 import io.gossamer.alert.mute.SilenceRecords;
 import io.gossamer.control.Commands;
@@ -12,6 +13,8 @@ import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationState;
+import io.gossamer.proto.TargetRecord;
+import io.gossamer.proto.TargetSummaryRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -234,6 +238,41 @@ class RoutingTest {
                 .containsExactly("125 a [FIRING] atlantic: n1 → n2", "185 a [RESOLVED] atlantic: n1 → n2");
         assertThat(world.messages.get("a").get(0).changed().get(0).getSummary())
                 .isEqualTo("RTT of n1 → n2 is 135 ms, above 120 ms");
+    }
+
+    @Test
+    void aTargetThresholdCountsOnlyTheSelectedVantagePoints() throws Exception {
+        NotificationWorld world = new NotificationWorld("route", "{receiver: a}", "thresholds", """
+                [{name: slow_in_eu, target: api*, from: eu, rtt_above: 500ms, for: 10s}, {name: slow, target: api*, rtt_above: 500ms, for: 0s},
+                 {name: other, target: web, rtt_above: 1ms, for: 0s}]""");
+        world.mesh.zone("n1", "eu");
+        world.commit(stamp -> Commands.addTarget(
+                stamp,
+                TargetRecord.newBuilder()
+                        .setName("api1")
+                        .setUrl("tcp://localhost:80")
+                        .setFrom("all")
+                        .setEveryNanos(10_000_000_000L)
+                        .setTimeoutNanos(1_000_000_000L)
+                        .build()));
+        TargetSummaryRecord.Builder summary = TargetSummaryRecord.newBuilder()
+                .setSent(1)
+                .setTargetStateNanos(
+                        world.state.view().targets().get("api1").getAt().getStateNanos());
+        world.targets.put(
+                "api1",
+                Stream.of("n1", "n2", "n3")
+                        .map(node -> new TargetEvidence(
+                                world.mesh.id(node),
+                                summary.setRttNanosP50(node.equals("n1") ? 700_000_000 : 20_000_000)
+                                        .build(),
+                                0))
+                        .toList());
+        world.runUntil(20);
+        world.commit(stamp -> Commands.removeTarget(stamp, "api1", "me"));
+        world.runUntil(50);
+        assertThat(world.transcript)
+                .containsExactly("15 a [FIRING] slow_in_eu: api1", "45 a [RESOLVED] slow_in_eu: api1");
     }
 
     @Test

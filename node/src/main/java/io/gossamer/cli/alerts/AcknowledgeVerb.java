@@ -9,7 +9,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code alerts ack}: somebody is on it. */
-@Command(name = "ack", description = "Acknowledge an alert, which stops its repeats and escalation.")
+@Command(
+        name = "ack",
+        description = {
+            "Acknowledge an alert, which stops its repeats and escalation.",
+            "Example: gossamer alerts ack 3d57 -m investigating"
+        })
 public final class AcknowledgeVerb extends ChangeVerb<ChangeReply> {
     @Parameters(
             paramLabel = "ID",
@@ -20,10 +25,10 @@ public final class AcknowledgeVerb extends ChangeVerb<ChangeReply> {
             names = {"-m", "--comment"},
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "What you know, or do about it.")
+            description = "A note for other operators.")
     String comment;
 
-    @Option(names = "--by", paramLabel = "NAME", description = "Who (default: $USER).")
+    @Option(names = "--by", paramLabel = "NAME", description = "Author (default: $USER).")
     String by;
 
     @Override

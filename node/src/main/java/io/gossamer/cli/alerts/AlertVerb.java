@@ -21,7 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code alerts show}: everything about one alert. */
-@Command(name = "show", description = "Show one alert with its evidence and notifications.")
+@Command(
+        name = "show",
+        description = {"Show one alert with its evidence and notifications.", "Example: gossamer alerts show 3d57"})
 public final class AlertVerb extends ReadVerb<AlertsReply> {
     @Parameters(
             paramLabel = "ID",

@@ -23,7 +23,7 @@ abstract class AlertsList extends ReadVerb<AlertsReply> {
 
     @Option(
             names = {"-a", "--all"},
-            description = "Also alerts that are resolved.")
+            description = "Include resolved alerts.")
     boolean all;
 
     @Override

@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.ALERTING)
 @Command(
         name = "alerts",
-        description = "Show alerts (the same as `alerts ls`), acknowledge or silence them.",
+        description = {
+            "Show alerts (the same as `alerts ls`), acknowledge or silence them.",
+            "Example: gossamer alerts --all"
+        },
         subcommands = {
             AlertsVerb.Ls.class,
             AlertVerb.class,
@@ -18,6 +21,8 @@ import picocli.CommandLine.Command;
         })
 public final class AlertsVerb extends AlertsList {
     /** {@code alerts ls}: the list under its own name. */
-    @Command(name = "ls", description = "List alerts, firing first.")
+    @Command(
+            name = "ls",
+            description = {"List alerts, firing first.", "Example: gossamer alerts ls -o json"})
     public static final class Ls extends AlertsList {}
 }

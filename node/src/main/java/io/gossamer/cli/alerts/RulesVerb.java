@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.ALERTING)
 @Command(
         name = "rules",
-        description = "Show the alert rules in force; `alerting.rules` in the configuration changes them.")
+        description = {
+            "Show the alert rules. Change them with `alerting.rules`; add your own with `alerting.thresholds`.",
+            "Example: gossamer rules"
+        })
 public final class RulesVerb extends ReadVerb<RulesReply> {
     @Override
     protected RulesReply fetch(MeshClient mesh) {

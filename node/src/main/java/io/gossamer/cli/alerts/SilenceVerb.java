@@ -8,6 +8,7 @@ import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
+import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
@@ -45,10 +46,10 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
             names = {"-m", "--comment"},
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "Why.")
+            description = "The reason for the silence.")
     String comment;
 
-    @Option(names = "--by", paramLabel = "NAME", description = "Who (default: $USER).")
+    @Option(names = "--by", paramLabel = "NAME", description = "Author (default: $USER).")
     String by;
 
     @Override
@@ -84,6 +85,12 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
                 : reply.getAlerts() == 1 ? "1 open alert matches" : reply.getAlerts() + " open alerts match";
         return "silenced for " + Units.age(time.toMillis() / 1e3) + ", " + matching + "; `gossamer alerts unsilence "
                 + reply.getSilence().getId() + "` ends it" + details(reply);
+    }
+
+    /** Keeps the older columns in their positions. */
+    @Override
+    protected Csv csv(AddSilenceReply reply) {
+        return Csv.of(reply).moveToEnd("silence.expressions");
     }
 
     private static String details(AddSilenceReply reply) {

@@ -15,11 +15,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code alerts silences}: what is silenced, for how long, and by whom. */
-@Command(name = "silences", description = "List silences.")
+@Command(
+        name = "silences",
+        description = {"List silences.", "Example: gossamer alerts silences --all"})
 public final class SilencesVerb extends ReadVerb<SilencesReply> {
     @Option(
             names = {"-a", "--all"},
-            description = "Also silences that have ended.")
+            description = "Include expired silences.")
     boolean all;
 
     @Override

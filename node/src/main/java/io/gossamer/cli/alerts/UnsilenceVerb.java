@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code alerts unsilence}: ends a silence early. */
-@Command(name = "unsilence", description = "End a silence early.")
+@Command(
+        name = "unsilence",
+        description = {"End a silence early.", "Example: gossamer alerts unsilence 103f9cf9b9ef1400"})
 public final class UnsilenceVerb extends ChangeVerb<ChangeReply> {
     @Parameters(paramLabel = "ID", description = "The silence, as `alerts silences` names it.")
     String id;

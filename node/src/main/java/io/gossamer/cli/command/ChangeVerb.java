@@ -28,6 +28,10 @@ public abstract class ChangeVerb<R extends Message> extends Verb {
     /** One line for a person. */
     protected abstract String sentence(R reply);
 
+    protected Csv csv(R reply) {
+        return Csv.of(reply);
+    }
+
     protected ExitCode verdict(R reply) {
         return ExitCode.OK;
     }
@@ -47,7 +51,7 @@ public abstract class ChangeVerb<R extends Message> extends Verb {
             R reply = change(mesh);
             switch (format) {
                 case json -> terminal().out().println(Json.print(reply));
-                case csv -> terminal().out().print(Csv.of(reply).print());
+                case csv -> terminal().out().print(csv(reply).print());
                 case yaml -> terminal().out().print(Yaml.print(reply));
                 default -> terminal().out().println(Escape.lines(sentence(reply)));
             }

@@ -91,6 +91,13 @@ public final class Csv {
         return out.toString();
     }
 
+    /** Makes a column the last one. */
+    public Csv moveToEnd(String column) {
+        columns.remove(column);
+        columns.add(column);
+        return this;
+    }
+
     private void addColumns(String prefix, Descriptor type) {
         for (FieldDescriptor field : type.getFields()) {
             String name = prefix + field.getJsonName();

@@ -44,6 +44,19 @@ class NotificationConfigTest {
     }
 
     @Test
+    void theDocumentedExamplesLoad(@TempDir Path directory) throws Exception {
+        String[] blocks = Files.readString(Path.of("../docs/notifications.md")).split("```yaml\n", -1);
+        assertThat(blocks).hasSizeGreaterThan(5);
+        for (int i = 1; i < blocks.length; i++) {
+            Path file = Files.writeString(
+                    directory.resolve("example.yaml"), blocks[i].substring(0, blocks[i].indexOf("```")));
+            NotificationConfig config =
+                    ConfigLoader.load(Optional.of(file), Map.of(), Map.of()).section(NotificationConfig.SECTION);
+            assertThat(config.receivers().size() + config.thresholds().size()).isPositive();
+        }
+    }
+
+    @Test
     void readsSecretsFromFilesAndNeverShowsThem(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("url"), "http://localhost/hooks/SECRET1\n");
         ReceiverSettings settings = ConfigLoader.load(

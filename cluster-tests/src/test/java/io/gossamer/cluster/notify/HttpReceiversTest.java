@@ -1,0 +1,176 @@
+package io.gossamer.cluster.notify;
+
+import static io.gossamer.cluster.notify.ConfiguredReceiver.DELIVERED;
+import static io.gossamer.cluster.notify.ConfiguredReceiver.alert;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.alert.route.Digest;
+import io.gossamer.bench.notify.HttpSink;
+import io.gossamer.notify.HttpDelivery;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.template.JsonValues;
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.text.Url;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** HTTP receivers against a local server. No hosted service is contacted. */
+class HttpReceiversTest {
+    private static final String MARKUP = "<!channel> [a](b) \"&To=1\\";
+
+    private HttpSink sink;
+
+    @BeforeEach
+    void start() throws IOException {
+        sink = new HttpSink();
+    }
+
+    @AfterEach
+    void stop() {
+        sink.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void firingResolvedAndHugeMessagesFitTheSchema(HostedService service) throws Exception {
+        try (Notifier notifier = service.at(sink)) {
+            assertThat(notifier.send(alert("firing", "db1")).join()).isEqualTo(DELIVERED);
+            assertThat(notifier.send(alert("resolved", "db1")).join()).isEqualTo(DELIVERED);
+            List<AlertNotification> many = IntStream.range(0, 1_000)
+                    .mapToObj(i -> alert("firing", MARKUP + "東".repeat(200) + i))
+                    .toList();
+            assertThat(notifier.sendGroup(Message.of(many.get(0)).about(many)).join())
+                    .isEqualTo(DELIVERED);
+        }
+        List<String> bodies = sink.accepted("/").stream()
+                .map(request -> URLDecoder.decode(request.body(), UTF_8))
+                .toList();
+        assertThat(bodies.get(0))
+                .contains(
+                        "FIRING",
+                        "db1 is unreachable",
+                        "08:00",
+                        "https://mesh.example.org/#/alerts/" + Digest.of("db1"));
+        assertThat(bodies.get(1)).containsIgnoringCase("resolve");
+        assertThat(bodies.get(2)).contains("FIRING:1000");
+    }
+
+    @Test
+    void alertTextNeverBecomesMarkup() throws Exception {
+        for (HostedService service : List.of(HostedService.SLACK, HostedService.DISCORD)) {
+            try (Notifier notifier = service.at(sink)) {
+                notifier.send(alert("firing", MARKUP)).join();
+            }
+        }
+        assertThat(sink.accepted("/")
+                        .get(0)
+                        .json()
+                        .getAsJsonArray("blocks")
+                        .get(1)
+                        .toString())
+                .contains("&lt;!channel&gt;")
+                .doesNotContain("<!");
+        assertThat(sink.accepted("/").get(1).body()).contains("\"parse\":[]").doesNotContain("[a](b)");
+    }
+
+    @Test
+    void aBodyTemplateEscapesForJson() throws Exception {
+        try (Notifier notifier = ConfiguredReceiver.of(
+                "type: webhook, url: '" + sink.url()
+                        + "', body: '{\"nodes\": [{{#alerts}}\"{{labels.node}}\"{{^-last}},{{/-last}}{{/alerts}}], \"none\": \"{{labels.role}}\"}'")) {
+            notifier.send(alert("firing", MARKUP)).join();
+        }
+        assertThat(sink.accepted("/").get(0).json()).isEqualTo(JsonValues.object("nodes", List.of(MARKUP), "none", ""));
+    }
+
+    @Test
+    void pagerDutyResolvesOnlyWithTheLastAlertOfAGroup() throws Exception {
+        try (Notifier notifier = HostedService.PAGERDUTY.at(sink)) {
+            for (List<AlertNotification> remaining :
+                    List.of(List.of(alert("firing", "db2")), List.<AlertNotification>of())) {
+                notifier.sendGroup(new Message(
+                                "k",
+                                Message.Kind.CHANGE,
+                                new NotifyDriver.Sender("prod", "n" + remaining.size()),
+                                List.of(new Message.Group("g", List.of(alert("resolved", "db1")), remaining)),
+                                remaining,
+                                List.of()))
+                        .join();
+            }
+        }
+        assertThat(sink.accepted("/"))
+                .extracting(request -> request.json().get("event_action").getAsString())
+                .containsExactly("trigger", "resolve");
+        assertThat(sink.accepted("/").stream()
+                        .map(request -> request.json().get("dedup_key"))
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"7|7", "Fri, 01 Jan 2100 00:00:00 GMT|600", "Sun, 06 Nov 1994 08:49:37 GMT|0"})
+    void honoursBothFormsOfRetryAfter(String header, int seconds) throws Exception {
+        sink.answer(request -> {
+            request.replyHeaders().add("Retry-After", header);
+            return 429;
+        });
+        assertThat(ConfiguredReceiver.send("type: slack, url: '" + sink.url() + "'"))
+                .isEqualTo(new Delivery.Failed("HTTP 429", Optional.of(Duration.ofSeconds(seconds))));
+    }
+
+    @Test
+    void quotesTheServersReasonWithoutSecrets() throws Exception {
+        sink.answer(request -> {
+            throw new IllegalArgumentException("no hook at " + request.uri());
+        });
+        assertThat(ConfiguredReceiver.send("type: slack, url: '" + sink.url() + "/T1/topsecret'"))
+                .isEqualTo(new Delivery.Refused("HTTP 400: no hook at /T1/***"));
+    }
+
+    @Test
+    void usesTheProxyFromTheEnvironment() throws Exception {
+        try (Notifier notifier = ConfiguredReceiver.of(
+                "type: webhook, url: 'http://chat_app.invalid/hook'",
+                Map.of("http_proxy", sink.url().replace("//", "//me:pw@")))) {
+            assertThat(notifier.send(alert("firing", "db1")).join()).isEqualTo(DELIVERED);
+        }
+        assertThat(sink.accepted("/").get(0).uri()).hasToString("http://chat_app.invalid/hook");
+        assertThat(sink.accepted("/").get(0).headers().getFirst("Proxy-Authorization"))
+                .isEqualTo("Basic bWU6cHc=");
+        assertThat(HttpDelivery.proxy(
+                        Map.of("https_proxy", sink.url(), "no_proxy", ".invalid"),
+                        Url.http("https://chat_app.invalid/")))
+                .isEmpty();
+    }
+
+    @Test
+    void anSmsRetrySkipsTheNumbersAlreadyReached() throws Exception {
+        try (Notifier notifier = ConfiguredReceiver.of(
+                "type: sms, to: [111, 222], url: '" + sink.url() + "/{{to}}', body: '{\"text\": \"{{text}}\"}'")) {
+            sink.answer(request -> request.uri().getPath().equals("/111") ? 503 : 200);
+            assertThat(notifier.send(alert("firing", "db1")).join()).isInstanceOf(Delivery.Failed.class);
+            sink.answer(request -> 200);
+            assertThat(notifier.send(alert("firing", "db1")).join()).isEqualTo(DELIVERED);
+        }
+        assertThat(sink.accepted("/"))
+                .extracting(request -> request.uri().getPath())
+                .containsExactly("/222", "/111");
+    }
+}
