@@ -1,147 +1,185 @@
-# Gossamer's configuration: every key, with its default. A key that is left out keeps its default, also across
-# upgrades, so set only what should differ. A wrong or unknown key is an error that names its line.
+# Gossamer configuration reference: every key with its default. Set only the keys you want to change.
+# An unknown key or invalid value is an error that names its line.
 #
-#   gossamer config check FILE     is it right?
-#   gossamer config dump           what is in force, and where each value comes from
+#   gossamer config check FILE     validate a file
+#   gossamer config dump           show the effective values and where each comes from
 #
-# Flags win over the environment, the environment over this file. The variable of network.ports.http is
-# GOSSAMER_NETWORK__PORTS__HTTP: two underscores between levels; lists are written a,b and mappings k=v,k=v.
-# Durations: 200ms 10s 5m 72h 30d. Sizes: 512KiB 200MiB 1GiB. Shares: 0.05 or 5%.
+# Flags override environment variables, which override this file. The variable for network.ports.http is
+# GOSSAMER_NETWORK__PORTS__HTTP (two underscores between levels). There, write lists as a,b and mappings as
+# k=v,k=v, or use inline YAML.
+# Durations: 200ms 10s 1h30m 2w. Sizes: 512KiB 1.5GiB 10GB. Ratios: 0.05 or 5%.
 
 node:
-  # Unique in the mesh. Left out: this host's name without its domain.
+  # Must be unique in the mesh. Default: the host name without its domain.
   # name:                               # a name of 1 to 64 letters, digits, '.', '_' or '-'
-  # Spreads voters and probes; set it as soon as there are two sites.
-  # zone: ""                            # region/site/rack, one to three levels, or nothing
-  # At most 16; alerts about this node carry them as labels: {role: db, owner: storage}.
+  # Location, used to spread voters and probes. Set it when you have more than one site.
+  # zone: ""                            # region/site/rack, one to three levels, or empty
+  # Up to 16 tags, added as labels to alerts about this node: {role: db, owner: storage}.
   # tags: {}                            # a mapping, each value at most 64 characters
-  # Left out: /var/lib/gossamer as a service, else ~/.local/share/gossamer/NAME. Never a network file system.
+  # Default: /var/lib/gossamer for a service, else ~/.local/share/gossamer/NAME. Must be on a local file system.
   # data_dir:                           # a directory
+  # The mesh forgets this node automatically when it goes away. Implies raft.never_vote.
+  # ephemeral: false                    # true or false
 
 network:
-  # Meshes of another name are refused; name staging and production apart.
+  # Mesh name. Nodes with a different name are rejected, which keeps staging and production apart.
   # cluster: gossamer                   # a name of 1 to 64 letters, digits, '.', '_' or '-'
-  # The same on every node: datagrams are sealed with it. Best given as GOSSAMER_NETWORK__SECRET.
-  # secret: ""                          # nothing, or 16 to 256 characters
+  # Shared key that encrypts and authenticates gossip; the same on every node. Prefer secret_file.
+  # secret: ""                          # empty, or 16 to 256 characters
   # Read network.secret from this file instead.
   # secret_file:                        # a path
-  # Listen on this address only; "" is all of them.
+  # Address to listen on. Empty: all addresses.
   # bind: ""                            # an IP address or a host name, without a port
-  # What others are told; set it behind NAT or with several addresses.
+  # Address that other nodes connect to. Set it behind NAT or on a host with several addresses.
   # advertise: ""                       # an IP address or a host name, without a port
-  # Seeds, HOST[:PORT]; the same list everywhere is fine. [] starts a mesh of one that others join.
+  # Seed nodes; every node can use the same list. Empty: start a new mesh.
   # join: []                            # a list, each HOST or HOST:PORT (IPv6: [ADDRESS]:PORT)
   ports:
-    # UDP and TCP: membership. 0 (any of these): the system chooses.
+    # Membership (UDP and TCP). For any of these ports, 0 picks a free one.
     # gossip: 7401                      # a whole number from 0 to 65535
-    # UDP: the STAMP reflector (RFC 8762).
+    # STAMP reflector, RFC 8762 (UDP).
     # stamp: 7402                       # a whole number from 0 to 65535
-    # TCP: Raft between voters.
+    # Raft between voters (TCP).
     # raft: 7403                        # a whole number from 0 to 65535
-    # TCP: the command line and peers.
+    # gRPC API for commands and other nodes (TCP).
     # grpc: 7404                        # a whole number from 0 to 65535
-    # TCP: JSON, /metrics, health.
+    # Web UI, JSON API, metrics and health checks (TCP).
     # http: 7405                        # a whole number from 0 to 65535
+  # Further source addresses of members that connect without TLS, such as a NAT gateway.
+  # peer_sources: []                    # a list, each an IP address or CIDR range
 
 membership:
-  # How often each observer calls; the same on every node.
+  # Interval between liveness checks. Must be the same on every node.
   # probe_period: 1s                    # a duration from 100ms to 1m
-  # A suspect that enough others suspect too is unreachable after this.
+  # Time until a suspect node is marked unreachable when enough observers agree.
   # suspicion_min: 2s                   # a duration from 500ms to 5m
-  # A suspect that few others suspect, after this.
+  # Time until a suspect node is marked unreachable when few observers agree.
   # suspicion_max: 12s                  # a duration from 500ms to 30m
-  # Then it loses its place in the overlay; the alert stays.
+  # Time until an unreachable node is marked dead and leaves the overlay. Its alert keeps firing.
   # unreachable_to_dead: 15s            # a duration from 1s to 24h
-  # News spreads in a few of these; rounded up to eighths of probe_period.
+  # Interval between gossip rounds, rounded up to a multiple of probe_period / 8.
   # gossip_period: 125ms                # a duration from 50ms to 10s
-  # Repairs what gossip missed, with one peer at a time.
+  # Interval between state exchanges with one peer, which repair missed gossip.
   # anti_entropy_period: 10s            # a duration from 1s to 10m
-  # A node stopped by SIGTERM alerts only after this: longer than your slowest reboot.
+  # Delay before alerting on a node stopped by SIGTERM. Set it above your slowest reboot.
   # stop_grace: 5m                      # a duration from 0s to 24h
-  # The dead are still called this long, so that halves find each other.
+  # How long dead nodes are retried, so that a partitioned mesh can heal.
   # forget_dead_after: 72h              # a duration from 1h to 30d
+  # How long an ephemeral node may be stopped or unreachable. The leader's value applies.
+  # forget_ephemeral_after: 1m          # a duration from 1s to 1h
 
 probe:
-  # One STAMP packet a link, less often where many links would cost over 180 kbit/s: docs/operating.md.
+  # Interval between probes on each link. Lengthened automatically to stay within budget_kbps.
   # period: 1s                          # a duration from 100ms to 5s
-  # A later reply counts as late, not as received; where 8 x the usual RTT is longer, that holds.
+  # Replies after this count as late. Extended to 8 times the usual RTT on slow links.
   # timeout: 1s                         # a duration from 50ms to 10s
-  # Up to so many nodes everybody probes everybody; the same on every node.
+  # Largest mesh in which every node probes every other. Must be the same on every node.
   # full_mesh_max: 64                   # a whole number from 2 to 128
-  # Above that, links a node.
+  # Links probed per node in larger meshes.
   # degree_max: 32                      # a whole number from 4 to 128
-  # A link that loses this share (0.05 or 5%) is degraded.
-  # degraded_loss_ratio: 0.05           # a share from 0.001 to 1, also written as 100%
-  # A summary is made of so much; the grain of history and alerts.
+  # Packet loss at which a link is marked degraded.
+  # degraded_loss_ratio: 0.05           # a ratio from 0.001 to 1, or a percentage
+  # Length of one measurement window: the resolution of history and alerts.
   # window: 10s                         # a duration from 1s to 10s
-  # The kernel's receive times, where it is Linux; false: this process's own, which say how busy the host is.
+  # Use kernel receive timestamps (Linux). Without them, host load inflates round-trip times.
   # kernel_stamps: true                 # true or false
-  # The class that probes travel in (RFC 2474), with kernel stamps; 46 is voice. 0 is what most traffic has.
+  # DSCP of probes (RFC 2474): 0 is best effort, 46 is voice. Requires kernel_stamps.
   # dscp: 0                             # a whole number from 0 to 63
-  # Other classes that each link is tried with now and then, with kernel stamps: do they arrive, and unchanged?
+  # Other traffic classes to check periodically for loss and re-marking. Requires kernel_stamps.
   # classes: ef                         # a list, each ef, af11 to af43, cs1 to cs7, le, voice-admit or a DSCP from 0 to 63
   authentication:
-    # Goes through the mesh word by word, each on all nodes before the next; see docs/security.md.
+    # STAMP authentication. Roll out each stage to all nodes before the next; see docs/security.md.
     # stage: off                        # one of off, accept, prefer, require
-    # Shared with routers that probe too; "": made from network.secret. Best given as GOSSAMER_PROBE__AUTHENTICATION__KEY.
-    # key: ""                           # nothing, or 16 to 128 characters
+    # Key shared with outside STAMP senders. Empty: derived from network.secret. Prefer key_file.
+    # key: ""                           # empty, or 16 to 128 characters
     # Read probe.authentication.key from this file instead.
     # key_file:                         # a path
+  # Probe traffic in kbit/s, in and out. Half is for this node's own probes; peers pace theirs by their own budget.
+  # budget_kbps: 180                    # a whole number from 10 to 10000
+  reflector:
+    # Sources that get a full 44-byte reply to a shorter TWAMP Light request. Others never get more bytes than they sent.
+    # trusted_senders: []               # a list, each an IP address or subnet
 
 bandwidth:
-  # Every 10 s, what the kernel knows of TCP connections to members' hosts: sends nothing, opens none.
+  # Read kernel statistics of existing TCP connections to members every 10 s. Sends no traffic.
   # passive: true                       # true or false
-  # UDP and TCP, open only while this node receives a capacity or throughput test. 0: the system chooses.
+  # Open only while this node receives a capacity or throughput test (UDP and TCP). 0 picks a free port.
   # port: 7406                          # a whole number from 0 to 65535
-  # true: `gossamer throughput` may fill the path to and from this node, 10 s at a time, 1 % of a day.
+  # Allow `gossamer throughput` to saturate paths to and from this node: 10 s per test, 1% of a day.
   # throughput: false                   # true or false
 
 history:
-  # About 15 MB a link in 30 days, dropped six hours at a time; last month is what people compare with.
+  # How long 10-second rows are kept. 30 days take about 15 MB per link.
   # retention: 30d                      # a duration from 6h to 3650d
-  # A killed daemon loses at most this much history.
+  # Interval between disk writes: the most history that a crash can lose.
   # flush_period: 2s                    # a duration from 100ms to 1m
-  # With less free than this, history pauses and says so; measuring goes on.
+  # Pause history, with a warning, when free disk space is below this. Probing continues.
   # disk_free_min: 256MiB               # a size from 0B to 1TiB
-  # Summaries wait this long for a leader, who shows the last 80 seconds.
+  # How long link summaries are queued while no leader is reachable.
   # spool_retention: 2m                 # a duration from 1m to 24h
+  # How long minute and hour rollups, events and incidents are kept (13 months).
+  # rollup_retention: 397d              # a duration from 1d to 3650d
+  # How long a voter keeps rollups of other nodes' links.
+  # replica_retention: 7d               # a duration from 1d to 90d
+  # Disk budget; the finest, oldest data goes first. Unset: 4GiB plus twice the history found on upgrade.
+  # disk_max:                           # a size from 16MiB to 16TiB
 
 raft:
-  # Node names that found the group together, the same list on each; [] unless all hosts are made at once.
+  # Nodes that form the first Raft group; the same list on each. Needed only if all hosts start at once.
   # founders: []                        # a list, each a name of 1 to 64 letters, digits, '.', '_' or '-'
-  # Above ten round trips and any pause of a busy host; two heartbeats are sent in this time.
+  # Keep above ten round trips and the longest pause of a busy host. Two heartbeats are sent in this time.
   # election_timeout_min: 2s            # a duration from 200ms to 1m
-  # At least a quarter above the minimum. After one to two timeouts a silent leader is replaced, a dead one sooner.
+  # At least 25% above the minimum. A silent leader is replaced after one to two timeouts.
   # election_timeout_max: 3s            # a duration from 300ms to 2m
-  # A dead voter is replaced after so long a silence.
+  # Time until a dead voter is replaced.
   # voter_replace_after: 1m             # a duration from 10s to 24h
+  # Keep this node out of the voters. Requires network.join.
+  # never_vote: false                   # true or false
 
 alerting:
   # Overrides by name: {link_loss: {hold_for: 1m, severity: critical, parameters: {loss_ratio: 5%}}}.
   # rules: {}                           # a mapping from rule names to {enabled, hold_for, keep_firing_for, severity, parameters}
   # [{name: ops, url: "https://…", headers: {}, timeout: 5s, send_resolved: true}], or URLs alone.
   # webhooks: []                        # a list, each a URL, or a mapping of {name, url, headers, timeout, send_resolved}
-  # What still fires is sent again after this.
+  # Interval between repeat notifications for an alert that is still firing.
   # repeat_after: 4h                    # a duration from 1m to 30d
+  # E-mail, SMS, chat, pagers, monitoring systems and heartbeats: see docs/notifications.md. Use the same list on every node.
+  # receivers: []                       # a list, each a mapping of {name, type, ...}
+  # Routing tree in Alertmanager's format. Empty: every receiver gets every alert.
+  # route: {}                           # a mapping of {receiver, matchers, continue, group_by, group_wait, group_interval, repeat_interval, mute_time_intervals, active_time_intervals, escalate, routes}
+  # Named times during which routes are muted or active.
+  # time_intervals: []                  # a list, each a mapping of {name, time_intervals}
+  # Your own rules, such as {name: atlantic, from: eu, to: us, rtt_above: 120ms, for: 2m}.
+  # thresholds: []                      # a list, each a mapping of {name, rtt_above, loss_above, from, to, target, severity, for, keep_firing_for, labels}
+  # Address of the web UI for links in messages. Unset: that of the sending node.
+  # external_url:                       # a URL
+  # How long a receiver may fail before the other receivers are alerted.
+  # receiver_failing_after: 2m          # a duration from 0s to 24h
 
 api:
-  # true: leave, forget, ack … also from other hosts; anybody who reaches the port may.
+  # With authentication off, accept changes (leave, forget, ack …) from anyone who can reach the port.
   # allow_remote_changes: false         # true or false
-  # How long a node waits for others when it answers for them.
+  # How long a query waits for other nodes.
   # fanout_timeout: 2s                  # a duration from 100ms to 1m
-  # Web pages of these origins may call the JSON face from a browser.
-  # allowed_origins: []                 # a list, each an origin like https://host:port
-  # true: /metrics has series for each link that this node measures: state, loss, median round trip.
+  # Origins that may use the API from a browser. Include the public URL of a reverse proxy.
+  # allowed_origins: []                 # a list, each an origin such as https://host:port
+  # Export per-link series (state, loss, RTT) at /metrics.
   # link_metrics: false                 # true or false
+  # Require TLS and a token on gRPC, HTTP, ingest and the web UI. Needs network.secret.
+  # authentication: false               # true or false
+  # Without authentication, let requests forwarded by a proxy on this host make changes.
+  # trust_proxy: false                  # true or false
+  # Write the local CLI's admin credential here, readable by the file's group, instead of in the data directory.
+  # credential_file:                    # a path
 
 log:
-  # trace, debug, info, warn, error or off.
+  # Default log level.
   # level: info                         # one of trace, debug, info, warn, error, off
-  # Single loggers: {io.gossamer.consensus: debug}.
+  # Levels of individual loggers: {io.gossamer.consensus: debug}.
   # levels: {}                          # a mapping, each value one of trace, debug, info, warn, error, off
 
 debug:
-  # Memory for membership's latest inputs, for `gossamer debug dump`: minutes of them. 400 B a member at least, or it stops. 0B: off.
+  # Memory for recent membership inputs (`gossamer debug dump`). Needs 400 B per member. 0B disables it.
   # flight_recorder: 1MiB               # a size from 0B to 64MiB
 
 config:
@@ -151,3 +189,111 @@ config:
 plugins:
   # Directory of plug-in JARs, loaded at startup. Unset: no plug-ins.
   # directory:                          # a path
+
+tracing:
+  # Accept spans, logs and metrics from applications, and copies of kept traces from other nodes.
+  # enabled: true                       # true or false
+  # Also listen on 4317 (OTLP/gRPC), 4318 (OTLP/HTTP) and 9411 (Zipkin), where SDKs send by default.
+  # standard_ports: false               # true or false
+  # Networks that may send telemetry, such as a container bridge. This host always may.
+  # allow_from: []                      # a list, each an address or network such as 172.17.0.0/16
+  # Largest request after decompression. gRPC accepts at most 16MiB.
+  # body_max: 16MiB                     # a size from 64KiB to 32MiB
+  # When the write-ahead log is forced to the device: every second, or before each acknowledgement.
+  # sync: interval                      # one of interval, always
+  # How long spans, logs and metrics are stored after they arrive.
+  # retention: 3d                       # a duration from 10s to 3650d
+  # Disk budget of the trace store. The oldest data is deleted first.
+  # disk_max: 2GiB                      # a size from 128MiB to 32GiB
+  # Most application metric series on this node.
+  # metric_series_max: 10000            # a whole number from 0 to 100000
+  # Mesh size from which a lookup asks only the nodes that hold a trace. Use one value on all nodes.
+  # directory_from_nodes: 32            # a whole number from 2 to 100000
+  redact:
+    # Mask passwords, tokens, cookies and keys before they are stored.
+    # credentials: true                 # true or false
+    # Attribute keys whose values are masked; * matches anything.
+    # mask: []                          # a list, each text on one line
+    # Attribute keys that are removed; * matches anything.
+    # drop: []                          # a list, each text on one line
+    # Regular expressions whose matches are masked in names, values and log text.
+    # patterns: []                      # a list, each a regular expression
+  keep:
+    # How long traces that failed, were slow or crossed a faulty link are stored.
+    # retention: 30d                    # a duration from 10s to 3650d
+    # Most traces this node selects per minute for each of those reasons; 0 keeps only pinned traces.
+    # per_minute: 600                   # a whole number from 0 to 10000
+  forward:
+    # Also send spans here, such as http://tempo:4318/v1/traces or http://zipkin:9411/api/v2/spans.
+    # url:                              # a URL
+    # With auto, a URL that ends in /spans gets Zipkin JSON and any other gets OTLP/HTTP.
+    # format: auto                      # one of auto, otlp, zipkin
+    # Forward every span, or only those of kept traces.
+    # spans: all                        # one of all, kept
+    # Headers of forwarded requests, such as Authorization.
+    # headers: {}                       # a mapping, each value up to 4096 characters of printable ASCII
+    # PEM certificates to trust for the forwarding URL.
+    # ca_file:                          # a path
+  # Attributes whose values Zipkin clients offer for completion.
+  # autocomplete_keys: []               # a list, each text on one line
+  alerts:
+    # Raise service_errors and service_latency alerts.
+    # enabled: true                     # true or false
+    # Six intervals form the window. Keep it above the exporters' batch delay, and the same on every node.
+    # interval: 10s                     # a duration from 1s to 5m
+    # How long a condition must hold to fire, and be over to resolve.
+    # for: 1m                           # a duration from 0s to 24h
+    # Severity of service alerts.
+    # severity: warning                 # one of info, warning, critical
+    # A service with fewer requests in the window raises no alert.
+    # requests_min: 20                  # a whole number from 1 to 1000000
+    # Alert when more than this share of requests fails.
+    # error_ratio: 0.05                 # a ratio from 0 to 1, or a percentage
+    # Alert when more than this share of requests is slow.
+    # slow_ratio: 0.1                   # a ratio from 0 to 1, or a percentage
+    # A longer request is slow. 0s: twice its operation's usual p95, and at least 50 ms above it.
+    # latency: 0s                       # a duration from 0s to 24h
+    # Thresholds per service: {checkout: {latency: 300ms, error_ratio: 1%}}.
+    # services: {}                      # a mapping, each value a mapping of {error_ratio, slow_ratio, latency}
+
+tls:
+  # Further names and addresses for this node's automatic certificate.
+  # names: []                           # a list, each a DNS name or IP address
+  api:
+    # PEM certificate chain shown to API clients and browsers, instead of the automatic one.
+    # cert_file:                        # a path
+    # PEM private key of tls.api.cert_file.
+    # key_file:                         # a path
+  peer:
+    # auto: refuse plaintext peers once all members support TLS; required: always; optional: never (for a rollback).
+    # mode: auto                        # one of auto, required, optional
+    # PEM certificates of your own CA for peers.
+    # ca_file:                          # a path
+    # PEM certificate chain shown to peers, with the URI name urn:gossamer:node:ID.
+    # cert_file:                        # a path
+    # PEM private key of tls.peer.cert_file.
+    # key_file:                         # a path
+    # Accept peers with automatic certificates. Turn off once every node has a certificate of your CA.
+    # trust_secret: true                # true or false
+
+analysis:
+  # How suspects are ranked; see docs/analysis.md.
+  # localiser: statistical              # one of statistical, neural
+  # A new RTT or jitter level that is steady for this long becomes the baseline.
+  # adopt_after: 1h                     # a duration from 1m to 30d
+  # Score each window with a random cut forest.
+  # anomaly_scores: true                # true or false
+  # Trace each probe flow in the background, so that alerts can name a router.
+  # route_survey: true                  # true or false
+
+reports:
+  # Availability objective for all links and targets.
+  # availability: 0.999                 # a ratio from 0 to 1, or a percentage
+  # An objective counts as met only if this share of the period was measured.
+  # min_coverage: 0.95                  # a ratio from 0 to 1, or a percentage
+  # Further objectives, for selected links or targets; see docs/reports.md.
+  # objectives: []                      # a list, each a mapping of {name, from, to, target, availability}
+  # Reports sent through an e-mail receiver after each day, week or month.
+  # schedules: []                       # a list, each a mapping of {name, every, receiver, format, from, to}
+  # TrueType files for scripts that the bundled PDF font lacks.
+  # fonts: []                           # a list, each a path

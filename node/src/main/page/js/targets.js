@@ -99,9 +99,9 @@ function TargetRow({ target }) {
   </tr>`;
 }
 
-/** A ten-second window has no sample if the interval is longer; the latest probe's time is used then. @param {Vantage} vantage */
+/** The latest probe, which the phases describe too; for kinds without a total, the recent median. @param {Vantage} vantage */
 function responseTime(vantage) {
-  return vantage.reach === "answers" ? (vantage.rttSecondsP50 ?? vantage.phaseSeconds.whole) : undefined;
+  return vantage.reach === "answers" ? (vantage.phaseSeconds.whole ?? vantage.rttSecondsP50) : undefined;
 }
 
 /** @param {Target} target @returns {Vantage | undefined} */

@@ -142,11 +142,6 @@ final class ConfigSchema {
             Quantity.duration("100ms", "5s"), // two of them at least in a window
             "1s",
             "Interval between probes on each link. Lengthened automatically to stay within budget_kbps.");
-    static final ConfigKey<Integer> PROBE_BUDGET = key(
-            "probe.budget_kbps",
-            Scalars.whole(10, 10_000),
-            String.valueOf(GossamerConfig.Probe.DEFAULT_BUDGET_KBPS),
-            "Probe traffic in kbit/s, in and out. Half is for this node's own probes; peers pace theirs by their own budget.");
     static final ConfigKey<Duration> PROBE_TIMEOUT = key(
             "probe.timeout",
             Quantity.duration("50ms", "10s"),
@@ -201,6 +196,11 @@ final class ConfigSchema {
                     "\"\"",
                     "Key shared with outside STAMP senders. Empty: derived from network.secret. Prefer key_file.")
             .asSecret());
+    static final ConfigKey<Integer> PROBE_BUDGET = key(
+            "probe.budget_kbps",
+            Scalars.whole(10, 10_000),
+            String.valueOf(GossamerConfig.Probe.DEFAULT_BUDGET_KBPS),
+            "Probe traffic in kbit/s, in and out. Half is for this node's own probes; peers pace theirs by their own budget.");
 
     static final ConfigKey<Boolean> BANDWIDTH_PASSIVE = key(
             "bandwidth.passive",

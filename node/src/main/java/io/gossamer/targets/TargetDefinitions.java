@@ -39,7 +39,7 @@ public final class TargetDefinitions {
         require(
                 NAME.matcher(name).matches(),
                 "name",
-                "may have up to 128 letters, digits and ._~:/?=&%+- and must start with a letter or digit");
+                "may have up to 128 ASCII letters, digits and ._~:/?=&%+- and must start with a letter or digit");
         require(!name.matches("[0-9a-f]{32}"), "name", "must not look like a node id");
         double every = request.getEverySeconds() == 0 ? 10 : request.getEverySeconds();
         require(every >= 1 && every <= 3_600, "every", "must be from 1s to 1h");

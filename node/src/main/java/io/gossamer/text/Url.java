@@ -156,6 +156,10 @@ public record Url(String scheme, String userInfo, String host, int explicitPort,
         if (text.length() > LENGTH_MAX) {
             throw new IllegalArgumentException("the URL is longer than " + LENGTH_MAX + " characters");
         }
+        if (text.indexOf('\uFFFD') >= 0) {
+            throw new IllegalArgumentException(
+                    "the URL has characters that could not be decoded; use a UTF-8 locale or percent-encode them");
+        }
         return IGNORED.matcher(text).replaceAll("");
     }
 

@@ -50,7 +50,7 @@ class TargetAlertTest {
                         .setTarget("web")
                         .setReach(reach)
                         .setSelfImpaired(impaired)
-                        .setLastError(reach == TargetReach.REACH_FAILS ? "the port refuses" : "")
+                        .setLastError(reach == TargetReach.REACH_FAILS ? "connection refused" : "")
                         .setWindowStartUnixMillis(mesh.wallMillis)
                         .build()),
                 mesh.nowNanos);
@@ -83,7 +83,7 @@ class TargetAlertTest {
         says("n2", TargetReach.REACH_FAILS, false);
         says("n3", TargetReach.REACH_ANSWERS, false);
         assertThat(summary(down.detect(picture())))
-                .isEqualTo("web is down: 2 of 3 vantage points get no answer (n1, n2): the port refuses");
+                .isEqualTo("web is down from 2 of 3 nodes (n1, n2): connection refused");
         assertThat(partly.detect(picture())).isEmpty();
     }
 
@@ -94,7 +94,7 @@ class TargetAlertTest {
         says("n3", TargetReach.REACH_ANSWERS, false);
         assertThat(down.detect(picture())).isEmpty();
         assertThat(summary(partly.detect(picture())))
-                .isEqualTo("web cannot be reached from n2, but from 2 others: the port refuses");
+                .isEqualTo("web fails from n2 but is up from 2 others: connection refused");
     }
 
     @Test
@@ -111,7 +111,7 @@ class TargetAlertTest {
     void theOnlyVantagePointSaysThatItIsTheOnlyOne() {
         says("n3", TargetReach.REACH_FAILS, false);
         assertThat(summary(down.detect(picture())))
-                .isEqualTo("web does not answer n3, its only vantage point that can tell: the port refuses");
+                .isEqualTo("web is down from n3, the only node with a result: connection refused");
     }
 
     @Test
@@ -170,7 +170,7 @@ class TargetAlertTest {
                             .build()),
                     mesh.nowNanos);
             assertThat(summary(detector.detect(picture())))
-                    .isEqualTo(days == 13 ? "the certificate of web (CN=web) ends in 13 days" : "");
+                    .isEqualTo(days == 13 ? "the certificate of web (CN=web) expires in 13 days" : "");
         }
     }
 }

@@ -34,6 +34,7 @@ class UrlTest {
     @CsvSource(delimiter = '|', textBlock = """
             http://host:99999/SECRET | port
             http://host:0/ | port
+            http://host/caf\uFFFD | UTF-8 locale
             http://u:SECRET@/ | no host
             http://a..test/ | empty label
             http://a b/ | only letters

@@ -63,7 +63,7 @@ public final class CertificateDetector implements Detector {
 
     private Finding finding(MeshPicture picture, TargetRecord target, TargetEvidence first) {
         long days = Duration.ofMillis(Math.abs(leftMillis(picture, first))).toDays();
-        String when = leftMillis(picture, first) < 0 ? "ended " + days + " days ago" : "ends in " + days + " days";
+        String when = leftMillis(picture, first) < 0 ? "expired " + days + " days ago" : "expires in " + days + " days";
         TreeMap<String, String> labels = new TreeMap<>(target.getLabelsMap());
         labels.put("target", target.getName());
         return new Finding(
@@ -73,7 +73,7 @@ public final class CertificateDetector implements Detector {
                 "the certificate of " + target.getName() + " ("
                         + first.summary().getCertificateSubject() + ") " + when,
                 labels,
-                List.of(new Finding.Evidence(first.reporter(), "was shown this certificate", false)));
+                List.of(new Finding.Evidence(first.reporter(), "received this certificate", false)));
     }
 
     @Override
@@ -82,6 +82,6 @@ public final class CertificateDetector implements Detector {
         if (target == null) {
             return Verdict.over("the target was removed");
         }
-        return shown(picture, target).isPresent() ? Verdict.cleared("a newer certificate is shown") : Verdict.blind();
+        return shown(picture, target).isPresent() ? Verdict.cleared("the certificate was renewed") : Verdict.blind();
     }
 }

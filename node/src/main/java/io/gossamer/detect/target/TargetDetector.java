@@ -77,7 +77,7 @@ public final class TargetDetector implements Detector {
     private static Finding.Evidence statement(TargetEvidence each, boolean clears) {
         String error = each.summary().getLastError();
         return new Finding.Evidence(
-                each.reporter(), clears ? "gets an answer" : error.isEmpty() ? "gets no answer" : error, clears);
+                each.reporter(), clears ? "probe succeeded" : error.isEmpty() ? "probe failed" : error, clears);
     }
 
     @Override
@@ -92,10 +92,8 @@ public final class TargetDetector implements Detector {
             return Verdict.blind();
         }
         if (partly && judgement.isDown()) {
-            return Verdict.over("it is down from most vantage points");
+            return Verdict.over("now down from most nodes");
         }
-        return judgement.isPartly()
-                ? Verdict.cleared("most vantage points get an answer again")
-                : Verdict.cleared("answers again");
+        return judgement.isPartly() ? Verdict.cleared("up again from most nodes") : Verdict.cleared("up again");
     }
 }

@@ -73,20 +73,20 @@ public record TargetJudgement(List<TargetEvidence> answers, List<TargetEvidence>
                         .toList());
         String more = fails.size() > 5 ? " and " + (fails.size() - 5) + " more" : "";
         if (heard() == 0) {
-            return "nobody who probes it can tell";
+            return "no recent probe results";
         }
         if (fails.isEmpty()) {
-            return "answers all " + heard() + " of its vantage points";
+            return "up from " + heard() + (heard() == 1 ? " node" : " nodes");
         }
         String why = fails.get(0).summary().getLastError();
         String because = why.isEmpty() ? "" : ": " + why;
         if (heard() == 1) {
-            return target.getName() + " does not answer " + names + ", its only vantage point that can tell" + because;
+            return target.getName() + " is down from " + names + ", the only node with a result" + because;
         }
         return isDown()
-                ? target.getName() + " is down: " + fails.size() + " of " + heard() + " vantage points get no answer ("
-                        + names + more + ")" + because
-                : target.getName() + " cannot be reached from " + names + more + ", but from " + answers.size()
+                ? target.getName() + " is down from " + fails.size() + " of " + heard() + " nodes (" + names + more
+                        + ")" + because
+                : target.getName() + " fails from " + names + more + " but is up from " + answers.size()
                         + (answers.size() == 1 ? " other" : " others") + because;
     }
 }
