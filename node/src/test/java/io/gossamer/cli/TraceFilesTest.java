@@ -113,6 +113,11 @@ class TraceFilesTest {
     }
 
     @Test
+    void anOptionBeforeTheSubcommandIsNotIgnored() {
+        assertThat(traces(2, "--at", "127.0.0.1:1", "pins").err()).contains("--at after");
+    }
+
+    @Test
     void pinsAreListedUntilRemoved() throws Exception {
         traces(1, "pin", "c1");
         traces(0, "import", Files.writeString(directory.resolve("pin.json"), zipkin("c1", "pin")));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.BufferedInputStream;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** What the JSON codecs share: the parser's limits and lenient scalars. */
 final class Json {
     static final JsonFactory FACTORY = JsonFactory.builder()
+            // Python writes NaN and Infinity without quotes.
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(3 * DecodeBudget.DEPTH_MAX)

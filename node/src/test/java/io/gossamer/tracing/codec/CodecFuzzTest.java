@@ -195,6 +195,9 @@ class CodecFuzzTest {
         assertThat(new String(OtlpJson.write(span), UTF_8))
                 .isEqualTo(
                         "{\"spanId\":\"00000000000000ab\",\"kind\":2,\"startTimeUnixNano\":\"1700000000000000001\"}");
+        assertThat(((AnyValue) json(AnyValue.getDefaultInstance(), "{\"doubleValue\":NaN}".getBytes(UTF_8)))
+                        .getDoubleValue())
+                .isNaN();
         List<SpanRecord> zipkin = ZipkinJson.read("""
                 [{"traceId":"a","id":"b","timestamp":1.53e+15,"localEndpoint":null,"tags":{"status":200}}]""".getBytes(UTF_8));
         assertThat(ZipkinMapper.toZipkin(zipkin.get(0)))
