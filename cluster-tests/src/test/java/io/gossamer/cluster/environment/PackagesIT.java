@@ -1,0 +1,208 @@
+package io.gossamer.cluster.environment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.cluster.Await;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Command;
+import io.gossamer.cluster.FreePorts;
+import io.gossamer.cluster.HeldWebhook;
+import io.gossamer.cluster.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Installs Gossamer in each documented way, outside the checkout. An unprivileged user then forms a mesh, sends a trace and gets an
+ * alert. System directories are overlaid in a mount namespace, so nothing is installed on the host.
+ */
+@NeedsRoot
+@Tag("extended")
+class PackagesIT {
+    private static final String SETUP = """
+            overlay() {
+                mkdir -p "/mnt/upper$2" "/mnt/work$2" "$2"
+                mount -t overlay overlay -o "lowerdir=$1,upperdir=/mnt/upper$2,workdir=/mnt/work$2" "$2"
+            }
+            for directory in /usr /etc /var; do overlay $directory $directory; done
+            mount -t tmpfs tmpfs /run
+            install -d -o 65534 -g 65534 /mnt/home
+            """;
+    private static final List<String> AS_USER =
+            List.of("setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups", "--");
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "PATH", "/mnt/java/bin:/usr/bin:/usr/sbin",
+            "HOME", "/mnt/home",
+            "CHECKOUT", ClusterTest.checkout().toString(),
+            "GOSSAMER_CDS", "off",
+            "GOSSAMER_VERSION", "as images set it");
+
+    private Sandbox host;
+
+    @BeforeEach
+    void createHost() throws IOException {
+        Needs.that(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is installed");
+        host = Sandbox.withOwnMounts(SETUP);
+    }
+
+    @AfterEach
+    void removeHost() throws IOException {
+        if (host != null) {
+            host.close();
+        }
+    }
+
+    @Test
+    void tarball() throws Exception {
+        needPackages();
+        asRoot("cp \"$CHECKOUT\"/node/target/gossamer-*.tar.gz /mnt");
+        asUser("tar -xzf /mnt/gossamer-*.tar.gz && ln -s gossamer-* gossamer");
+
+        assertThat(asUser("cat gossamer/THIRD-PARTY-NOTICES.txt"))
+                .contains("org.rocksdb:rocksdbjni", "Apache Ratis", "uPlot");
+        assertThat(asUser("grep purl gossamer/sbom.cdx.json"))
+                .contains("pkg:maven/io.netty/")
+                .doesNotContain("junit");
+        assertThat(asUser("ls gossamer/proto/gossamer/v1")).contains("query.proto");
+
+        try (Pair pair = new Pair("gossamer/bin/gossamer")) {
+            String example = "java -cp 'gossamer/lib/*' gossamer/examples/java-client/ListLinks.java ";
+            assertThat(asUser(example + pair.apiAddress()))
+                    .contains("n1 -> n2 LINK_", "n2 -> n1 LINK_")
+                    .doesNotContain("DEBUG");
+            pair.takeTraceAndSendAlert();
+        }
+    }
+
+    @Test
+    void debianPackage() throws Exception {
+        needPackages();
+        Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
+        asRoot("dpkg --no-triggers --install \"$(\"$CHECKOUT\"/packaging/build-deb /mnt)\"");
+
+        assertThat(asRoot("systemd-analyze verify gossamer.service")).doesNotContain("gossamer.service");
+        // Slim systems do not unpack man pages, so this one is read from the package.
+        assertThat(
+                        asUser(
+                                "dpkg --fsys-tarfile /mnt/*.deb | tar -xO ./usr/share/man/man1/gossamer.1.gz | zcat | groff -man -Tutf8 -P-cbou"))
+                .contains("gossamer alerts silence", "--join");
+        asUser("bash -c '. /usr/share/bash-completion/completions/gossamer && complete -p gossamer'");
+        String exitCode = asUser("gossamer agent --set probe.period=never 2>/dev/null || echo $?")
+                .strip();
+        assertThat(asUser("grep ^RestartPreventExitStatus /lib/systemd/system/gossamer.service")
+                        .split("[=\\s]"))
+                .contains(exitCode);
+
+        try (Pair pair = new Pair("gossamer")) {
+            pair.takeTraceAndSendAlert();
+        }
+
+        asRoot("dpkg --no-triggers --purge gossamer && test ! -e /usr/lib/gossamer && test ! -e /etc/gossamer");
+    }
+
+    /** Builds the last commit offline, with a copy of the local Maven repository. */
+    @Test
+    @Tag("soak")
+    void gitClone() throws Exception {
+        String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
+        asRoot("git clone -q --bare \"file://$CHECKOUT\" /mnt/home/origin.git && cp -R '" + repository
+                + "' /mnt/home/repository");
+        asRoot("chown -R 65534 /mnt/home");
+        asUser("""
+                find repository -name _remote.repositories -delete
+                mkdir .m2
+                echo '<settings><offline>true</offline><localRepository>/mnt/home/repository</localRepository></settings>' >.m2/settings.xml
+                git clone -q file:///mnt/home/origin.git gossamer
+                MAVEN_OPTS=-Duser.home=/mnt/home gossamer/gossamer version
+                """);
+
+        try (Pair pair = new Pair("gossamer/gossamer")) {
+            pair.takeTraceAndSendAlert();
+        }
+    }
+
+    private static void needPackages() {
+        Path notices = ClusterTest.launcher().getParent().resolveSibling("THIRD-PARTY-NOTICES.txt");
+        Needs.that(Files.exists(notices), "the distribution was built online and without -Pfast");
+    }
+
+    private String asRoot(String script) throws IOException {
+        return succeed("sh", "-ec", script);
+    }
+
+    private String asUser(String script) throws IOException {
+        return succeed(userShell(script));
+    }
+
+    private static String[] userShell(String script) {
+        List<String> words = new ArrayList<>(AS_USER);
+        words.addAll(List.of("sh", "-ec", "cd; " + script));
+        return words.toArray(String[]::new);
+    }
+
+    private String succeed(String... words) throws IOException {
+        Command.Outcome outcome = host.run(ENVIRONMENT, 900, words);
+        assertThat(outcome.code())
+                .as("%s\n%s", words[words.length - 1], outcome.text())
+                .isZero();
+        return outcome.text();
+    }
+
+    /** A mesh of two daemons, started as the README says. They end with the sandbox. */
+    private final class Pair implements AutoCloseable {
+        private static final String TRACE_ID = "4bf92f3577b34da6";
+
+        private final HeldWebhook webhook = new HeldWebhook();
+        private final int firstPorts = FreePorts.block();
+        private final int secondPorts = FreePorts.block();
+        private final Process second;
+
+        Pair(String launcher) throws IOException {
+            webhook.release();
+            String agent = "exec " + launcher + " agent --bind 127.0.0.1 --set alerting.webhooks=" + webhook.url()
+                    + " --port-base ";
+            host.start("n1", ENVIRONMENT, userShell(agent + firstPorts + " --name n1"));
+            second = host.start(
+                    "n2", ENVIRONMENT, userShell(agent + secondPorts + " --name n2 --join 127.0.0.1:" + firstPorts));
+            host.awaitLog("n1", "link.up", 180);
+            host.awaitLog("n2", "link.up", 180);
+            Await.until("both links are known", 120, () -> {
+                String links = host.run(
+                                ENVIRONMENT, userShell(launcher + " links -o json --timeout 60s --at " + apiAddress()))
+                        .text();
+                return links.lines().filter(line -> line.contains("LINK_UP")).count() == 2;
+            });
+        }
+
+        String apiAddress() {
+            return "127.0.0.1:" + (firstPorts + 3);
+        }
+
+        void takeTraceAndSendAlert() throws IOException {
+            String spans = """
+                    [{"traceId":"%s","id":"%<s","name":"checkout","timestamp":%d,"duration":1000,"localEndpoint":{"serviceName":"shop"}}]
+                    """.formatted(TRACE_ID, System.currentTimeMillis() * 1_000);
+            asUser("curl -fsS -H 'Content-Type: application/json' -d '%s' 127.0.0.1:%d/api/v2/spans"
+                    .formatted(spans, secondPorts + 4));
+            Await.until("the other node returns the trace", 60, () -> asUser(
+                            "curl -sS 127.0.0.1:%d/api/v2/trace/%s".formatted(firstPorts + 4, TRACE_ID))
+                    .contains("checkout"));
+
+            second.destroyForcibly();
+            Await.until("the survivor sends an alert", 120, () -> webhook.arrivals().stream()
+                    .anyMatch(arrival -> arrival.notification().getRule().equals("alone")));
+        }
+
+        @Override
+        public void close() {
+            webhook.close();
+        }
+    }
+}
