@@ -6,6 +6,8 @@ import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.MemberState;
+import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.StatusRequest;
 import io.gossamer.proto.TraceQueryGrpc;
 import java.io.Closeable;
 import java.io.IOException;
@@ -73,11 +75,19 @@ final class TracingDemo implements AutoCloseable {
         link.get().setDelay(DELAY_MILLIS);
         narrator.act("added " + DELAY_MILLIS + " ms of delay from " + checkoutNode.name() + " to " + paymentsNode.name()
                 + "; the daemons are not told");
+        // Without kernel timestamps, as in portable mode, there are no one-way delays to give a direction.
+        boolean roundTripsOnly = checkoutNode
+                .client()
+                .call(MeshGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+                .getSelf()
+                .getStampMethod()
+                .startsWith("user");
         GetTraceReply slow = sendUntil("slow link identified", trace -> {
             CallAttribution call = trace.getSummary().getNetworkCall();
             return call.getCause().equals("delay")
                     && call.getTo().equals(paymentsNode.name())
-                    && call.getDirection().equals("forward");
+                    && (call.getDirection().equals("forward")
+                            || (roundTripsOnly && call.getDirection().isEmpty()));
         });
         link.get().setDelay(0);
         narrator.seen("requests are slow now, and the trace says why:");
