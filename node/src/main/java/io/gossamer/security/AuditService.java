@@ -18,6 +18,7 @@ import io.gossamer.module.Registry;
 import io.gossamer.proto.AuditEntry;
 import io.gossamer.proto.AuditReply;
 import io.gossamer.proto.AuditRequest;
+import io.gossamer.proto.BackupRequest;
 import io.gossamer.proto.ListTokensRequest;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.SecurityAck;
@@ -88,8 +89,9 @@ final class AuditService {
     }
 
     private void onChange(Rpc<?, ?> rpc, Message request, Caller caller, @Nullable Throwable failure) {
-        if (request instanceof ListTokensRequest) {
-            return; // Needs the admin role, but changes nothing.
+        if (request instanceof ListTokensRequest
+                || (request instanceof BackupRequest page && !page.getCursor().isEmpty())) {
+            return; // These need the admin role but change nothing. A backup is recorded at its first page.
         }
         record(by(caller)
                 .setAction(rpc.path())

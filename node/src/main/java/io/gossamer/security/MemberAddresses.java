@@ -5,6 +5,7 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
+import io.gossamer.text.Subnet;
 import io.gossamer.time.Clock;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -34,10 +35,10 @@ final class MemberAddresses {
     private long builtNanos;
     private long builtVersion = -1;
     private final Supplier<MembershipView> views;
-    private final Supplier<List<String>> configured;
+    private final Supplier<List<Subnet>> configured;
     private final Clock clock;
 
-    MemberAddresses(Supplier<MembershipView> views, Supplier<List<String>> configured, Clock clock) {
+    MemberAddresses(Supplier<MembershipView> views, Supplier<List<Subnet>> configured, Clock clock) {
         this.views = views;
         this.configured = configured;
         this.clock = clock;
@@ -81,8 +82,7 @@ final class MemberAddresses {
             rebuild(view);
         }
         return known.contains(canonical(source))
-                || (!known.isEmpty()
-                        && configured.get().stream().anyMatch(range -> AddressRange.contains(range, source)));
+                || (!known.isEmpty() && configured.get().stream().anyMatch(range -> range.contains(source)));
     }
 
     private void rebuild(MembershipView view) {

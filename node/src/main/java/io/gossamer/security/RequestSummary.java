@@ -21,7 +21,7 @@ final class RequestSummary {
     private static final int LENGTH_MAX = 1000;
     private static final String MASK = "***";
     private static final Pattern SENSITIVE_FIELD = Pattern.compile(
-            "(?i)secret|password|token|credential|auth|header|metadata|body|send|payload|_key|pem|yaml|content|document");
+            "(?i)secret|password|token|credential|auth|header|metadata|body|send|payload|_key|pem|yaml|content|document|rows");
     private static final Pattern URL_FIELD = Pattern.compile("url|proxy");
     private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]{0,20}://\\S+");
     private static final Pattern ORIGIN = Pattern.compile(
@@ -54,7 +54,10 @@ final class RequestSummary {
     private static void append(StringBuilder text, String prefix, Message message) {
         boolean json = message instanceof Struct || message instanceof Value || message instanceof ListValue;
         message.getAllFields().forEach((field, values) -> {
-            for (Object value : field.isRepeated() ? (List<?>) values : List.of(values)) {
+            for (Object value : field.isRepeated()
+                            && !SENSITIVE_FIELD.matcher(field.getName()).find()
+                    ? (List<?>) values
+                    : List.of(values)) {
                 if (text.length() <= LENGTH_MAX) {
                     appendValue(text, json ? prefix : join(prefix, field.getName()), field, value);
                 }

@@ -7,6 +7,7 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.Subnet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public record SecurityConfig(
         boolean trustProxy,
         Optional<Path> credentialFile,
         PeerMode peerMode,
-        List<String> peerSources,
+        List<Subnet> peerSources,
         List<String> names,
         Optional<KeyFiles> apiCertificate,
         Optional<KeyFiles> peerCertificate,
@@ -51,9 +52,10 @@ public record SecurityConfig(
     private static final ConfigKey<Path> CREDENTIAL_FILE = file(
             "api.credential_file",
             "Write the local CLI's admin credential here, readable by the file's group, instead of in the data directory.");
-    private static final ConfigKey<List<String>> PEER_SOURCES = ConfigKey.of(
+    private static final ConfigKey<List<Subnet>> PEER_SOURCES = ConfigKey.of(
                     "network.peer_sources",
-                    Plurals.list(Scalars.of("an IP address or CIDR range", AddressRange::validated, Scalars::quote)),
+                    Plurals.list(Scalars.of(
+                            "an IP address or CIDR range", Subnet::parse, subnet -> Scalars.quote(subnet.toString()))),
                     "[]",
                     "Further source addresses of members that connect without TLS, such as a NAT gateway.")
             .reloadable();

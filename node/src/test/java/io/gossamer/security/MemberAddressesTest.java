@@ -12,6 +12,7 @@ import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.Zone;
+import io.gossamer.text.Subnet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -56,7 +57,8 @@ class MemberAddressesTest {
                 Optional.empty(),
                 false,
                 0);
-        MemberAddresses addresses = new MemberAddresses(() -> view, () -> List.of("203.0.113.0/24"), new SystemClock());
+        MemberAddresses addresses =
+                new MemberAddresses(() -> view, () -> List.of(Subnet.parse("203.0.113.0/24")), new SystemClock());
         addresses.onGossip(2, "198.51.100.2");
         addresses.onGossip(9, "198.51.100.9");
         addresses.setVoters(List.of(new RaftView.Voter(new NodeId(5, 0), "", "[2001:db8::1]:7403")));

@@ -49,6 +49,7 @@ final class Browser implements AutoCloseable {
                 "--disable-component-update",
                 "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1",
                 "--window-size=1440,960");
+        options.setAcceptInsecureCerts(true); // As a user who accepts a node's automatic certificate.
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         logs.enable(LogType.PERFORMANCE, Level.ALL);

@@ -1,7 +1,17 @@
 package io.gossamer.cli.client;
 
 import com.google.protobuf.Message;
+import io.gossamer.identity.NodeKeys;
 import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.SecurityGrpc;
+import io.gossamer.proto.SessionReply;
+import io.gossamer.security.Secrets;
+import io.gossamer.tls.CertifiedKey;
+import io.gossamer.tls.GrpcNegotiator;
+import io.gossamer.tls.LocalCredential;
+import io.gossamer.tls.MeshAuthority;
+import io.gossamer.tls.NodeTls;
+import io.gossamer.tls.PeerTrust;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -10,11 +20,15 @@ import io.grpc.stub.ServerCalls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
-/** A loopback server with fixed replies, used to exercise the CLI when its class archive is built. */
+/** A loopback server with fixed replies, used to exercise the CLI, including TLS, when its class archive is built. */
 public final class CannedMesh implements AutoCloseable {
     private final Server server;
+    private final Path credential = Files.createTempFile("gossamer-training", ".credential");
 
     /** Serves the given replies by bare method name; other methods are unimplemented. */
     public CannedMesh(Map<String, Message> answers) throws IOException {
@@ -25,8 +39,25 @@ public final class CannedMesh implements AutoCloseable {
                 add(service, method, answer);
             }
         }
+        MeshAuthority authority = new MeshAuthority("training", Secrets.generate());
+        CertifiedKey key = authority.issue(NodeKeys.generate(), List.of());
+        NodeTls tls =
+                new NodeTls(new NodeTls.Material(key, key, key, new PeerTrust(List.of(), List.of())), node -> false);
+        Files.writeString(
+                credential,
+                new LocalCredential(LocalCredential.TOKEN_PREFIX + "unused", List.of(authority.certificate()))
+                        .encode());
+        ServerServiceDefinition.Builder security = ServerServiceDefinition.builder(SecurityGrpc.SERVICE_NAME);
+        add(
+                security,
+                SecurityGrpc.getSessionMethod(),
+                SessionReply.newBuilder()
+                        .setCredentialFile(credential.toString())
+                        .build());
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(service.build())
+                .addService(security.build())
+                .protocolNegotiator(new GrpcNegotiator(tls))
                 .build()
                 .start();
     }
@@ -44,7 +75,8 @@ public final class CannedMesh implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         server.shutdownNow();
+        Files.deleteIfExists(credential);
     }
 }
