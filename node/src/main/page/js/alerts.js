@@ -38,7 +38,7 @@ export function AlertList({ alerts: list }) {
   const over = ordered(list).filter((alert) => alert.state === "RESOLVED").slice(0, 3);
   if (!open.length && !over.length) return null;
   return html`<section class="card" aria-labelledby="alerts-title">
-    <div class="row apart"><h2 id="alerts-title">${open.length ? count(open.length, "open alert") : "No open alert; the last ones"}</h2><a href="#/alerts">all alerts</a></div>
+    <div class="row apart"><h2 id="alerts-title">${open.length ? count(open.length, "open alert") : "No open alerts; recently resolved"}</h2><a href="#/alerts">all alerts</a></div>
     <ul class="list" style=${{ marginTop: "6px" }}>${(open.length ? open.slice(0, 8) : over).map((alert) => html`<li key=${alert.id}><${AlertLine} alert=${alert} /></li>`)}</ul>
   </section>`;
 }
@@ -64,10 +64,10 @@ export function AlertsView({ chosen, query }) {
         <span class="soft small">${count(list.length, "alert")}${list.length < all.length ? "; the filter hides " + (all.length - list.length) : ""}${alertsAge.value > 5 ? "; this node's copy is " + span(alertsAge.value) + " old" : ""}</span>
       </div>
       ${all.length ? html`<ul class="list" style=${{ marginTop: "8px" }}>${list.map((one) => html`<li key=${one.id} class=${one.id === chosen ? "chosen" : ""}><${AlertLine} alert=${one} /></li>`)}</ul>`
-        : html`<p class="soft" style=${{ marginTop: "8px" }}>There was no alert since the mesh began.</p>`}
+        : html`<p class="soft" style=${{ marginTop: "8px" }}>No alerts have been raised.</p>`}
     </section>
     <div class="stack">
-      ${chosen && (alert ? html`<${Detail} alert=${alert} ask=${setAsking} />` : html`<section class="card">This node knows no alert ${chosen}: it may be long over. <a href="#/alerts">All alerts</a></section>`)}
+      ${chosen && (alert ? html`<${Detail} alert=${alert} ask=${setAsking} />` : html`<section class="card">This node knows no alert ${chosen}: it may have expired. <a href="#/alerts">All alerts</a></section>`)}
       ${silences.value.length > 0 && html`<${SilenceList} list=${silences.value} />`}
     </div>
     ${asking === "acknowledge" && alert && html`<${AcknowledgeForm} alert=${alert} done=${() => setAsking(null)} />`}

@@ -46,7 +46,7 @@ export function RecentEvents({ events, most }) {
   const lines = runs(events.filter((event) => event.kind !== "member.changed")).slice(0, most);
   if (!lines.length) return null;
   return html`<section class="card side" aria-labelledby="events-title">
-    <div class="row apart"><h2 id="events-title">What happened</h2><a href="#/events">all events</a></div>
+    <div class="row apart"><h2 id="events-title">Recent events</h2><a href="#/events">all events</a></div>
     <div style=${{ marginTop: "8px" }}>${lines.map(({ event, times }) => html`<${EventLine} key=${event.sequence + event.at} event=${event} times=${times} />`)}</div>
   </section>`;
 }

@@ -42,7 +42,7 @@ const KEYS = [
   ["a", "acknowledge the chosen alert"],
   ["s", "silence the chosen alert"],
   ["← → ↑ ↓ Enter", "choose a square of the matrix, open its link"],
-  ["[ ]", "one step back or on in time, when not live"],
+  ["[ ]", "one step back or forward in time, when not live"],
   ["x", "on a link: the other direction first"],
   ["?", "this list"],
 ];

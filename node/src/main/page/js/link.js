@@ -123,7 +123,7 @@ function Histories({ both, from, to }) {
   const range = [both.range.start, both.range.end];
   const told = useMemo(() => eventsOf(events.value, from, to, range), [events.value, both]);
   if (!joined.times.length) {
-    return html`<p class="soft" style=${{ marginTop: "10px" }}>No window of this link is kept for this time${both.answers.some((one) => one.history.unreached.length) ? ", as far as the nodes that answer know" : ""}.</p>`;
+    return html`<p class="soft" style=${{ marginTop: "10px" }}>No history for this link in this time range${both.answers.some((one) => one.history.unreached.length) ? " on the nodes that responded" : ""}.</p>`;
   }
   const zoom = (start, end) => end - start >= 20 && setQuery({ start: Math.floor(start), end: Math.ceil(end), range: "" });
   const [there, back] = joined.directions;
@@ -140,7 +140,7 @@ function Histories({ both, from, to }) {
       series=${[{ label: names[0], values: there.loss, colour: "there" }, { label: names[1], values: back.loss, colour: "back", dash: [6, 3] }]} />
     <${Chart} ...${common} title="IPDV p50 (RFC 3393)" words=${duration} height=${130}
       series=${[{ label: names[0], values: there.ipdv, colour: "there" }, { label: names[1], values: back.ipdv, colour: "back", dash: [6, 3] }]} />
-    <p class="small soft">${count(joined.times.length, "point")}, one each ${span(both.answers[0].history.stepSeconds || both.answers[1].history.stepSeconds)}; a gap is a time without a window</p>
+    <p class="small soft">${count(joined.times.length, "point")}, one each ${span(both.answers[0].history.stepSeconds || both.answers[1].history.stepSeconds)}; gaps have no data</p>
     ${told.list.length > 0 && html`<div><h3>Events in this time</h3>${told.list.slice(0, 12).map((one) => html`<${EventLine} key=${one.sequence + one.at} event=${one} />`)}</div>`}
   </div>`;
 }

@@ -81,7 +81,7 @@ async function round() {
 
 /** A part that was refused stays as it was, and the verdict says so: the others are as good as ever. */
 function take(state, replies) {
-  const refused = replies.flatMap(({ reason }, at) => (reason ? [PARTS[at][0] + " are those of before: " + reason.message] : []));
+  const refused = replies.flatMap(({ reason }, at) => (reason ? [PARTS[at][0] + " are stale: " + reason.message] : []));
   batch(() => {
     status.value = { ...state, problems: [...state.problems, ...refused] };
     replies.forEach(({ reason, value }, at) => reason || PARTS[at][2](value));

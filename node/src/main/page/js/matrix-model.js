@@ -99,10 +99,10 @@ export const METRIC_NOTES = {
   health: "link state, loss and latency alerts together",
   loss: "round trips lost in the last window",
   p50: "median round trip of the last window",
-  p99: "99th percentile of the round trip; the largest one where fewer than 100 probes are behind it",
+  p99: "99th percentile of the round trip; the maximum if there are fewer than 100 probes",
   ipdv: "difference between successive delays (RFC 3393), median",
-  direction: "loss on the way there minus loss on the way back",
-  age: "how old the value is that this node has",
+  direction: "forward loss minus return loss",
+  age: "age of the value on this node",
 };
 
 /** Under ten probes the node gives no ratio; the counts are shown all the same, and the tip says how few they are. */

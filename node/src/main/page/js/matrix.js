@@ -143,7 +143,7 @@ function Tip({ items, place, matrix, metric }) {
   }
   if (!from || !to) return null;
   const sum = square(matrix, from, to, metric);
-  if (!sum) return html`<div class="tip" style=${style}><b>${from.label} → ${to.label}</b><div class="soft">not probed: nobody is to measure it</div></div>`;
+  if (!sum) return html`<div class="tip" style=${style}><b>${from.label} → ${to.label}</b><div class="soft">not probed: no node is assigned to this link</div></div>`;
   const several = sum.links > 1;
   return html`<div class="tip" style=${style}>
     <b>${from.label} → ${to.label}</b> <${State} name=${sum.state} />
@@ -171,7 +171,7 @@ function single(m, at) {
     line(m.p99[at] === null ? "RTT max" : "RTT p99", shown(m.p99[at] ?? m.max[at], duration)),
     line("IPDV", shown(m.ipdv[at], duration)),
     line("known as", tier(m.tier[at]) + (m.age[at] === null ? "" : ", " + span(m.age[at]) + " old")),
-    m.impaired[at] ? line("note", "the measuring node itself was late") : null,
+    m.impaired[at] ? line("note", "the measuring node was overloaded") : null,
   ];
 }
 

@@ -88,19 +88,19 @@ function Health({ node }) {
   return html`<${Facts} list=${[
     ["zone", node.zone || "none"],
     ["address", node.address + ", gossip " + node.ports.gossip + ", STAMP " + node.ports.stamp + ", HTTP " + node.ports.http],
-    ["role", roleOf(node) + (own && own.raft.role !== "none" ? ", by its own word " + own.raft.role + " of term " + own.raft.term : "")],
+    ["role", roleOf(node) + (own && own.raft.role !== "none" ? ", self-reported " + own.raft.role + " of term " + own.raft.term : "")],
     ["version", node.version],
     ["tags", Object.entries(node.tags).map(([tag, value]) => tag + "=" + value).join(", ")],
     ["started", node.startedAt && html`<${When} time=${node.startedAt} />`],
     ["drained until", node.drainedUntil && clock(node.drainedUntil)],
     ["accused by", node.accusers.length > 0 && node.accusers.map((one) => one.name).join(", ") + " (" + node.accusersNeeded + " needed)"],
-    ["own lateness", self && duration(self.loopLagP99Seconds) + " p99 of the last minute" + (self.localHealth ? ", local health " + self.localHealth + " of 7" : "")],
+    ["probe loop lag", self && duration(self.loopLagP99Seconds) + " p99 of the last minute" + (self.localHealth ? ", local health " + self.localHealth + " of 7" : "")],
     ["resident memory", self && Number(self.rssBytes) > 0 && bytes(self.rssBytes) + ", heap " + bytes(self.heapUsedBytes)],
     ["disk free", self && bytes(self.diskFreeBytes) + (self.diskWritable ? "" : ", not writable")],
     ["CPU since start", self && span(self.cpuSeconds)],
     ["id", html`<code>${node.id}</code>`],
-    ["its own word", !own && !failure ? "asked for…" : failure && html`<span class="warn" id="own-word">◐ ${failure.message}${own ? "; above is what it said at " + clock(at) : "; its lateness and memory are not known here"}</span>`],
-    ["what it says itself", !node.self && node.state === "ALIVE" && html`<a href=${page}>its own page</a>`],
+    ["self-reported status", !own && !failure ? "loading…" : failure && html`<span class="warn" id="own-word">◐ ${failure.message}${own ? "; the values above are from " + clock(at) : "; its loop lag and memory are unavailable"}</span>`],
+    ["direct view", !node.self && node.state === "ALIVE" && html`<a href=${page}>its own page</a>`],
   ]} />`;
 }
 

@@ -46,13 +46,13 @@ function Known({ path, from }) {
     ${path.refused && !path.busy && html`<p class="small warn">◐ not traced: ${path.refused}</p>`}
     ${!latest && !path.unreached.length && html`<p class="soft">${from} has not traced it yet; it does by itself, one link after the other.</p>`}
     ${latest && html`<p class="small soft">traced ${span(latest.ageSeconds)} ago from port ${latest.sourcePort}</p>
-      <div class="scroll" tabindex="0" role="region" aria-label="places on the way"><table>
+      <div class="scroll" tabindex="0" role="region" aria-label="path hops"><table>
         <thead><tr><th>hop</th><th>who</th><th>answered</th><th>RTT</th></tr></thead>
         <tbody>${latest.hops.map((hop) => html`<tr key=${hop.ttl}><th scope="row">${hop.ttl}</th>
           <td>${hop.from.length ? hop.from.join(", ") : html`<span class="soft">silent</span>`}${hop.target ? " (target)" : ""}</td>
           <td>${hop.answered} of ${hop.sent}</td><td>${hop.rttSeconds === undefined ? "" : duration(hop.rttSeconds)}</td></tr>`)}</tbody></table></div>
       ${path.suspect ? html`<p class="warn">▲ loss begins ${path.suspect}</p>`
-        : html`<p class="soft">${latest.end === "PATH_REACHED" ? "nothing was lost on the way"
+        : html`<p class="soft">${latest.end === "PATH_REACHED" ? "no loss on this path"
           : latest.hops.at(-1)?.target ? "its host answers, but no daemon listens there" : "the target did not answer"}</p>`}`}
     ${path.change && html`<p class="warn">▲ hop ${path.change.ttl} was ${path.change.before} on the last good path</p>`}`;
 }

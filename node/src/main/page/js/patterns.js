@@ -66,7 +66,7 @@ function nodes(matrix, links, take, explained) {
     const outBad = share(out, explained) >= SHARE, intoBad = share(into, explained) >= SHARE;
     const target = { node: name };
     if (outBad && intoBad) take([...out, ...into], "everything from and to " + name + ": ", target);
-    else if (outBad) take(out, leaves(matrix, out) ? "everything that " + name + " sends: " : "everything that " + name + " measures, while the others see it well: ", target);
+    else if (outBad) take(out, leaves(matrix, out) ? "everything that " + name + " sends: " : "everything that " + name + " measures, while peers see it as healthy: ", target);
     else if (intoBad) take(into, "everything towards " + name + ": ", target);
   }
 }
@@ -114,7 +114,7 @@ function worst(matrix, bad) {
   const ages = bad.flatMap((link) => link.ages);
   if (ages.length) words.push("since " + clock(matrix.readAt - Math.max(...ages) * 1000));
   const way = wayOf(sum(values("lostForward")), sum(values("lostReverse")));
-  const clean = way === "there" ? ", other direction clean" : way === "back" ? ", all of it on the way back" : "";
+  const clean = way === "there" ? ", other direction clean" : way === "back" ? ", all on the return path" : "";
   return words.join(" ") + clean + (bad.length > 1 ? " (" + bad.length + " links)" : "");
 }
 

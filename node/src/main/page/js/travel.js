@@ -89,7 +89,7 @@ export function TravelBar({ matrix, query }) {
     <button aria-label="one step back" title="one step back ( [ )" onClick=${() => move(-1)}>◂</button>
     <input type="range" aria-label="time" min=${place.start} max=${place.end} step=${place.step} value=${place.at}
       aria-valuetext=${clock(place.at * 1000)} onInput=${(event) => setQuery({ at: event.target.value })} />
-    <button aria-label="one step on" title="one step on ( ] )" onClick=${() => move(1)}>▸</button>
+    <button aria-label="one step forward" title="one step forward ( ] )" onClick=${() => move(1)}>▸</button>
     <b id="travel-time">${clock(place.at * 1000)}</b> <span class="soft">${span(Date.now() / 1000 - place.at)} ago</span>
     <button id="travel-live" onClick=${() => setQuery({ back: "", at: "" })}>Live</button>
     <${Told} place=${place} />
@@ -103,7 +103,7 @@ function Told({ place }) {
   if (failure) return html`<${Refusal} failure=${failure} />`;
   if (!past) return html`<span class="soft small">asking all nodes for that time…</span>`;
   const silent = past.silent.map(([name]) => name);
-  return html`<span class="soft small" id="travel-told">${count(past.from.length, "link")}, the worst of ${span(place.step)}; the line on top is of now</span>
+  return html`<span class="soft small" id="travel-told">${count(past.from.length, "link")}, the worst of ${span(place.step)}; the status banner shows the present</span>
     ${silent.length > 0 && html`<span class="warn small" title=${past.silent.map(([name, reason]) => name + ": " + reason).join("\n")}>◐ did not answer, so that what ${
       silent.length === 1 ? "it" : "they"} measured is unknown: ${silent.slice(0, 5).join(", ")}${silent.length > 5 ? " and " + (silent.length - 5) + " more" : ""}</span>`}`;
 }

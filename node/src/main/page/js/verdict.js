@@ -59,23 +59,23 @@ function levelOf(status, firing, lines) {
 }
 
 function titleOf(level, status, firing, named) {
-  if (status.self.isolated) return "This node hears nobody";
-  if (!status.raft.quorum && status.raft.voters > 0) return "No quorum: nothing can be decided";
+  if (status.self.isolated) return "This node is isolated";
+  if (!status.raft.quorum && status.raft.voters > 0) return "No quorum: changes are blocked";
   const common = named.found.find((one) => one.links.length > 1 && firing.every((alert) => one.links.some((link) => isAbout(alert, link))));
   if (firing.length > 1 && common) return count(firing.length, "alert") + " firing: " + common.text.split(": ")[0];
   if (firing.length) return count(firing.length, "alert") + " firing: " + subjects(firing);
-  if (level === "ok") return "All is well";
+  if (level === "ok") return "Mesh is healthy";
   if (level === "unknown") return "Not everything is measured yet";
   const [first] = named.found;
-  if (!first) return "Something needs a look";
+  if (!first) return "Attention needed";
   const links = count(named.found.reduce((sum, one) => sum + one.links.length, named.more), "link");
   const state = named.found.some((one) => one.level === "bad") ? " down or degraded" : " degraded";
   return links + state + (named.found.length === 1 && first.zones ? " between " + first.zones.replace(" ↔ ", " and ") : "");
 }
 
 const SHORT = {
-  node_unreachable: "unreachable", node_stopped: "stopped", node_impaired: "is itself late", node_storage: "cannot keep its data",
-  shared_down: "cut", shared_loss: "loses packets", shared_rtt: "slow", mtu_black_hole: "large packets vanish", class_lost: "a class is lost", class_remarked: "a class is remarked", link_down: "down", link_loss: "loses packets",
+  node_unreachable: "unreachable", node_stopped: "stopped", node_impaired: "is overloaded", node_storage: "cannot store data",
+  shared_down: "cut", shared_loss: "loses packets", shared_rtt: "slow", mtu_black_hole: "large packets are dropped", class_lost: "a class is lost", class_remarked: "a class is remarked", link_down: "down", link_loss: "loses packets",
   link_rtt: "slow", latency_change: "slow", target_latency: "slow", partition: "partition", no_quorum: "no quorum", alone: "alone",
 };
 

@@ -108,7 +108,7 @@ public final class AlertLoop implements AutoCloseable {
                         TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException closing) {
-            LOG.debug("what waits to be sent is sent after the next start");
+            LOG.debug("Queued notifications will be sent after the next start");
         } catch (RuntimeException | Error bug) {
             tally.count("sends_failed");
             LOG.error("Failed to process the notification outbox; retrying in 1 s", bug);
@@ -144,7 +144,7 @@ public final class AlertLoop implements AutoCloseable {
                     if (failed != null) {
                         // The evaluator proposes again what was not applied.
                         tally.count("proposals_failed");
-                        LOG.debug("a decision was not applied yet", failed);
+                        LOG.debug("An alert decision has not been applied yet", failed);
                     } else {
                         sendSoon();
                     }

@@ -61,7 +61,7 @@ public final class CallFailure extends RuntimeException {
         return new CallFailure(
                 Kind.NOT_FOUND,
                 "no member is called '" + clipped(name) + "'",
-                "`gossamer members` lists names and ids; an id may be shortened while only one member has that beginning");
+                "`gossamer members` lists names and ids; a unique id prefix is accepted");
     }
 
     public Kind kind() {
@@ -101,7 +101,7 @@ public final class CallFailure extends RuntimeException {
         }
         if (cause instanceof TimeoutException) {
             return new CallFailure(
-                    Kind.TIMEOUT, "no answer in time", "try again; `gossamer status` says what is wrong", cause);
+                    Kind.TIMEOUT, "no answer in time", "try again; `gossamer status` lists problems", cause);
         }
         Status status = statusOf(cause);
         if (status != null) {
@@ -149,7 +149,7 @@ public final class CallFailure extends RuntimeException {
                 return "the TLS handshake failed: " + worded(why);
             }
             boolean refused = why instanceof java.net.ConnectException;
-            return refused ? "nobody listens at its gRPC port, or it cannot be reached" : "the connection to it broke";
+            return refused ? "its gRPC port is closed or unreachable" : "the connection to it broke";
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return "it runs an older version that does not support this request";

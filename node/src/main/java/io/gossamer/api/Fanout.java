@@ -191,7 +191,7 @@ public final class Fanout {
         return new CallFailure(
                 failure.kind(),
                 peer.getName() + " was asked: " + reason(failure),
-                "`gossamer members` says whether it is alive",
+                "`gossamer members` shows whether it is alive",
                 failure);
     }
 

@@ -34,7 +34,7 @@ public final class LocalAccessPolicy implements AccessPolicy {
         if (!isThisHost(caller, called) && !allowRemoteChanges.getAsBoolean()) {
             throw new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
-                    "changing calls are taken from this node's own host only, and this one came from " + worded(caller),
+                    "changes are accepted from this node's own host only; this request came from " + worded(caller),
                     "run it on that host, or set api.allow_remote_changes: true in its configuration");
         }
     }

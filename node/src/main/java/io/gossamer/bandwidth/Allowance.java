@@ -41,7 +41,7 @@ public final class Allowance {
     /** Why not now, in a sentence; empty: it has begun, and {@link #end} is owed. */
     public synchronized String beginCapacity(NodeId peer, long nowNanos) {
         if (busy) {
-            return "this node measures already: one at a time";
+            return "a measurement is already running on this node: one at a time";
         }
         Peer known = peer(peer, nowNanos);
         long leftNanos = known.capacityNanos + capacityPauseNanos - nowNanos;
@@ -57,13 +57,13 @@ public final class Allowance {
     /** As {@link #beginCapacity}. */
     public synchronized String beginThroughput(NodeId peer, long nanos, long nowNanos) {
         if (busy) {
-            return "this node measures already: one at a time";
+            return "a measurement is already running on this node: one at a time";
         }
         Peer known = peer(peer, nowNanos);
         long used = known.throughputs.stream().mapToLong(Used::nanos).sum();
         if (used + nanos > THROUGHPUT_NANOS_A_DAY_MAX) {
-            return "throughput tests had this link for " + seconds(used)
-                    + " in the last day, and may have it for 864 s (1 %) in all";
+            return "throughput tests used this link for " + seconds(used)
+                    + " in the last day; the limit is 864 s (1 %)";
         }
         known.throughputs.addLast(new Used(nowNanos, nanos));
         busy = true;

@@ -65,13 +65,13 @@ public final class CapacityEstimate {
             return refused(
                     String.format(
                             Locale.ROOT,
-                            "%d of %d packets were lost: the path drops trains, and what is left says nothing",
+                            "%d of %d packets were lost: the path drops trains, so capacity cannot be estimated",
                             sent - received,
                             sent),
                     sorted);
         }
         if (sorted.length < TRAINS_MIN) {
-            return refused("only " + sorted.length + " trains arrived whole enough, fewer than " + TRAINS_MIN, sorted);
+            return refused("only " + sorted.length + " trains were usable, fewer than " + TRAINS_MIN, sorted);
         }
         if (isUnresolved()) {
             return result(OptionalDouble.of(quantile(sorted, 0.25)), true, "", sorted);

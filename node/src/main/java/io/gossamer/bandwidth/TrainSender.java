@@ -70,8 +70,8 @@ public final class TrainSender implements AutoCloseable {
             }
         }
         if (next == 0) {
-            throw new IOException("this host's own kernel lets none of them out (" + socket.refusal()
-                    + "): is there a firewall for what it sends?");
+            throw new IOException(
+                    "the local kernel blocked all packets (" + socket.refusal() + "): check the outbound firewall");
         }
     }
 

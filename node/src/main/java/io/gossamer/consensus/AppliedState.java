@@ -127,7 +127,7 @@ public final class AppliedState {
         } catch (RuntimeException broken) {
             // The same on every node, so nobody diverges; an Error is not caught: it may be this node's alone.
             tally.count("commands_failed");
-            LOG.error("command {} was skipped: the state refused it", at, broken);
+            LOG.error("Skipped command {}: rejected by the state machine", at, broken);
         }
         recent.addLast(new Applied(at, ByteString.copyFrom(command)));
         recentBytes += command.length;

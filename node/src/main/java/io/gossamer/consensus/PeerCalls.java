@@ -105,7 +105,7 @@ public final class PeerCalls {
 
         @Override
         public void onCompleted() {
-            result.completeExceptionally(new IOException("closed without a word"));
+            result.completeExceptionally(new IOException("closed without a reply"));
         }
     }
 

@@ -88,7 +88,7 @@ public final class Daemon {
             awaitQuietly();
             return;
         }
-        LOG.info("stopping: the others are told and expect this node back");
+        LOG.info("stopping: notifying peers of a temporary shutdown");
         membership.node().change((machine, now) -> machine.stop(now));
         await("leadership is handed over", consensus.handOver("stopping", node -> true), HAND_OVER_SECONDS);
         pause();
@@ -106,7 +106,7 @@ public final class Daemon {
                     // First the word: the leader drops a voter only once gossip says that it left.
                     membership.node().change((machine, now) -> machine.leave(now));
                     await("its vote is given up", consensus.resign(), RESIGN_SECONDS);
-                    await("its part of the log is put aside", consensus.leaveGroup(), RESIGN_SECONDS);
+                    await("its Raft log is archived", consensus.leaveGroup(), RESIGN_SECONDS);
                     pause();
                     membership.forgetMesh();
                     close();
@@ -115,7 +115,7 @@ public final class Daemon {
         leaving.start();
         return CompletableFuture.completedFuture(
                 Replies.changed(
-                        "this node leaves for good; its history stays in its data directory, and `gossamer agent --join` brings it back as a new member"));
+                        "this node is leaving permanently; its history stays in its data directory, and `gossamer agent --join` adds it again as a new member"));
     }
 
     /** Reads the configuration again and uses what can be changed at run time. */

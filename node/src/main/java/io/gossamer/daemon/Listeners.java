@@ -52,7 +52,7 @@ final class Listeners {
             return OwnAddress.find(network.advertise(), network.bind(), network.join());
         } catch (IOException unknown) {
             throw new StartupException(
-                    "cannot tell which address others should use: " + unknown.getMessage() + "; set network.advertise",
+                    "cannot determine the address to advertise: " + unknown.getMessage() + "; set network.advertise",
                     unknown);
         }
     }

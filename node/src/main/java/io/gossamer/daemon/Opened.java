@@ -21,7 +21,7 @@ final class Opened implements AutoCloseable {
             try {
                 parts.pop().close();
             } catch (Exception failed) {
-                LOG.warn("a part did not close cleanly: {}", failed.toString());
+                LOG.warn("A component did not close cleanly: {}", failed.toString());
             }
         }
     }

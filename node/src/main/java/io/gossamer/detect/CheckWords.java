@@ -112,7 +112,7 @@ public final class CheckWords {
         SERVES("its daemon answers over TCP but not over UDP: UDP is blocked"),
         REFUSES_AND_ECHOES("its host answers ICMP but its API port refuses: the daemon is gone, not the host"),
         REFUSES("its host answers but its API port refuses: the daemon is gone, not the host"),
-        HANGS("its host accepts connections but the daemon says nothing: it hangs or is stopped"),
+        HANGS("its host accepts connections but the daemon does not respond: it hangs or is stopped"),
         CONNECTS("TCP connects but UDP is not answered: UDP is blocked, or the daemon hangs"),
         ECHOES("its host answers ICMP, but neither TCP nor UDP: the host is up, its ports are blocked or it hangs"),
         NOTHING("nothing answers, neither TCP nor ICMP: host or network"),

@@ -36,11 +36,11 @@ public record Pair(NodeId low, NodeId high) implements Comparable<Pair> {
         /** That nothing gets through, as a sentence without its end. */
         public String words(String low, String high) {
             return switch (this) {
-                case FORWARD -> "nothing gets from %s to %s; the way back works".formatted(low, high);
-                case REVERSE -> "nothing gets from %s to %s; the way back works".formatted(high, low);
-                case BOTH -> "nothing gets through between %s and %s, either way".formatted(low, high);
+                case FORWARD -> "no packets get from %s to %s; the reverse direction works".formatted(low, high);
+                case REVERSE -> "no packets get from %s to %s; the reverse direction works".formatted(high, low);
+                case BOTH -> "no connectivity between %s and %s in either direction".formatted(low, high);
                 case UNKNOWN ->
-                    "no probe between %s and %s is answered; which way it is cut is not known".formatted(low, high);
+                    "no probe between %s and %s is answered; the failing direction is unknown".formatted(low, high);
             };
         }
 

@@ -67,7 +67,7 @@ public record NodeEnvironment(
             BootEpoch.raise(directory, risen);
         } catch (DataDirectoryException refused) {
             LOG.warn(
-                    "the epoch could not be stored; after a restart others may not hear this node for a while: {}",
+                    "Failed to store the boot epoch; peers may ignore this node for a while after a restart: {}",
                     refused.getMessage());
         }
     }

@@ -258,8 +258,8 @@ public final class DatagramTransport {
         } else if (opened instanceof Opened.BadSeal) {
             if (tally.value("datagrams_dropped", "bad_seal") == 0) {
                 LOG.warn(
-                        "gossip from {} does not fit this node's network.secret: it must be the same on every node, or on none."
-                                + " Said once; the metric gossip_datagrams_dropped counts",
+                        "gossip from {} does not match this node's network.secret: it must be the same on every node, or unset on all."
+                                + " Logged once; see the metric gossip_datagrams_dropped",
                         source);
             }
             tally.count("datagrams_dropped", "bad_seal");

@@ -62,7 +62,7 @@ public final class HistoryService {
             return historyOfTarget(request);
         }
         if (request.getFrom().isEmpty() || request.getTo().isEmpty()) {
-            throw CallFailure.invalid("a history is of one link", "give both `from` and `to`");
+            throw CallFailure.invalid("a history query requires one link", "give both `from` and `to`");
         }
         return resolve(request.getFrom())
                 .thenCompose(from -> resolve(request.getTo()).thenCompose(to -> historyOfLink(from, to, request)));
@@ -99,7 +99,8 @@ public final class HistoryService {
 
     private CompletableFuture<HistoryReply> historyOfTarget(HistoryRequest request) {
         if (!request.getTo().isEmpty()) {
-            throw CallFailure.invalid("a history is of one thing", "give `to` or `target`, not both");
+            throw CallFailure.invalid(
+                    "a history query takes either a link or a target", "give `to` or `target`, not both");
         }
         checkRange(request);
         NodeRef from =

@@ -121,7 +121,8 @@ public final class LocalPastMatrix {
         long at = com.google.protobuf.util.Timestamps.toMillis(request.getAtTime());
         long now = clock.wallMillis() + Math.max(0, namesAheadMillis.getAsLong());
         if (at > now) {
-            throw new IllegalArgumentException("at_time is not over yet; without it the matrix is that of now");
+            throw new IllegalArgumentException(
+                    "at_time is in an unfinished window or the future; omit it for the current matrix");
         }
         if (now - at > DAYS_MAX * DAY_MILLIS) {
             throw new IllegalArgumentException("at_time is too long ago: at most " + DAYS_MAX + " days");

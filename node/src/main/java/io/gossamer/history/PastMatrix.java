@@ -47,7 +47,7 @@ final class PastMatrix {
             tally.count("past_gathers_refused");
             throw new CallFailure(
                     CallFailure.Kind.BUSY,
-                    "this node gathers " + GATHERS_MAX + " matrices of the past already",
+                    "this node is already running " + GATHERS_MAX + " historical matrix queries",
                     "try again in a few seconds, or ask another node");
         }
         tally.count("past_gathers");
@@ -85,7 +85,7 @@ final class PastMatrix {
     private static void merge(
             MatrixReply.Builder reply, Map<String, Integer> indexes, NodeRef peer, MatrixReply answer) {
         if (!answer.getAt().equals(reply.getAt())) {
-            throw new IllegalStateException("its version keeps no matrix of the past, or its clock differs");
+            throw new IllegalStateException("its version does not support historical matrices, or its clock differs");
         }
         for (MatrixCell cell : answer.getCellsList()) {
             Integer from = indexes.get(idAt(answer, cell.getFrom()));

@@ -136,6 +136,6 @@ public final class HttpRoutes {
 
     static HttpReply notFound(String path) {
         String shown = path.length() > 100 ? path.substring(0, 100) + "…" : path;
-        return HttpReply.error(404, "nothing is at " + shown, "GET " + JsonApi.PREFIX + " lists what there is");
+        return HttpReply.error(404, "nothing is at " + shown, "GET " + JsonApi.PREFIX + " lists the routes");
     }
 }

@@ -51,7 +51,7 @@ public final class StaticRoutes {
             return new HttpReply(200, asset.contentType(), packed, headers);
         } catch (IOException unreadable) {
             LOG.warn("{} cannot be read", call.path(), unreadable);
-            return HttpReply.error(500, "this file of the page cannot be read", "restart the daemon if it was updated");
+            return HttpReply.error(500, "this web UI file cannot be read", "restart the daemon if it was updated");
         }
     }
 
@@ -63,9 +63,9 @@ public final class StaticRoutes {
         return """
                 This is a Gossamer node.
 
-                GET /api/v1          what can be asked, as JSON
-                GET /api/v1/status   how this node and the mesh are
-                GET /api/v1/events   what happens, as Server-Sent Events
+                GET /api/v1          list of routes, as JSON
+                GET /api/v1/status   node and mesh health
+                GET /api/v1/events   events, as Server-Sent Events
                 GET /metrics         Prometheus
                 GET /livez, /readyz  for a supervisor
 

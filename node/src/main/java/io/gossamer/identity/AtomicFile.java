@@ -111,7 +111,7 @@ public final class AtomicFile {
             return "the file system is read-only: remount it, or set node.data_dir";
         }
         if (lower.contains("not a directory")) {
-            return "a file stands where a directory should be";
+            return "expected a directory but found a file";
         }
         return reason;
     }

@@ -33,17 +33,17 @@ final class HostSeries {
         of(
                 registry,
                 "gossamer_host_softnet_dropped",
-                "Packets that a processor's queue had no room for.",
+                "Packets dropped because a CPU backlog queue was full.",
                 NetworkCounters::softnetDropped);
         of(
                 registry,
                 "gossamer_host_softnet_squeezed",
-                "Times that a processor had to stop with packets left.",
+                "Times a CPU exhausted its softirq budget with packets pending.",
                 NetworkCounters::softnetSqueezed);
         of(
                 registry,
                 "gossamer_host_udp_receive_buffer_errors",
-                "Datagrams that no socket of this host had room for.",
+                "Datagrams dropped because a socket receive buffer was full.",
                 NetworkCounters::udpReceiveBufferErrors);
     }
 

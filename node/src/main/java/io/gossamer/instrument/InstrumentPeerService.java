@@ -78,7 +78,7 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
     GrantReply grant(MeasureOrder order) {
         if (!with.raft().get().getSummary().getRole().equals("leader")) {
             throw new CallFailure(
-                    CallFailure.Kind.CONFLICT, "this node does not lead", "ask again: the leader changed");
+                    CallFailure.Kind.CONFLICT, "this node is not the leader", "ask again: the leader changed");
         }
         double seconds = order.getSeconds();
         if (!(seconds > 0) || seconds > ThroughputRun.SECONDS_MAX) {

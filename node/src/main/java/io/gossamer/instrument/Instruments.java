@@ -103,7 +103,7 @@ public record Instruments(
     Ends ends(String from, String to) {
         if (to.isEmpty()) {
             throw CallFailure.invalid(
-                    "a measurement is of one link", "give `to`, and `from` unless it is the node asked");
+                    "a measurement requires one link", "give `to`, and `from` unless it is the node asked");
         }
         Ends ends = new Ends(resolve(from), resolve(to));
         if (ends.fromId().equals(ends.toId())) {

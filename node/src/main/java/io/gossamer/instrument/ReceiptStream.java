@@ -58,7 +58,7 @@ final class ReceiptStream implements AutoCloseable {
                 .map(Receipt::getListening)
                 .filter(listening -> listening.getToken().size() == io.gossamer.bandwidth.Train.TOKEN_BYTES)
                 .orElseThrow(() -> new CallFailure(
-                        CallFailure.Kind.UNAVAILABLE, "the receiving node did not say where to send to", ""));
+                        CallFailure.Kind.UNAVAILABLE, "the receiving node did not report its port", ""));
     }
 
     /** The next one; empty where none came in time or the receiver has ended. */

@@ -83,7 +83,7 @@ final class RttWatch {
         if (!running || now.isEmpty() || rest.isEmpty() || now.getAsDouble() - rest.getAsDouble() <= RISE_SECONDS_MAX) {
             return "";
         }
-        return "the link's RTT p95 rose by more than 50 ms: others would feel it";
+        return "the link's RTT p95 rose by more than 50 ms, which would affect other traffic";
     }
 
     private static OptionalDouble p95(Deque<Double> values) {

@@ -69,7 +69,7 @@ final class ThroughputRun {
             return BandwidthWords.throughput(new LatestResults.Timed<>(result, nowNanos), nowNanos);
         } catch (IOException failed) {
             throw new CallFailure(
-                    CallFailure.Kind.UNAVAILABLE, "the test broke off: " + failed.getMessage(), "", failed);
+                    CallFailure.Kind.UNAVAILABLE, "the test was interrupted: " + failed.getMessage(), "", failed);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new CallFailure(CallFailure.Kind.UNAVAILABLE, "this node is stopping", "");
@@ -103,7 +103,7 @@ final class ThroughputRun {
         if (!raft.getSummary().hasLeader()) {
             throw new CallFailure(
                     CallFailure.Kind.UNAVAILABLE,
-                    "no leader is known, and it is the leader who lets one test run at a time",
+                    "no leader is known, and throughput tests need the leader's permission",
                     "`gossamer raft` shows leader and quorum");
         }
         NodeRef leader = raft.getSummary().getLeader();
@@ -172,7 +172,7 @@ final class ThroughputRun {
             throw new CallFailure(
                     CallFailure.Kind.UNAVAILABLE,
                     "too few probes are answered to see whether the test harms the path",
-                    "`gossamer probe` shows what becomes of them");
+                    "`gossamer probe` shows the probe results");
         }
     }
 
@@ -188,7 +188,7 @@ final class ThroughputRun {
         while (true) {
             Optional<Receipt> receipt = receipts.next(RECEIPT_NANOS);
             if (receipt.isEmpty()) {
-                throw new IOException("the receiving node did not say what it got");
+                throw new IOException("the receiving node did not report a result");
             }
             if (receipt.get().hasBulk() && receipt.get().getBulk().getLast()) {
                 return receipt.get().getBulk();

@@ -201,7 +201,7 @@ public final class LinkPicture {
         }
         if (best.tier() != Tier.TIER_RAW && view.isolatedSinceNanos().isPresent()) {
             double since = (now - view.isolatedSinceNanos().get()) / 1e9;
-            return best.unknownFor(since, "this node hears nobody");
+            return best.unknownFor(since, "this node is isolated");
         }
         Optional<Member> to = view.member(best.link().to());
         if (best.state() == LinkState.DOWN || to.isEmpty()) {

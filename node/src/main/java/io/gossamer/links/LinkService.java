@@ -161,7 +161,7 @@ public final class LinkService {
             return pastMatrix.apply(request);
         }
         if (request.hasStepSeconds()) {
-            throw CallFailure.invalid("step_seconds is for a time that is over", "give at_time too");
+            throw CallFailure.invalid("step_seconds applies only to a past time", "give at_time too");
         }
         MatrixReply local = LinkAnswers.matrix(members.view(), known::forEach, clock);
         List<NodeRef> voters = request.getLocalOnly() ? List.of() : votersToAsk.get();
@@ -182,7 +182,7 @@ public final class LinkService {
         double within = request.getWithinSeconds();
         if (!(within >= 0 && within <= NEAR_SECONDS_MAX)) {
             throw CallFailure.invalid(
-                    "within_seconds is " + within, "a round trip of 0 (however far) to " + NEAR_SECONDS_MAX + " s");
+                    "within_seconds is " + within, "a round trip of 0 (no limit) to " + NEAR_SECONDS_MAX + " s");
         }
         if (request.getLimit() < 0 || request.getLimit() > NEAR_NODES_MAX) {
             throw CallFailure.invalid(

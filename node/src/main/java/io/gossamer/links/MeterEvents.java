@@ -60,7 +60,7 @@ public final class MeterEvents implements LinkMeterListener {
                 health.isImpaired() ? "self.impaired" : "self.well",
                 MemberMapper.ref(now, now.self()).getName(),
                 health.isImpaired()
-                        ? health.words() + ": what it measures meanwhile is no evidence against the network"
+                        ? health.words() + ": its measurements are not used as network evidence until it recovers"
                         : "its last window was measured in time");
     }
 

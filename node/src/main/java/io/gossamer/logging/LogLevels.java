@@ -27,7 +27,7 @@ public final class LogLevels {
     public static synchronized void set(String logger, String level) {
         Level parsed = Level.toLevel(level, null);
         if (parsed == null) {
-            throw new IllegalArgumentException("'" + level + "' is no level: ERROR, WARN, INFO, DEBUG or TRACE");
+            throw new IllegalArgumentException("'" + level + "' is not a log level: ERROR, WARN, INFO, DEBUG or TRACE");
         }
         String name = logger.isEmpty() ? Logger.ROOT_LOGGER_NAME : logger;
         if (LoggerFactory.getLogger(name) instanceof Logger found) {

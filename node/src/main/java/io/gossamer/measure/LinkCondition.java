@@ -277,7 +277,7 @@ public final class LinkCondition {
             return Optional.empty();
         }
         return isAnsweringAgain()
-                ? change(nowNanos, LinkState.UP, "loss and RTT are as usual again")
+                ? change(nowNanos, LinkState.UP, "loss and RTT are back to normal")
                 : Optional.empty();
     }
 

@@ -67,7 +67,7 @@ public final class SelfJudge {
             impairments.add(late(collectionMillis));
         }
         if (repliesDropped > 0) {
-            impairments.add("the kernel had no room for " + repliesDropped + " packets of its probes");
+            impairments.add("the kernel dropped " + repliesDropped + " probe packets (buffer full)");
         }
         if (skipped * 100 >= (sent + skipped) * SKIPPED_PERCENT_MIN && skipped > 0) {
             impairments.add(skipped + " of its " + (sent + skipped) + " probes were not sent in time");

@@ -66,12 +66,12 @@ final class AddressKeeper {
                         "node.moved",
                         own.get().name(),
                         isLocal
-                                ? "has a network now: its address is " + found
+                                ? "network is available: its address is " + found
                                 : "its address " + own.get().host() + " is gone; it is " + found + " now");
                 publish.accept(own.atHost(found));
             }
         } catch (IOException noAddress) {
-            LOG.debug("own addresses cannot be read", noAddress);
+            LOG.debug("Failed to read local addresses", noAddress);
             sayNoAddress(own, isLocal);
         }
     }
@@ -82,7 +82,7 @@ final class AddressKeeper {
             events.add(
                     "node.no_address",
                     own.get().name(),
-                    "its address " + own.get().host() + " is gone and this host has no other; looking for one");
+                    "its address " + own.get().host() + " is gone and this host has no other; waiting for one");
         }
     }
 }

@@ -50,7 +50,7 @@ public final class FlightRecorder {
         if (fault instanceof FlightOutgrownException) {
             LOG.info("the flight recorder has stopped: {} (debug.flight_recorder)", fault.getMessage());
         } else {
-            LOG.error("the flight recorder has stopped; the node goes on", fault);
+            LOG.error("the flight recorder has stopped; the node keeps running", fault);
         }
     }
 
@@ -60,8 +60,8 @@ public final class FlightRecorder {
     }
 
     private DebugDumpReply write(Optional<FlightRecord> record) {
-        return write(record.orElseThrow(() -> new IllegalStateException("the flight recorder keeps nothing:"
-                + " debug.flight_recorder is 0B, or the log says why it stopped")));
+        return write(record.orElseThrow(() -> new IllegalStateException(
+                "the flight recorder has no data:" + " debug.flight_recorder is 0B, or it stopped (see the log)")));
     }
 
     /** Throws IllegalStateException with a sentence when the disk does not take it. */

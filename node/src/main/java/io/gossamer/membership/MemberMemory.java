@@ -93,7 +93,7 @@ public final class MemberMemory {
                 known.map(kept -> missing(kept, view, departed)).orElse(List.of());
         if (!missing.isEmpty()) {
             LOG.warn(
-                    "not back since all were restarted: {}",
+                    "Members missing since the mesh restarted: {}",
                     missing.stream().map(MemberRecord::name).toList());
             membership.change((machine, now) -> machine.remember(now, missing));
         }
@@ -166,7 +166,7 @@ public final class MemberMemory {
             Thread.currentThread().interrupt();
             throw new DataDirectoryException("this node is stopping", stopping); // and keeps what it has
         } catch (ExecutionException | TimeoutException busy) {
-            throw new DataDirectoryException("the membership did not say who is there", busy);
+            throw new DataDirectoryException("Failed to read the member list", busy);
         }
     }
 

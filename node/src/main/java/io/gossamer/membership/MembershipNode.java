@@ -112,7 +112,7 @@ public final class MembershipNode {
         ClusterKey cluster =
                 ClusterKey.of(config.network().cluster(), config.network().secret());
         if (!cluster.isSecret()) {
-            LOG.info("network.secret is not set: gossip is open, and checked for damage only");
+            LOG.info("network.secret is not set: gossip is checksummed but not encrypted or authenticated");
         }
         SwimConfig periodsAndLimits = SwimConfig.of(
                 periods.probePeriod(),

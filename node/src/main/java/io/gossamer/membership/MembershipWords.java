@@ -27,7 +27,7 @@ public final class MembershipWords {
         } else if (event instanceof MembershipEvent.Suspected suspected) {
             return member("suspect", suspected.member(), "does not answer " + name(suspected.accuser(), view), view);
         } else if (event instanceof MembershipEvent.Refuted refuted) {
-            return member("refuted", refuted.member(), "was suspected and says that it lives", view);
+            return member("refuted", refuted.member(), "refuted a suspicion", view);
         } else if (event instanceof MembershipEvent.Unreachable unreachable) {
             return member(
                     "unreachable",
@@ -38,10 +38,10 @@ public final class MembershipWords {
             return member(
                     "dead",
                     died.member(),
-                    "has been unreachable for so long that it is given up: its links are not probed until it is back",
+                    "was declared dead after being unreachable too long: its links are not probed until it returns",
                     view);
         } else if (event instanceof MembershipEvent.Stopped stopped) {
-            return member("stopped", stopped.member(), "stopped and means to come back", view);
+            return member("stopped", stopped.member(), "stopped and is expected to return", view);
         } else if (event instanceof MembershipEvent.Left left) {
             return member("left", left.member(), "left for good", view);
         } else if (event instanceof MembershipEvent.Returned returned) {
@@ -52,7 +52,7 @@ public final class MembershipWords {
             return member(
                     "forgotten",
                     forgotten.member(),
-                    "was forgotten at the word of " + name(forgotten.by(), view),
+                    "was forgotten at the request of " + name(forgotten.by(), view),
                     view);
         }
         return changes(event, view);
@@ -78,13 +78,12 @@ public final class MembershipWords {
                             + ": a copied data directory? Stop the copy and run `gossamer identity reset` on it",
                     view);
         } else if (event instanceof MembershipEvent.DoubleEnded ended) {
-            return member(
-                    "identity_clash_ended", ended.member(), "is heard from one process only, as it should be", view);
+            return member("identity_clash_ended", ended.member(), "is no longer used by more than one process", view);
         } else if (event instanceof MembershipEvent.NameConflict conflict) {
             return new Words(
                     "member.name_conflict",
                     conflict.name(),
-                    "two living nodes have this name (" + conflict.member().shortText() + " and "
+                    "two live nodes have this name (" + conflict.member().shortText() + " and "
                             + conflict.other().shortText() + "): give one another node.name");
         }
         return own(event, view);
@@ -101,21 +100,18 @@ public final class MembershipWords {
                             + clash.other().map(other -> " at " + other).orElse("")
                             + ": a copied data directory? Stop the copy and run `gossamer identity reset` on it");
         } else if (event instanceof MembershipEvent.IdentityClashEnded) {
-            return new Words(
-                    "node.identity_clash_ended",
-                    self,
-                    "nothing more is heard of another process under this node's own identity");
+            return new Words("node.identity_clash_ended", self, "no other process uses this node's identity any more");
         } else if (event instanceof MembershipEvent.MeshAdopted adopted) {
             return new Words(
                     "node.mesh_adopted",
                     self,
                     "now belongs to mesh " + adopted.mesh().shortText()
                             + adopted.old()
-                                    .map(old -> "; its mesh of one, " + old.shortText() + ", is given up")
+                                    .map(old -> "; its single-node mesh, " + old.shortText() + ", is discarded")
                                     .orElse(""));
         } else if (event instanceof MembershipEvent.SoloEnded ended) {
             return new Words(
-                    "node.solo_ended", self, "is alone no longer: " + name(ended.firstOther(), view) + " joined");
+                    "node.solo_ended", self, "is no longer alone: " + name(ended.firstOther(), view) + " joined");
         } else if (event instanceof MembershipEvent.MeshRefused refused) {
             return new Words(
                     "node.mesh_refused",
@@ -130,22 +126,19 @@ public final class MembershipWords {
                             ? "refuses this node: it is of another cluster or version (compare network.cluster, and `gossamer version` on both hosts)"
                             : "is of another cluster or version and is refused (compare network.cluster, and `gossamer version` on both hosts)");
         } else if (event instanceof MembershipEvent.Isolated) {
-            return new Words(
-                    "node.isolated", self, "hears nobody: the others are gone or this node is cut off, it cannot tell");
+            return new Words("node.isolated", self, "is isolated: either all peers are down or this node is cut off");
         } else if (event instanceof MembershipEvent.IsolationEnded) {
-            return new Words("node.isolation_ended", self, "hears others again");
+            return new Words("node.isolation_ended", self, "is no longer isolated");
         } else if (event instanceof MembershipEvent.Frozen frozen) {
             return new Words(
-                    "node.frozen",
-                    self,
-                    frozen.suspects() + " members turned suspect at once: nobody is removed for a while");
+                    "node.frozen", self, frozen.suspects() + " members became suspect at once: removals are paused");
         } else if (event instanceof MembershipEvent.Thawed) {
             return new Words("node.thawed", self, "removals are allowed again");
         } else if (event instanceof MembershipEvent.SelfChanged changed) {
             return new Words(
                     "node.record",
                     self,
-                    "says of itself: incarnation "
+                    "announced incarnation "
                             + Long.toUnsignedString(changed.record().incarnation()));
         }
         return new Words("member.event", self, event.toString());

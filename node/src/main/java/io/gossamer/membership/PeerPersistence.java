@@ -53,7 +53,7 @@ final class PeerPersistence {
         try {
             memory.tend();
         } catch (DataDirectoryException full) {
-            LOG.debug("members could not be remembered: {}", full.getMessage());
+            LOG.debug("Failed to save members: {}", full.getMessage());
         }
         if (view.version() == rememberedVersion) {
             return;
@@ -72,7 +72,7 @@ final class PeerPersistence {
             }
         } catch (DataDirectoryException full) {
             rememberedVersion = -1;
-            LOG.debug("peers could not be remembered: {}", full.getMessage());
+            LOG.debug("Failed to save peers: {}", full.getMessage());
         }
     }
 
@@ -82,7 +82,7 @@ final class PeerPersistence {
             context.environment().membersFile().write(KnownMembers.getDefaultInstance());
             context.environment().meshFile().remove();
         } catch (DataDirectoryException unwritable) {
-            LOG.warn("the mesh that was left could not be forgotten: {}", unwritable.getMessage());
+            LOG.warn("Failed to clear the state of the previous mesh: {}", unwritable.getMessage());
         }
     }
 }

@@ -95,7 +95,7 @@ public final class ProtocolLoop {
             work.run(clock.monotonicNanos());
         } catch (RuntimeException | Error bug) {
             tally.count("failed");
-            LOG.error("work on the protocol thread failed; the loop goes on", bug);
+            LOG.error("A task on the protocol thread failed; continuing", bug);
         }
     }
 

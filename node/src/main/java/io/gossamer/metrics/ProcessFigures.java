@@ -24,7 +24,7 @@ final class ProcessFigures {
                 .register(registry);
         Gauge.builder("gossamer_jvm_heap_max_bytes", memory, m -> m.getHeapMemoryUsage()
                         .getMax())
-                .description("What the heap may grow to.")
+                .description("Maximum heap size.")
                 .register(registry);
         Gauge.builder("gossamer_jvm_nonheap_used_bytes", memory, m -> m.getNonHeapMemoryUsage()
                         .getUsed())
@@ -47,7 +47,7 @@ final class ProcessFigures {
                     .description("Open file descriptors.")
                     .register(registry);
             Gauge.builder("gossamer_process_max_fds", unix, u -> u.getMaxFileDescriptorCount())
-                    .description("How many it may open.")
+                    .description("Maximum number of open file descriptors.")
                     .register(registry);
         }
     }

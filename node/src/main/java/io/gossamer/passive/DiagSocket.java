@@ -45,11 +45,11 @@ final class DiagSocket implements AutoCloseable {
     /** Throws IOException with a sentence where this host has no such thing. */
     static DiagSocket open() throws IOException {
         if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
-            throw new IOException("only Linux tells of its connections");
+            throw new IOException("connection statistics require Linux");
         }
         try {
             if (Native.POINTER_SIZE != 8) {
-                throw new IOException("the layouts are those of 64-bit Linux");
+                throw new IOException("requires 64-bit Linux");
             }
             int fd = LibC.socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
             if (fd < 0) {
@@ -69,7 +69,7 @@ final class DiagSocket implements AutoCloseable {
 
     void send(int length) throws IOException {
         if (LibC.sendto(fd, request.address(), length, 0, 0, 0) != length) {
-            throw new IOException("the kernel takes no sock_diag request: " + LibC.lastError());
+            throw new IOException("the kernel rejected the sock_diag request: " + LibC.lastError());
         }
     }
 
@@ -80,7 +80,7 @@ final class DiagSocket implements AutoCloseable {
     ByteBuffer receive() throws IOException {
         long length = Calls.recv(fd, chunk.address(), CHUNK_BYTES, MSG_DONTWAIT);
         if (length <= 0) {
-            throw new IOException("the kernel's answer about connections broke off: " + LibC.lastError());
+            throw new IOException("the kernel's connection list was interrupted: " + LibC.lastError());
         }
         return chunk.bytes().slice(0, (int) length).order(chunk.bytes().order());
     }

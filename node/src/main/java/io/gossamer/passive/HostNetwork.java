@@ -29,7 +29,7 @@ public final class HostNetwork {
     public NetworkCounters read() throws IOException {
         Path dev = proc.resolve("dev");
         if (!Files.isReadable(dev)) {
-            throw new IOException("there is no " + dev + ": only Linux counts so");
+            throw new IOException("there is no " + dev + ": these counters require Linux");
         }
         try {
             List<String> softnet = lines("softnet_stat");
@@ -39,7 +39,7 @@ public final class HostNetwork {
                     NetworkCounters.softnet(softnet, 2),
                     NetworkCounters.udp(lines("snmp"), "RcvbufErrors"));
         } catch (NumberFormatException strange) {
-            throw new IOException("the counters under " + proc + " are not as Linux writes them", strange);
+            throw new IOException("the counters under " + proc + " have an unexpected format", strange);
         }
     }
 

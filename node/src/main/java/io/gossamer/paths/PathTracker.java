@@ -222,7 +222,7 @@ public final class PathTracker {
     /** Empty: it begins, or is on already. */
     private String refusal(NodeId to, Optional<Member> member) {
         if (!isMember(member)) {
-            return "it is no member here";
+            return "it is not a known member";
         }
         if (tracing.isPresent()) {
             return tracing.get().equals(to) ? "" : "the path to " + nameOf(tracing.get()) + " is being traced";

@@ -225,7 +225,8 @@ public final class PeerCheckTracker implements PeerChecks.Listener, AutoCloseabl
                 .add(
                         "self.no_echo",
                         MemberMapper.ref(view, view.self()).getName(),
-                        "it may not send ICMP echoes, so it cannot tell a silent host from a silent daemon: " + why);
+                        "ICMP echo is not permitted, so a host failure cannot be distinguished from a daemon failure: "
+                                + why);
     }
 
     /** Adds what is known beside the probes: of this node's own links all, of others what they told of those that are bad. */

@@ -138,9 +138,7 @@ public final class LinkMeter implements AutoCloseable {
                 StampCheck.require(clock::wallNanos);
                 return new KernelLoop(clock, bind, config.dscp(), reflector, tally);
             } catch (NoKernelStampsException refused) {
-                LOG.warn(
-                        "no kernel receive stamps, so a busy host makes its round trips longer: {}",
-                        refused.getMessage());
+                LOG.warn("no kernel receive stamps, so host load inflates measured RTT: {}", refused.getMessage());
             }
         }
         return new NettyLoop(clock, bind, config.dscp(), reflector, tally);
@@ -206,7 +204,7 @@ public final class LinkMeter implements AutoCloseable {
             } catch (RuntimeException | Error broken) {
                 // one broken listener, or a class whose jar was replaced, must not end all measuring
                 if (tally.value("ticks_failed", "") == 0) {
-                    LOG.error("measuring goes on after an unexpected error", broken);
+                    LOG.error("Unexpected error while probing; continuing", broken);
                 }
                 tally.count("ticks_failed");
             }

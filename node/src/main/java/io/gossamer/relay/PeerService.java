@@ -180,7 +180,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
             // gossip may not have brought it yet: the sender keeps the batch and tries again
             tally.count("batches_refused", "not_a_member");
             throw new CallFailure(
-                    CallFailure.Kind.FORBIDDEN, delivery.origin().shortText() + " is no member here yet", "");
+                    CallFailure.Kind.FORBIDDEN, delivery.origin().shortText() + " is not a known member yet", "");
         }
         if (!SignedSummaries.isBy(delivery.origin(), batch, verifier)) {
             throw malformed("signature");
@@ -200,7 +200,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         if (carried.incrementAndGet() > CARRIED_AT_ONCE_MAX) {
             carried.decrementAndGet();
             tally.count("carry_refused", "too_many");
-            throw new CallFailure(CallFailure.Kind.BUSY, "too many batches are being carried", "");
+            throw new CallFailure(CallFailure.Kind.BUSY, "too many batches are being relayed", "");
         }
         NodeId voter = NodeId.of(batch.getRelayTo().toByteArray());
         push.acknowledged(voter, batch.toBuilder().setHops(1).build(), SummaryPush.DIRECT_MILLIS_MAX)

@@ -261,7 +261,7 @@ public final class SummaryShipper implements AutoCloseable {
             intake.accept(own, closedNanos, false);
         } catch (RuntimeException bug) {
             tally.count("own_intake_failed");
-            LOG.error("this node's own summaries were not taken", bug);
+            LOG.error("This node's own summaries were rejected", bug);
         }
     }
 

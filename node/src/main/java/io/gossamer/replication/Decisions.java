@@ -58,8 +58,8 @@ public final class Decisions {
                 .exceptionally(late -> {
                     throw new CallFailure(
                             CallFailure.Kind.UNAVAILABLE,
-                            "the voters have it, but this node has not heard yet whether it is in force",
-                            "look whether it is, and try again if not",
+                            "the change was submitted, but this node has not yet seen it applied",
+                            "check whether it took effect, and try again if not",
                             late);
                 });
     }
@@ -78,7 +78,7 @@ public final class Decisions {
             if (nanos > 0 && !view.drains().containsKey(node)) {
                 throw full(
                         view.drains().size() + " nodes are in maintenance",
-                        "`gossamer drain NODE --end` ends that of one");
+                        "`gossamer drain NODE --end` ends a node's maintenance");
             }
             return Replies.changed(
                     nanos == 0

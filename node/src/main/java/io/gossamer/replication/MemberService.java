@@ -126,13 +126,13 @@ final class MemberService {
                 : new CallFailure(
                         why.kind(),
                         target.getName() + " did not answer: " + why.getMessage(),
-                        "if it is gone for good: gossamer forget " + target.getName(),
+                        "if it is gone permanently: gossamer forget " + target.getName(),
                         why);
     }
 
     private static String named(String nameOrId) {
         if (nameOrId.isEmpty()) {
-            throw CallFailure.invalid("no node was named", "give a name, an id or the beginning of an id");
+            throw CallFailure.invalid("no node was named", "give a name, an id or an id prefix");
         }
         return nameOrId;
     }
@@ -189,13 +189,13 @@ final class MemberService {
         if (view.isolatedSinceNanos().isPresent() && !member.id().equals(view.self())) {
             return confirmed
                     ? Optional.empty()
-                    : Optional.of("this node hears nobody, so it cannot tell whether " + name
-                            + " is gone: ask another node, or see to this one's network first. If " + name
-                            + " is gone for good and nobody else is left: gossamer forget " + name + " --yes");
+                    : Optional.of("this node is isolated and cannot determine whether " + name
+                            + " is gone: ask another node, or fix this node's network first. If " + name
+                            + " is gone permanently and no other node is left: gossamer forget " + name + " --yes");
         }
         return Optional.of(
                 member.state() == MemberState.SUSPECT
-                        ? name + " is only suspected yet: try again in some seconds"
+                        ? name + " is only suspected so far: try again in a few seconds"
                         : name + " still answers: stop it or let it leave first (`gossamer leave` on it)");
     }
 }

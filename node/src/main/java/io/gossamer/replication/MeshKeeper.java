@@ -60,7 +60,7 @@ final class MeshKeeper implements MeshHooks {
     /** False: gossip has made this node belong to another mesh meanwhile; consensus hears of it and gives its group up. */
     private synchronized boolean keepFounded(NodeId meshId, boolean solo) {
         if (mesh.filter(known -> !known.id().equals(meshId)).isPresent()) {
-            LOG.info("mesh {}, founded a moment ago, is given up: this node belongs to another", meshId.shortText());
+            LOG.info("Discarding newly founded mesh {}: this node belongs to another", meshId.shortText());
             return false;
         }
         keep(meshId, solo);

@@ -26,7 +26,7 @@ final class RaftEvents {
         if (!raft.leader().equals(leader)) {
             leader = raft.leader();
             MembershipView view = membership.view();
-            String name = leader.map(id -> MemberMapper.ref(view, id).getName()).orElse("nobody");
+            String name = leader.map(id -> MemberMapper.ref(view, id).getName()).orElse("none");
             events.add("raft.leader", name, leader.isPresent() ? "leads in term " + raft.term() : "no leader is known");
         }
         voterChanges
@@ -34,7 +34,7 @@ final class RaftEvents {
                 .forEach((node, votes) -> events.add(
                         "raft.voter",
                         MemberMapper.ref(membership.view(), node).getName(),
-                        votes ? "is a voter now" : "is no voter any more"));
+                        votes ? "is a voter now" : "is no longer a voter"));
         if (!raft.problem().equals(raftProblem)) {
             raftProblem = raft.problem();
             if (!raftProblem.isEmpty()) {

@@ -49,7 +49,7 @@ final class RaftService {
     CompletableFuture<ChangeReply> raftRecover(RaftRecoverRequest request) {
         if (!request.getConfirmed()) {
             throw new IllegalArgumentException(
-                    "recovery makes a new group without the voters named gone: say so with --yes (confirmed)");
+                    "recovery creates a new group without the voters listed as gone: confirm with --yes (confirmed)");
         }
         MembershipView view = members.view();
         List<NodeId> gone = new ArrayList<>();

@@ -48,7 +48,7 @@ final class NodeMetrics {
                 s -> s.getComplete() ? 1 : 0);
         gauge(
                 "gossamer_ready",
-                "1 when /readyz says so.",
+                "1 when /readyz reports ready.",
                 s -> source.notReady().isEmpty() ? 1 : 0);
     }
 
@@ -67,7 +67,7 @@ final class NodeMetrics {
         state("gossamer_alerts", alerts, "pending", StatusReply::getAlertsPending);
         gauge(
                 "gossamer_problems",
-                "Sentences that `gossamer status` has about this node.",
+                "Number of problems that `gossamer status` reports for this node.",
                 StatusReply::getProblemsCount);
     }
 
@@ -93,13 +93,13 @@ final class NodeMetrics {
                 s -> s.getRaft().getQuorum() ? 1 : 0);
         gauge("gossamer_raft_term", "Raft term.", s -> s.getRaft().getTerm());
         gauge("gossamer_raft_voters", "Voters of the group.", s -> s.getRaft().getVoters());
-        gauge("gossamer_raft_voters_alive", "Voters that membership holds alive.", s -> s.getRaft()
+        gauge("gossamer_raft_voters_alive", "Voters that are alive according to membership.", s -> s.getRaft()
                 .getVotersAlive());
         gauge("gossamer_raft_commit_index", "Last committed entry that this node knows of.", s -> commitIndex);
         gauge("gossamer_raft_applied_index", "Last entry applied here.", s -> appliedIndex);
         gauge(
                 "gossamer_raft_leader_contact_age_seconds",
-                "Since the last sign of a leader; NaN if there was none.",
+                "Time since the last leader contact; NaN if there was none.",
                 s -> leaderContactAgeSeconds);
     }
 
@@ -110,17 +110,17 @@ final class NodeMetrics {
                 s -> s.getSelf().getLoopLagP99Seconds());
         gauge(
                 "gossamer_probe_period_seconds",
-                "Between two probes of a link: probe.period, or more where this node's links would cost too much.",
+                "Probe interval per link: probe.period, or longer to stay within the probe budget.",
                 s -> s.getSelf().getProbePeriodSeconds());
-        gauge("gossamer_local_health_score", "Lifeguard's local health: 0 is well, 7 the worst.", s -> s.getSelf()
+        gauge("gossamer_local_health_score", "Lifeguard local health score: 0 is healthy, 7 is worst.", s -> s.getSelf()
                 .getLocalHealth());
         gauge(
                 "gossamer_isolated",
-                "1 while this node hears nobody although it has peers.",
+                "1 while this node has peers but receives nothing from them.",
                 s -> s.getSelf().getIsolated() ? 1 : 0);
         gauge(
                 "gossamer_self_impaired",
-                "1 while this node's own last window is no evidence about the network.",
+                "1 while this node's last window is unreliable because of local overload.",
                 s -> s.getSelf().getImpairment().isEmpty() ? 0 : 1);
         gauge("gossamer_disk_free_bytes", "Free space where the data directory is.", s -> s.getSelf()
                 .getDiskFreeBytes());
@@ -130,7 +130,7 @@ final class NodeMetrics {
                 s -> s.getSelf().getDiskWritable() ? 1 : 0);
         gauge("gossamer_process_resident_memory_bytes", "Resident memory of the daemon.", s -> s.getSelf()
                 .getRssBytes());
-        gauge("gossamer_process_uptime_seconds", "Since the daemon started.", StatusReply::getUptimeSeconds);
+        gauge("gossamer_process_uptime_seconds", "Time since the daemon started.", StatusReply::getUptimeSeconds);
     }
 
     private void gauge(String name, String help, ToDoubleFunction<StatusReply> value) {

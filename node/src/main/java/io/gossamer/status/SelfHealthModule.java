@@ -65,7 +65,7 @@ public final class SelfHealthModule implements NodeModule {
         try {
             pages.tend();
         } catch (IOException unknown) {
-            LOG.debug("memory stays mapped as it is: {}", unknown.getMessage());
+            LOG.debug("Failed to release mapped memory: {}", unknown.getMessage());
         }
     }
 

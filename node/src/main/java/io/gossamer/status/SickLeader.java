@@ -70,11 +70,11 @@ final class SickLeader {
             return Optional.of(new HandingOver("its disk is full or cannot be written", hasSpace));
         }
         if (isLate && picture.nowNanos() - startedNanos > SETTLED_NANOS) {
-            return Optional.of(new HandingOver("it is late itself", node -> true));
+            return Optional.of(new HandingOver("it is overloaded", node -> true));
         }
         return picture.membership()
                 .isolatedSinceNanos()
                 .filter(since -> picture.nowNanos() - since >= DEAF_NANOS)
-                .map(since -> new HandingOver("it hears nobody", node -> true));
+                .map(since -> new HandingOver("it is isolated", node -> true));
     }
 }

@@ -69,7 +69,7 @@ public final class StatusFormatter {
         RaftSummary raft = RaftMapper.summary(facts.view(), facts.raft());
         List<String> parts = new ArrayList<>();
         boolean isolated = facts.view().isolatedSinceNanos().isPresent();
-        parts.add((isolated ? "hears nobody · " : "") + members.getAlive() + "/" + members.getTotal() + " alive"
+        parts.add((isolated ? "isolated · " : "") + members.getAlive() + "/" + members.getTotal() + " alive"
                 + stopped(facts.view()));
         if (links.getTotal() > 0) {
             parts.add(linkWords(links));
@@ -122,23 +122,23 @@ public final class StatusFormatter {
         for (Member member : facts.view().members()) {
             if (member.state() == MemberState.UNREACHABLE || member.state() == MemberState.DEAD) {
                 problems.add(member.name() + " is " + member.state().name().toLowerCase(Locale.ROOT)
-                        + ": see whether its daemon and its host run" + forgetHint(facts.raft(), member));
+                        + ": check its daemon and its host" + forgetHint(facts.raft(), member));
             } else if (member.state() == MemberState.SUSPECT) {
                 problems.add(member.name() + " does not answer " + accusers(facts.view(), member)
-                        + ": within seconds it is back or called unreachable");
+                        + ": it will recover or be declared unreachable within seconds");
             }
         }
         if (facts.alerts().firing() > 0) {
             problems.add((facts.alerts().firing() == 1
                             ? "1 alert fires"
-                            : facts.alerts().firing() + " alerts fire") + ": `gossamer alerts` says what and why");
+                            : facts.alerts().firing() + " alerts fire") + ": see `gossamer alerts` for details");
         }
         problems.addAll(namesakes(facts.view()));
         isolated(facts.view()).ifPresent(problems::add);
         setBack(facts.namesAheadMillis()).ifPresent(problems::add);
         facts.storage().trouble("this node").ifPresent(problems::add);
         if (facts.view().localHealth() > 2) {
-            problems.add("this node itself is late (local health "
+            problems.add("this node is responding slowly (local health "
                     + facts.view().localHealth() + " of 7): its host may be overloaded");
         }
         return problems;
@@ -155,7 +155,7 @@ public final class StatusFormatter {
         }
         return byName.entrySet().stream()
                 .filter(named -> named.getValue().size() > 1)
-                .map(named -> named.getValue().size() + " living nodes are called " + named.getKey() + " ("
+                .map(named -> named.getValue().size() + " live nodes are named " + named.getKey() + " ("
                         + String.join(", ", named.getValue()) + "): give each its own node.name")
                 .limit(NAMESAKES_MAX)
                 .toList();
@@ -174,20 +174,18 @@ public final class StatusFormatter {
     public static String forgetHint(RaftView raft, Member member) {
         boolean isMissed = !raft.quorum()
                 && raft.voters().stream().anyMatch(voter -> voter.node().equals(member.id()));
-        return isMissed ? "" : ", or `gossamer forget " + member.name() + "` if it is gone for good";
+        return isMissed ? "" : ", or `gossamer forget " + member.name() + "` if it is gone permanently";
     }
 
     private static Optional<String> setBack(long namesAheadMillis) {
         return namesAheadMillis < CLOCK_SET_BACK_MILLIS
                 ? Optional.empty()
                 : Optional.of("this host's wall clock was set back by " + namesAheadMillis / 1_000
-                        + " s: history goes on under the earlier clock's times; a restart of the daemon ends that");
+                        + " s: history keeps using the previous clock until the daemon restarts");
     }
 
     private static Optional<String> isolated(MembershipView view) {
         return view.isolatedSinceNanos()
-                .map(
-                        since ->
-                                "this node hears nobody: the others are gone or it is cut off, it cannot tell; check its network");
+                .map(since -> "this node is isolated: either all peers are down or it is cut off; check its network");
     }
 }

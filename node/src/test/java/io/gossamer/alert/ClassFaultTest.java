@@ -52,8 +52,9 @@ final class ClassFaultTest {
         assertThat(alert.getRule()).isEqualTo("class_lost");
         assertThat(alert.getSubject()).isEqualTo("zone1 → zone2");
         assertThat(alert.getSummary())
-                .isEqualTo("Traffic from zone zone1 to zone zone2: packets of class EF vanish, while others get"
-                        + " through, on 4 paths");
+                .isEqualTo(
+                        "Traffic from zone zone1 to zone zone2: packets of class EF are dropped, while other classes are"
+                                + " delivered, on 4 paths");
         assertThat(alert.getLabelsMap()).containsEntry("class", "EF");
         ways((from, to) -> Fate.KEPT);
         book.run(60);

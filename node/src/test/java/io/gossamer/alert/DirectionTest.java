@@ -39,7 +39,7 @@ final class DirectionTest {
         book.run(3);
         assertThat(book.firingWords()).containsExactly("node_unreachable n5");
         assertThat(only().getLabelsMap()).containsEntry("component", "* → n5");
-        assertThat(only().getSummary()).contains("nothing gets to it, what it sends arrives");
+        assertThat(only().getSummary()).contains("inbound traffic is lost, outbound traffic arrives");
     }
 
     @Test

@@ -170,7 +170,7 @@ final class FallbackBookTest {
     void anObserverThatOnlyHearsOfNoLeaderDoesNotSayThatVotersAreGone() {
         mesh.quorum = false;
         run(book, 20);
-        assertThat(book.alerts().get(0).getSummary()).contains("3 of 3 voters are there, yet n1 hears of no leader");
+        assertThat(book.alerts().get(0).getSummary()).contains("3 of 3 voters are alive, but n1 knows no leader");
     }
 
     @Test
@@ -180,7 +180,8 @@ final class FallbackBookTest {
         mesh.band("n1", "n3", LinkState.DOWN);
         run(book, 25);
         assertThat(spokenOf()).containsExactly("alone");
-        assertThat(book.alerts().get(0).getSummary()).contains("nothing that n1 sends arrives: it hears n2, n3");
+        assertThat(book.alerts().get(0).getSummary())
+                .contains("all outbound traffic from n1 is lost: it receives from n2, n3");
         assertThat(book.alerts().get(0).getLabelsMap()).containsEntry("component", "n1 → *");
     }
 
@@ -192,7 +193,7 @@ final class FallbackBookTest {
         mesh.hears("n1", "n2", false);
         run(book, 25);
         assertThat(spokenOf()).containsExactly("alone");
-        assertThat(book.alerts().get(0).getSummary()).contains("n1 gets no answer from anybody");
+        assertThat(book.alerts().get(0).getSummary()).contains("n1 gets no response from any peer");
         mesh.quorum = true;
         run(book, 15);
         assertThat(book.alerts()).extracting(AlertRecord::getPhase).containsOnly(AlertPhase.PHASE_RESOLVED);

@@ -51,7 +51,7 @@ final class SharedDownTest {
         assertThat(book.firingWords()).containsExactly("shared_down eu/site1 ↔ eu/site2");
         assertThat(book.firing().get(0).getSummary())
                 .isEqualTo(
-                        "nothing gets through between eu/site1 and eu/site2, either way; both reach others: 9 pairs of"
+                        "no connectivity between eu/site1 and eu/site2 in either direction; both reach others: 9 pairs of"
                                 + " nodes are cut");
         all(LinkState.UP);
         book.run(60);

@@ -76,7 +76,7 @@ final class SharedRttTest {
         assertThat(book.firingWords()).containsExactly("shared_rtt zone1 → zone2");
         assertThat(book.open().iterator().next().getLabelsMap()).containsEntry("cause", "congestion");
         assertThat(book.open().iterator().next().getSummary())
-                .endsWith("above normal on 4 paths, and delays vary as in a full queue: congestion");
+                .endsWith("above normal on 4 paths, and delay variation indicates congestion");
     }
 
     @Test

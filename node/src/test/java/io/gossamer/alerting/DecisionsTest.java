@@ -155,7 +155,7 @@ class DecisionsTest {
         assertRefused(
                 decisions.drain(N4, "n4", 60_000_000_000L, "n1"),
                 CallFailure.Kind.BUSY,
-                "1 nodes are in maintenance, and there is no room for more; `gossamer drain NODE --end` ends that of one");
+                "1 nodes are in maintenance, and there is no room for more; `gossamer drain NODE --end` ends a node's maintenance");
         assertThat(decisions.drain(N3, "n3", 0, "n1").join().getText()).isEqualTo("n3 is alerted on again");
     }
 

@@ -24,7 +24,7 @@ class CallFailureTest {
                 .withCause(new ConnectException("finishConnect(..) failed: Connection refused"))
                 .asRuntimeException());
         assertThat(refused.kind()).isEqualTo(Kind.UNAVAILABLE);
-        assertThat(refused.getMessage()).contains("nobody listens").doesNotContain("io exception");
+        assertThat(refused.getMessage()).contains("closed or unreachable").doesNotContain("io exception");
     }
 
     @Test

@@ -82,7 +82,7 @@ class TrainLoopbackTest {
         try (TrainSender sender = TrainSender.open(clock, Optional.empty(), refused, token(1))) {
             assertThatThrownBy(() -> sender.send(0))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("lets none of them out (Permission denied)");
+                    .hasMessageContaining("blocked all packets (Permission denied)");
         }
     }
 

@@ -124,7 +124,7 @@ class MeasureVerbsTest {
                         .setCapacity(
                                 Capacity.newBuilder()
                                         .setRefused(
-                                                "80 of 800 packets were lost: the path drops trains, and what is left says nothing"))
+                                                "80 of 800 packets were lost: the path drops trains, so capacity cannot be estimated"))
                         .build());
         RecordingTerminal terminal = terminal().run("capacity", "n1", "n2");
         assertThat(terminal.code()).isEqualTo(1);

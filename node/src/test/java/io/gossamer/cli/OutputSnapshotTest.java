@@ -162,8 +162,9 @@ class OutputSnapshotTest {
     void whoNeverHeardALeaderDoesNotSayThatAllIsWell() {
         AlertsReply.Builder none = AlertsReply.newBuilder();
         assertThat(run("Alerts", none.build(), "alerts").out())
-                .contains("no alert is pending or firing", "without one nobody raises alerts");
-        assertThat(run("Alerts", none.setAgeSeconds(1).build(), "alerts").out()).doesNotContain("nobody raises alerts");
+                .contains("no alert is pending or firing", "so mesh alerts are not evaluated");
+        assertThat(run("Alerts", none.setAgeSeconds(1).build(), "alerts").out())
+                .doesNotContain("alerts are not evaluated");
     }
 
     @Test

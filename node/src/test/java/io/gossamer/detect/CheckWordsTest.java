@@ -30,7 +30,7 @@ class CheckWordsTest {
             value = {
                 "CHECK_SERVES  | CHECK_ANSWERS       | its daemon answers over TCP but not over UDP: UDP is blocked (n1)",
                 "CHECK_SERVES  | CHECK_SILENT        | its daemon answers over TCP but not over UDP: UDP is blocked (n1)",
-                "CHECK_HANGS   | CHECK_ANSWERS       | its host accepts connections but the daemon says nothing: it hangs or is stopped (n1)",
+                "CHECK_HANGS   | CHECK_ANSWERS       | its host accepts connections but the daemon does not respond: it hangs or is stopped (n1)",
                 "CHECK_ANSWERS | CHECK_UNKNOWN       | TCP connects but UDP is not answered: UDP is blocked, or the daemon hangs (n1)",
                 "CHECK_REFUSED | CHECK_ANSWERS       | its host answers ICMP but its API port refuses: the daemon is gone, not the host (n1)",
                 "CHECK_REFUSED | CHECK_NOT_PERMITTED | its host answers but its API port refuses: the daemon is gone, not the host (n1)",

@@ -122,7 +122,7 @@ class LocalPastMatrixTest {
 
     @Test
     void aTimeOrStepThatMeansNothingIsRefusedWithWhatIsAllowed() {
-        refused(at(clock.wallMillis() + 60_000), "not over yet");
+        refused(at(clock.wallMillis() + 60_000), "unfinished window");
         refused(at(clock.wallMillis() - 401 * 86_400_000L), "at most 400 days");
         refused(at(now()).setStepSeconds(1), "10 s");
         refused(at(now()).setStepSeconds(1e12), "7200 s");

@@ -71,7 +71,7 @@ class DataDirectoryTest {
                 .hasMessageContaining("is a file, not a directory");
         assertThatThrownBy(() -> DataDirectory.open(file.resolve("below")))
                 .isInstanceOf(DataDirectoryException.class)
-                .hasMessageContaining("a file stands where a directory should be");
+                .hasMessageContaining("expected a directory but found a file");
     }
 
     /** Even root cannot write to these. */

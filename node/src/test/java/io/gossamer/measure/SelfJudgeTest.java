@@ -46,7 +46,7 @@ class SelfJudgeTest {
     void aReplyThatTheKernelHadNoRoomForIsNoLossOfTheNetwork() {
         ticks(100, 1);
         judge.dropped(3);
-        assertThat(judge.closeWindow(0).words()).isEqualTo("the kernel had no room for 3 packets of its probes");
+        assertThat(judge.closeWindow(0).words()).isEqualTo("the kernel dropped 3 probe packets (buffer full)");
         ticks(100, 1);
         assertThat(judge.closeWindow(0).isImpaired()).isFalse();
     }

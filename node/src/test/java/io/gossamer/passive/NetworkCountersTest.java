@@ -53,7 +53,7 @@ class NetworkCountersTest {
         HostNetwork elsewhere = new HostNetwork(empty, empty);
         org.assertj.core.api.Assertions.assertThatThrownBy(elsewhere::read)
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("only Linux");
+                .hasMessageContaining("require Linux");
     }
 
     @Test

@@ -112,7 +112,7 @@ final class PeerServiceTest {
     @Test
     void aNodeThatIsNoMemberYetIsTakenOnceItIs() {
         members.clear();
-        assertThat(push(batch(1))).contains("no member here yet");
+        assertThat(push(batch(1))).contains("not a known member yet");
         members.add(origin.id());
         assertThat(push(batch(1))).isEqualTo("accepted");
     }

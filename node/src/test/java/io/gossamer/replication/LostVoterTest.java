@@ -74,7 +74,7 @@ class LostVoterTest {
         MembershipView alone = new MembershipView(1, SELF, SELF, List.of(alive), Optional.of(5L), false, 0);
         MembershipView well = new MembershipView(1, SELF, SELF, List.of(alive), Optional.empty(), false, 0);
         assertThat(MemberService.whyNotForgotten(alone, alive, false).orElseThrow())
-                .startsWith("this node hears nobody")
+                .startsWith("this node is isolated")
                 .endsWith("gossamer forget n3 --yes");
         assertThat(MemberService.whyNotForgotten(well, alive, false).orElseThrow())
                 .startsWith("n3 still answers");

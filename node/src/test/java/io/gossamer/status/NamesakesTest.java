@@ -34,7 +34,7 @@ class NamesakesTest {
         assertThat(said(member(SELF, "web", MemberState.ALIVE), member(CLONE, "web", MemberState.ALIVE)))
                 .singleElement()
                 .asString()
-                .startsWith("2 living nodes are called web (")
+                .startsWith("2 live nodes are named web (")
                 .contains(SELF.shortText(), CLONE.shortText())
                 .endsWith("give each its own node.name");
     }

@@ -18,7 +18,7 @@ final class ByteSource {
 
     int get() {
         if (at == bytes.length) {
-            throw new FlightFormatException("it ends in the middle");
+            throw new FlightFormatException("it is truncated");
         }
         return bytes[at++] & 0xff;
     }

@@ -119,7 +119,7 @@ public final class FlightRecord {
     /** Throws {@link FlightFormatException} with a sentence for a person. */
     public static FlightRecord of(byte[] file) {
         if (file.length < MAGIC.length || !Arrays.equals(file, 0, MAGIC.length - 1, MAGIC, 0, MAGIC.length - 1)) {
-            throw new FlightFormatException("this is no recording of a flight recorder");
+            throw new FlightFormatException("this is not a flight recording");
         }
         if (file[MAGIC.length - 1] != VERSION) {
             throw new FlightFormatException(
@@ -127,7 +127,7 @@ public final class FlightRecord {
         }
         ByteSource body = new ByteSource(unpacked(file));
         if (!(new ValueCodec().read(body) instanceof Head head)) {
-            throw new FlightFormatException("it does not say whose it is");
+            throw new FlightFormatException("it does not identify its node");
         }
         String endDigest = body.getText();
         int count = body.getSize();
@@ -151,7 +151,7 @@ public final class FlightRecord {
                 new GZIPInputStream(new ByteArrayInputStream(file, MAGIC.length, file.length - MAGIC.length))) {
             byte[] body = packed.readNBytes(UNPACKED_BYTES_MAX);
             if (packed.read() >= 0) {
-                throw new FlightFormatException("it unpacks to more than any recorder writes");
+                throw new FlightFormatException("its uncompressed size exceeds the limit");
             }
             return body;
         } catch (IOException damaged) {

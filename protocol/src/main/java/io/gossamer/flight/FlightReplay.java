@@ -55,8 +55,8 @@ public final class FlightReplay {
             FlightRecord.Stretch stretch = record.stretches().get(i);
             String expected = stretch.image().digest();
             if (!digest().equals(expected)) {
-                throw new FlightFormatException("before stretch " + (i + 1) + " of "
-                        + record.stretches().size() + " the machine is not what it was");
+                throw new FlightFormatException("state diverged before segment " + (i + 1) + " of "
+                        + record.stretches().size() + " of the recording");
             }
             given += give(stretch);
         }
@@ -83,8 +83,8 @@ public final class FlightReplay {
         restoring.into(machine);
         if (!restoring.unused().isEmpty()) {
             throw new FlightFormatException(
-                    "it was recorded by " + record.head().software() + ", whose machine had what this build's has not: "
-                            + restoring.unused());
+                    "it was recorded by " + record.head().software()
+                            + ", whose state has fields unknown to this build: " + restoring.unused());
         }
         machine.derive();
         random.reseed(stretch.randomState());
@@ -140,7 +140,7 @@ public final class FlightReplay {
             }
             ByteSource source = inputs.get();
             if (source.isAtEnd() || source.get() != InputCodec.SIGNED) {
-                throw new FlightFormatException("the machine signs something that it did not sign then");
+                throw new FlightFormatException("the replay signs data that the recorded run did not sign");
             }
             return ByteString.copyFrom(source.getBytes());
         }

@@ -189,7 +189,7 @@ final class ValueCodec {
                     Double.longBitsToDouble(source.getLong()),
                     Double.longBitsToDouble(source.getLong()));
         } catch (IllegalArgumentException nowhere) {
-            throw new FlightFormatException("it has a coordinate that cannot be", nowhere);
+            throw new FlightFormatException("it has an invalid coordinate", nowhere);
         }
     }
 
@@ -231,7 +231,7 @@ final class ValueCodec {
         if (number == repeated.size()) {
             repeated.add(read(source));
         } else if (number > repeated.size() || number < 0) {
-            throw new FlightFormatException("it refers to a value that it never gave");
+            throw new FlightFormatException("it refers to an undefined value");
         }
         return repeated.get((int) number);
     }
@@ -249,7 +249,7 @@ final class ValueCodec {
         if (number == names.size()) {
             names.add(source.getText());
         } else if (number > names.size() || number < 0) {
-            throw new FlightFormatException("it uses a name that it never said");
+            throw new FlightFormatException("it uses an undefined name");
         }
         return names.get((int) number);
     }
@@ -323,7 +323,7 @@ final class ValueCodec {
                 | InstantiationException
                 | IllegalAccessException
                 | IllegalArgumentException e) {
-            throw new FlightFormatException("no " + type.getName() + " can be made from what it says", e);
+            throw new FlightFormatException("cannot construct " + type.getName() + " from the recorded data", e);
         }
     }
 

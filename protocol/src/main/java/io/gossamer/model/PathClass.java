@@ -46,7 +46,7 @@ public record PathClass(int dscp, Fate fate, OptionalInt arrivesAs) {
                     return fate;
                 }
             }
-            throw new IllegalArgumentException("no fate of a class has the code " + code);
+            throw new IllegalArgumentException("unknown traffic class outcome code " + code);
         }
     }
 

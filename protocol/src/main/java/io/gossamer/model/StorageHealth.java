@@ -24,9 +24,8 @@ public record StorageHealth(long freeBytes, long freeMinBytes, boolean takesWrit
      */
     public Optional<String> trouble(String node) {
         if (!holdsIdentity) { // first, for of a directory that is gone neither space nor permission can be asked
-            return Optional.of(
-                    node + "'s data directory was emptied while it runs: what it writes is lost, and from its next"
-                            + " start it is another node; put the directory back before that, or run `gossamer leave` there");
+            return Optional.of(node + "'s data directory was emptied while running: writes are lost, and at its next"
+                    + " start it gets a new identity; restore the directory first, or run `gossamer leave` there");
         }
         if (freeBytes < freeMinBytes) {
             return Optional.of("%s has %d MiB free for its data directory and keeps no history below %d MiB: free space"
@@ -35,7 +34,7 @@ public record StorageHealth(long freeBytes, long freeMinBytes, boolean takesWrit
         return takesWrites
                 ? Optional.empty()
                 : Optional.of(
-                        node + " cannot write to its data directory and keeps no history: free space, or see to the"
-                                + " disk and to the directory's owner");
+                        node + " cannot write to its data directory and keeps no history: free space, or check the"
+                                + " disk and the directory's owner");
     }
 }

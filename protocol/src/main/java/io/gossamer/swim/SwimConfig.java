@@ -62,14 +62,14 @@ public record SwimConfig(
         check(gossipPeriodNanos > 0 && gossipPeriodNanos <= probePeriodNanos, "gossip_period is at most probe_period");
         check(
                 suspicionMinNanos >= probePeriodNanos,
-                "suspicion_min is at least probe_period: the suspect needs a probe's time to speak up");
+                "suspicion_min is at least probe_period: a suspect needs that long to refute");
         check(suspicionMaxNanos >= suspicionMinNanos, "suspicion_max is at least suspicion_min");
         check(deadAfterNanos >= suspicionMinNanos, "unreachable_to_dead is at least suspicion_min");
         check(keepDeadNanos > deadAfterNanos, "forget_dead_after is longer than unreachable_to_dead");
         check(
                 silenceNanos <= probePeriodNanos && silenceNanos >= 3 * gossipPeriodNanos,
                 "the isolation gate's silence is between three gossip periods and one probe_period");
-        check(isolatedAfterNanos > silenceNanos, "isolation is said later than it is noticed");
+        check(isolatedAfterNanos > silenceNanos, "isolation cannot be reported before it is detected");
         check(antiEntropyPeriodNanos >= probePeriodNanos, "anti_entropy_period is at least probe_period");
         check(observers >= 3 && observers <= 32, "each member has 3 to 32 observers");
         check(indirectProbes >= 1 && indirectProbes <= 8, "1 to 8 indirect probes");

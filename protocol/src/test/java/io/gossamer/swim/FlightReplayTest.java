@@ -205,7 +205,7 @@ class FlightReplayTest {
         byte[] file = record(mesh, recorded).toBytes();
         assertThatThrownBy(() -> FlightRecord.of(new byte[100]))
                 .isInstanceOf(FlightFormatException.class)
-                .hasMessageContaining("no recording");
+                .hasMessageContaining("not a flight recording");
         byte[] later = file.clone();
         later[4] = 9;
         assertThatThrownBy(() -> FlightRecord.of(later)).hasMessageContaining("format 9");

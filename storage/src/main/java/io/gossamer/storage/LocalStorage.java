@@ -124,7 +124,7 @@ public final class LocalStorage implements AutoCloseable {
             }
         } catch (RuntimeException | Error bug) { // this thread has no successor
             tally.count("upkeep_failed");
-            LOG.error("history's upkeep failed and goes on", bug);
+            LOG.error("History maintenance failed; it will be retried", bug);
         } finally {
             upkeepSinceNanos = OptionalLong.empty();
         }
@@ -136,7 +136,7 @@ public final class LocalStorage implements AutoCloseable {
                 history.expireBefore(limit);
             } catch (StorageException said) {
                 tally.count("upkeep_failed");
-                LOG.warn("old history stays for now: {}", said.getMessage());
+                LOG.warn("Failed to delete old history: {}", said.getMessage());
             }
         });
     }

@@ -169,7 +169,7 @@ class PageIT extends ClusterTest {
         browser.open("#/node/n2");
         browser.awaitText("main", "resident memory");
         assertThat(browser.text("main"))
-                .contains("own lateness", "by its own word")
+                .contains("probe loop lag", "self-reported")
                 .containsPattern("[0-9]+ MB");
         browser.open("#/node/n5");
         browser.awaitText("#own-word", "n5 was asked");

@@ -85,7 +85,7 @@ class PatternsIT extends ClusterTest {
         assertThat(sentences(down("n2", "n1"), down("n2", "n3"), down("n2", "n4"), down("n2", "n5"), down("n2", "n6")))
                 .as("a row")
                 .singleElement()
-                .isEqualTo("bad everything that n2 measures, while the others see it well: down (5 links)");
+                .isEqualTo("bad everything that n2 measures, while peers see it as healthy: down (5 links)");
 
         assertThat(sentences(down("n1", "n2"), down("n3", "n2"), down("n4", "n2"), down("n5", "n2"), down("n6", "n2")))
                 .as("a column")
@@ -181,7 +181,7 @@ class PatternsIT extends ClusterTest {
 
         assertThat(sentences(loses("n1", "n4", "back")))
                 .singleElement(STRING)
-                .matches("warn n1 → n4: 18 % loss since [0-9: -]+, all of it on the way back");
+                .matches("warn n1 → n4: 18 % loss since [0-9: -]+, all on the return path");
     }
 
     @Test

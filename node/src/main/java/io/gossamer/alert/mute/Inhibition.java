@@ -208,7 +208,7 @@ public final class Inhibition {
         String alert = hasFired ? speaker(cut.rule(), cut.key(), outlast) : "";
         long since = linkTroubleSince.getOrDefault(rule + "\n" + key, picture.nowNanos());
         boolean waits = cut.atNanos() == picture.nowNanos() && picture.nowNanos() - since < SUSPICION_NANOS;
-        return alert.isEmpty() && waits ? "many links are down alike" : alert;
+        return alert.isEmpty() && waits ? "many links are down with a common cause" : alert;
     }
 
     /** The firing alert about the link itself, or the one that stands for it. A pending alert has notified nobody and does not count. */
@@ -236,7 +236,7 @@ public final class Inhibition {
 
     private String speakerOf(Shared explanation, long outlast) {
         String alert = speaker(explanation.rule(), explanation.key(), outlast);
-        return alert.isEmpty() ? "many links suffer alike" : alert;
+        return alert.isEmpty() ? "many links are degraded with a common cause" : alert;
     }
 
     private String byPartition(String rule, List<NodeId> nodes, long outlast) {
@@ -277,7 +277,7 @@ public final class Inhibition {
             return alert;
         }
         if (wasGone(end, outlast)) {
-            return picture.nameOf(end) + " is, or was a moment ago, not there";
+            return picture.nameOf(end) + " is or was recently unavailable";
         }
         boolean suspected = picture.membership()
                 .member(end)

@@ -128,15 +128,15 @@ public final class AlertRules {
 
     private static SortedMap<String, AlertRule> builtIn() {
         TreeMap<String, AlertRule> rules = new TreeMap<>();
-        add(rules, Rules.ALONE, "critical", 0, 5, List.of(entry("after_seconds", 10.0)), "a node hears nobody");
         add(
                 rules,
-                Rules.NO_QUORUM,
+                Rules.ALONE,
                 "critical",
-                10,
+                0,
                 5,
-                List.of(),
-                "most voters are gone: nothing can be decided together");
+                List.of(entry("after_seconds", 10.0)),
+                "a node receives nothing from any peer");
+        add(rules, Rules.NO_QUORUM, "critical", 10, 5, List.of(), "a majority of Raft voters is unavailable");
         add(
                 rules,
                 Rules.PARTITION,
@@ -144,7 +144,7 @@ public final class AlertRules {
                 0,
                 5,
                 List.of(),
-                "the mesh fell into sides, or a side fell silent at once");
+                "the mesh is partitioned, or a group of nodes went silent together");
         add(
                 rules,
                 Rules.NODE_UNREACHABLE,
@@ -161,7 +161,7 @@ public final class AlertRules {
                 15,
                 30,
                 List.of(),
-                "a node is itself too late to measure, two windows in a row: look at the host");
+                "a node is too overloaded to measure for two consecutive windows");
         add(
                 rules,
                 Rules.NODE_STORAGE,
@@ -170,7 +170,7 @@ public final class AlertRules {
                 15,
                 30,
                 List.of(),
-                "a node keeps no history, or its data directory was emptied while it runs");
+                "a node cannot store history, or its data directory was emptied while running");
         addPathRules(rules);
         addTargetRules(rules);
         add(
@@ -200,7 +200,7 @@ public final class AlertRules {
                 5,
                 20,
                 List.of(),
-                "two groups of nodes do not reach each other, and both reach others");
+                "two groups of nodes cannot reach each other, but both reach other nodes");
         add(
                 rules,
                 Rules.SHARED_LOSS,
@@ -208,7 +208,7 @@ public final class AlertRules {
                 15,
                 60,
                 List.of(entry("loss_ratio", 0.003), entry("samples_min", 200.0)),
-                "many links lose packets and have a node, or the way between zones, in common");
+                "packet loss on many links that share a node or a path between zones");
         add(
                 rules,
                 Rules.SHARED_RTT,
@@ -216,7 +216,7 @@ public final class AlertRules {
                 5,
                 60,
                 RTT_PARAMETERS,
-                "many links became slower and have a node, or the way between zones, in common");
+                "increased RTT on many links that share a node or a path between zones");
         add(
                 rules,
                 Rules.MTU_BLACK_HOLE,
@@ -224,15 +224,8 @@ public final class AlertRules {
                 10,
                 30,
                 List.of(),
-                "packets over some size vanish and nobody says so, small ones get through");
-        add(
-                rules,
-                Rules.CLASS_LOST,
-                "warning",
-                10,
-                30,
-                List.of(),
-                "packets of a class of traffic vanish, others get through");
+                "packets above a certain size are silently dropped");
+        add(rules, Rules.CLASS_LOST, "warning", 10, 30, List.of(), "packets of one traffic class are dropped");
         add(
                 rules,
                 Rules.CLASS_REMARKED,
@@ -240,8 +233,8 @@ public final class AlertRules {
                 10,
                 30,
                 List.of(),
-                "packets of a class of traffic arrive in another one, and once did not");
-        add(rules, Rules.LINK_DOWN, "warning", 5, 20, List.of(), "two live nodes do not get through to each other");
+                "packets of one traffic class have started to arrive with a different DSCP");
+        add(rules, Rules.LINK_DOWN, "warning", 5, 20, List.of(), "two live nodes cannot reach each other");
         add(
                 rules,
                 Rules.LINK_LOSS,
@@ -249,7 +242,7 @@ public final class AlertRules {
                 10,
                 60,
                 List.of(entry("loss_ratio", 0.015), entry("samples_min", 60.0)),
-                "one way of a pair loses more than loss_ratio, by the lower end of Wilson's interval");
+                "loss in one direction exceeds loss_ratio (lower bound of the Wilson interval)");
         add(
                 rules,
                 Rules.LINK_RTT,

@@ -57,15 +57,13 @@ abstract class AlertsList extends ReadVerb<AlertsReply> {
             page.table(table);
         }
         if (!isWatched) {
-            page.line(
-                    Tone.WARN,
-                    "this node hears no Raft leader, and without one nobody raises alerts: see gossamer raft");
+            page.line(Tone.WARN, "no Raft leader is reachable, so mesh alerts are not evaluated: see gossamer raft");
         }
         if (reply.getAgeSeconds() >= STALE_SECONDS) {
             page.line(
                     Tone.WARN,
-                    "this copy of the alert book (" + reply.getSource() + ") may be " + Units.age(reply.getAgeSeconds())
-                            + " old");
+                    "this copy of the alert state (" + reply.getSource() + ") may be "
+                            + Units.age(reply.getAgeSeconds()) + " old");
         }
         Words.unreached(reply.getUnreachedList(), page);
     }

@@ -144,7 +144,7 @@ final class DemoScript {
         alertId = firing.getId();
         report.put("alertId", alertId);
         report.put("alertPendingSeconds", firing.getPendingSeconds());
-        Poll.until("webhook told of the alert", FIRING_SECONDS_MAX, seen -> arrived(alertId, "firing"));
+        Poll.until("firing notification received", FIRING_SECONDS_MAX, seen -> arrived(alertId, "firing"));
         narrator.seen("the webhook received the alert");
         // Only when the survivors know that it was sent may the leader die: a leader that dies between sending and
         // recording is allowed one repetition, and this demo is to show exactly one.
@@ -195,7 +195,7 @@ final class DemoScript {
         bound("leader failover", failover, FAILOVER_SECONDS_MAX);
         report.step("leader failover", failover, FAILOVER_SECONDS_MAX);
         narrator.seen(successor + " is the new leader after " + one(failover) + " s; all survivors agree");
-        Poll.until("the new leader carries the alert on", FIRING_SECONDS_MAX, seen -> MeshViews.alert(
+        Poll.until("the new leader keeps the alert", FIRING_SECONDS_MAX, seen -> MeshViews.alert(
                         mesh.node(successor), alertId)
                 .filter(alert -> alert.getState() == AlertState.FIRING));
         narrator.seen("alert " + alertId + " about " + victim.name() + " is still firing on the new leader");
@@ -224,7 +224,7 @@ final class DemoScript {
         });
         narrator.seen("alert " + alertId + " about " + victim.name() + " is resolved"
                 + (resolved.getResolveReason().isEmpty() ? "" : " (" + resolved.getResolveReason() + ")"));
-        Poll.until("webhook told of the end", RESOLVED_SECONDS_MAX, seen -> arrived(alertId, "resolved"));
+        Poll.until("resolved notification received", RESOLVED_SECONDS_MAX, seen -> arrived(alertId, "resolved"));
         Poll.until("no alert left", RESOLVED_SECONDS_MAX, seen -> {
             List<Alert> left = MeshViews.aboutTheMesh(MeshViews.alerts(asked, false));
             seen.is(left.stream()

@@ -29,7 +29,7 @@ final class Detection {
                         threads.submit(() -> Poll.until(STEP, secondsMax, seen -> {
                             boolean known =
                                     MeshViews.calls(survivor, victim, MemberState.UNREACHABLE, MemberState.DEAD);
-                            seen.is(survivor.name() + " does not call " + victim + " unreachable");
+                            seen.is(survivor.name() + " does not report " + victim + " unreachable");
                             return known ? Optional.of(narrator.seconds() - began) : Optional.empty();
                         })));
             }

@@ -41,7 +41,7 @@ final class Tallying {
             boolean isVictim = each.getKey().equals(alertId);
             boolean isLeader = counts.rule.equals(NODE_UNREACHABLE) && counts.subject.equals(leader);
             if (!isOfMachine && !isVictim && !isLeader) {
-                throw new StepFailure(STEP, "an alert that nobody should get: " + about);
+                throw new StepFailure(STEP, "unexpected alert: " + about);
             }
             ofLeader += isLeader ? 1 : 0;
             if (ofLeader > 1 || !(isOfMachine ? isToldOnce(counts) : isToldAndEndedOnce(counts))) {

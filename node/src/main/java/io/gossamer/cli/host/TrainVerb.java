@@ -42,7 +42,7 @@ import picocli.CommandLine.Command;
  * archive lacks costs a command more than all those that it has: the JVM opens every jar before it on the class path.
  */
 @TopLevel(TopLevel.Group.SETUP)
-@Command(name = "train", hidden = true, description = "Run the everyday verbs against a canned mesh.")
+@Command(name = "train", hidden = true, description = "Run common commands against a stub mesh.")
 public final class TrainVerb extends Verb implements NeedsAllVerbs {
     /** Nobody listens there: what is said then is an everyday thing too. */
     private static final String NOBODY = "127.0.0.1:1";

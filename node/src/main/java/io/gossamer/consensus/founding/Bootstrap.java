@@ -44,7 +44,7 @@ public final class Bootstrap {
     public CompletableFuture<Founding.Ballot> ask() throws IOException {
         refuseIfGroupKnown();
         if (!founding.permit(setup.self())) {
-            throw new RefusedException("another node is about to bootstrap; look at gossamer status in 10 s");
+            throw new RefusedException("another node is about to bootstrap; check gossamer status in 10 s");
         }
         return founding.askToBootstrap();
     }
@@ -55,7 +55,7 @@ public final class Bootstrap {
         }
         refuseIfGroupKnown();
         found(ballot.epochMax());
-        return "a Raft group is founded here; voters are added from the living members";
+        return "a Raft group is founded here; voters are added from the live members";
     }
 
     private void refuseIfGroupKnown() throws IOException {

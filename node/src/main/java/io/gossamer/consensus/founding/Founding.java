@@ -242,7 +242,7 @@ public final class Founding {
         for (Map.Entry<String, VoteFoundersReply> answer : answers.entrySet()) {
             ByteString existing = answer.getValue().getExistingGroupId();
             if (!existing.isEmpty() && !existing.equals(group)) {
-                say("founder " + answer.getKey() + " already belongs to a group; this node waits to be taken in");
+                say("founder " + answer.getKey() + " already belongs to a group; waiting to be added");
                 return;
             }
             founded |= !existing.isEmpty();

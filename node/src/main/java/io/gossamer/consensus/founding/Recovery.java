@@ -92,8 +92,8 @@ public final class Recovery {
         seat.succeed(key, state);
         follower.forget(); // not before: after a failure it is all that this node knows of the old voters
         LOG.warn("recovered: epoch {} starts from this node's state; given up: {}", epoch, gone);
-        return "Raft epoch " + epoch + " is founded here with this node's decisions; voters are added from the living"
-                + " members, and what is left of the old group joins by itself";
+        return "Raft epoch " + epoch + " is founded here from this node's state; voters are added from the live"
+                + " members, and the rest of the old group joins automatically";
     }
 
     /** What was decided since the last snapshot is in the log alone, and only a running server reads it. */
@@ -101,8 +101,8 @@ public final class Recovery {
         if (seat.key().isPresent()
                 && seat.division().filter(RatisDivision::isAlive).isEmpty()) {
             String why = seat.problem().isEmpty() ? "it is being started" : seat.problem();
-            throw new RefusedException("this node's Raft log holds its decisions, and no server reads it now (" + why
-                    + "): try again in some seconds, or recover on another node");
+            throw new RefusedException("this node's state is in its Raft log, but the Raft server is not running ("
+                    + why + "): try again in a few seconds, or recover on another node");
         }
     }
 
@@ -194,7 +194,7 @@ public final class Recovery {
                 boolean isNone = silent.getCause() instanceof StatusRuntimeException told
                         && told.getStatus().getCode() == Status.Code.FAILED_PRECONDITION;
                 if (!isNone || asked == ASKED_MAX) {
-                    LOG.warn("voter {} does not say how much it knows", voter.name());
+                    LOG.warn("Voter {} did not report its log position", voter.name());
                     return Optional.empty();
                 }
             }

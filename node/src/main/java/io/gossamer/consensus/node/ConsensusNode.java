@@ -220,7 +220,7 @@ public final class ConsensusNode implements CommandLog {
             publish();
         } catch (IOException | RuntimeException | Error failure) {
             tally.count("ticks_failed");
-            LOG.error("consensus goes on after a failed step", failure);
+            LOG.error("Consensus step failed; continuing", failure);
         }
     }
 

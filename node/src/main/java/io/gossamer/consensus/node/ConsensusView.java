@@ -29,9 +29,8 @@ final class ConsensusView {
     private static final long LEADERLESS_SAID_NANOS = 15_000_000_000L;
 
     /** The others have a leader: who reads it on this node must not look for a mesh without one. */
-    private static final String LEFT_OUT =
-            "the other voters have a Raft leader, and this node does not hear it: see to this"
-                    + " node's disk, and whether it and the leader reach each other's Raft ports (`gossamer raft`)";
+    private static final String LEFT_OUT = "the other voters have a Raft leader that this node cannot reach: check this"
+            + " node's disk and connectivity between the Raft ports (`gossamer raft`)";
 
     private final ConsensusSetup setup;
     private final VoterSeat seat;
@@ -171,8 +170,8 @@ final class ConsensusView {
                 .sorted()
                 .toList();
         if (!silent.isEmpty() && knowsNobody()) {
-            return "this node has not found its mesh: none of the others answers. Check its network, and that network.join"
-                    + " names a living node";
+            return "this node has not found its mesh: no peer responds. Check its network, and that network.join"
+                    + " names a live node";
         }
         return leaderless(silent, now.voters().size());
     }
@@ -197,12 +196,12 @@ final class ConsensusView {
     /** Who has not found its mesh must not be told to found a second one. */
     static String unfounded(boolean stillJoining) {
         if (stillJoining) {
-            return "this node has not found its mesh: nobody that network.join (--join) names has answered yet. It goes on"
-                    + " asking; check that a daemon runs there, that the address is that of its gossip port, and that network.secret is"
+            return "this node has not found its mesh: no seed in network.join (--join) has responded yet. Still"
+                    + " retrying; check that a daemon runs there, that the address uses its gossip port, and that network.secret is"
                     + " the same on both";
         }
         return "no Raft group is known after " + UNFOUNDED_SAID_NANOS / 1_000_000_000L
-                + " s: nobody founded one. On one node: gossamer raft bootstrap";
+                + " s: none was bootstrapped. On one node: gossamer raft bootstrap";
     }
 
     private boolean knowsNobody() {

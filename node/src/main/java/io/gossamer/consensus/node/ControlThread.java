@@ -115,12 +115,12 @@ final class ControlThread {
             millis = task.getAsLong();
         } catch (RuntimeException | Error bug) {
             tally.count("control_tasks_failed");
-            LOG.error("a look at this node's seat failed; the next one is soon", bug);
+            LOG.error("Raft role check failed; retrying", bug);
         }
         try {
             executor.schedule(() -> again(task), millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException stopping) {
-            LOG.debug("the control thread ends");
+            LOG.debug("Raft control thread is stopping");
         }
     }
 
@@ -138,7 +138,7 @@ final class ControlThread {
         }
         try {
             if (!executor.awaitTermination(END_SECONDS_MAX, TimeUnit.SECONDS)) {
-                LOG.warn("the control thread did not end in time");
+                LOG.warn("Raft control thread did not stop in time");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -19,7 +19,7 @@ final class ControlWatch {
         if (isNews) {
             problem = isStuck
                     ? Optional.of("this node's Raft server has hung for more than " + STUCK_NANOS / 1_000_000_000L
-                            + " s, and what is shown of the group is as old: see to its disk, or restart the daemon")
+                            + " s, so the Raft status is stale: check its disk, or restart the daemon")
                     : Optional.empty();
         }
         return isNews;

@@ -42,11 +42,11 @@ final class MeshChange {
             return;
         }
         try {
-            LOG.info("joins mesh {}; its own mesh of one is put into raft-archive/", newMeshId.shortText());
+            LOG.info("Joining mesh {}; the local single-node group is moved to raft-archive/", newMeshId.shortText());
             seat.archive("mesh-" + own.get().meshId());
             follower.forget();
         } catch (IOException disk) {
-            LOG.error("the own group cannot be archived", disk);
+            LOG.error("Failed to archive local Raft data", disk);
         }
     }
 

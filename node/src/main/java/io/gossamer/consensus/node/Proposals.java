@@ -69,7 +69,7 @@ final class Proposals {
             if (leads()) {
                 append(command, result);
             } else {
-                result.completeExceptionally(refused("this node does not lead"));
+                result.completeExceptionally(refused("this node is not the leader"));
             }
         });
     }
@@ -125,7 +125,7 @@ final class Proposals {
     private void append(byte[] command, CompletableFuture<Long> result) {
         Optional<RatisDivision> here = division.get();
         if (here.isEmpty()) {
-            result.completeExceptionally(refused("this node does not lead any more"));
+            result.completeExceptionally(refused("this node is no longer the leader"));
             return;
         }
         CompletableFuture<Long> appended;

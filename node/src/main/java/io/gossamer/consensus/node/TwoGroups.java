@@ -28,7 +28,7 @@ final class TwoGroups {
         voters.forEach((epoch, names) -> groups.add("epoch " + epoch + " ("
                 + String.join(", ", names.stream().sorted().toList()) + ")"));
         return "more than one Raft group: " + String.join(" and ", groups)
-                + ". Voters of an older one join the newest by"
-                + " themselves once its leader and most of its voters answer; what they decided since they parted is dropped";
+                + ". Voters of an older group join the newest"
+                + " automatically once its leader and most of its voters respond; their changes since the split are discarded";
     }
 }

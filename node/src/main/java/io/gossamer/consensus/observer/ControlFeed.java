@@ -100,7 +100,7 @@ public final class ControlFeed {
             readers.keySet().removeIf(reader -> breaks(reader, now, work));
         } catch (RuntimeException | Error bug) { // thrown out of here it would end all beats without a word
             tally.count("control_beats_failed");
-            LOG.error("readers of the control state got no beat; the next one is a second away", bug);
+            LOG.error("Failed to send the control state heartbeat; retrying in 1 s", bug);
         }
     }
 
@@ -111,7 +111,7 @@ public final class ControlFeed {
             return false;
         } catch (RuntimeException broken) {
             tally.count("control_readers_dropped", "broken");
-            LOG.debug("a reader of the control state is let go", broken);
+            LOG.debug("Disconnected a control state subscriber", broken);
             return true;
         }
     }

@@ -212,7 +212,7 @@ public final class ControlFollower {
                 accept(update, GroupHeader.of(update));
             } catch (IllegalArgumentException | IOException nonsense) {
                 tally.count("updates_refused");
-                LOG.warn("the stream of {} is given up: {}", source.shortText(), nonsense.getMessage());
+                LOG.warn("Closed the control stream from {}: {}", source.shortText(), nonsense.getMessage());
                 cancel();
             }
         }
@@ -223,8 +223,8 @@ public final class ControlFollower {
                 throw new IOException("it is a voter of another mesh");
             }
             if (last.isPresent() && last.get().header().epoch() > header.epoch() && !hasOutlived(header, last.get())) {
-                throw new IOException(
-                        "its group was given up in epoch " + last.get().header().epoch());
+                throw new IOException("its group was superseded in epoch "
+                        + last.get().header().epoch());
             }
             applied.enter(header.groupId());
             switch (update.getContentCase()) {
@@ -277,7 +277,7 @@ public final class ControlFollower {
 
         @Override
         public void onError(Throwable failure) {
-            LOG.debug("the stream of {} broke: {}", source.shortText(), failure.getMessage());
+            LOG.debug("Control stream from {} failed: {}", source.shortText(), failure.getMessage());
             over = true;
             changed.run();
         }

@@ -331,7 +331,7 @@ public final class RatisDivision implements AutoCloseable {
                     .getServerReply()
                     .getSuccess();
         } catch (IOException | RuntimeException noFollowerAnyMore) {
-            LOG.debug("does not stand for election: {}", noFollowerAnyMore.toString());
+            LOG.debug("Not starting an election: {}", noFollowerAnyMore.toString());
             return false;
         }
     }

@@ -41,10 +41,7 @@ final class TimedClose {
             if (!thread.isAlive()) {
                 return true;
             }
-            LOG.warn(
-                    "{} has not closed after {} s and is not waited for",
-                    what,
-                    TimeUnit.MILLISECONDS.toSeconds(millisMax));
+            LOG.warn("{} did not close within {} s; continuing", what, TimeUnit.MILLISECONDS.toSeconds(millisMax));
             thread.interrupt();
             thread.join(INTERRUPTED_MILLIS_MAX);
         } catch (InterruptedException hurried) {

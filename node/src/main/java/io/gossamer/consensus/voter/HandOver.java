@@ -42,7 +42,10 @@ public final class HandOver {
         if (successor.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
-        LOG.info("hands leadership to {}: {}", VoterNames.of(setup.membership().get(), successor.get()), reason);
+        LOG.info(
+                "Transferring leadership to {}: {}",
+                VoterNames.of(setup.membership().get(), successor.get()),
+                reason);
         tally.count("leaderships_handed_over");
         return CompletableFuture.supplyAsync(() -> division.get().transferLeadership(successor, TRANSFER_MILLIS), work)
                 .thenCompose(transfer -> transfer)

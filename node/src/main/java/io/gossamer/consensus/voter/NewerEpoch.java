@@ -87,7 +87,7 @@ public final class NewerEpoch {
             try {
                 said.put(node, reply.join());
             } catch (CompletionException silent) {
-                LOG.debug("{} does not vouch for a newer epoch", node.shortText(), silent);
+                LOG.debug("{} did not confirm a newer epoch", node.shortText(), silent);
             }
         });
         Optional<GroupKey> before = proven;
@@ -99,7 +99,7 @@ public final class NewerEpoch {
         try {
             seat.yieldTo(proven.get());
         } catch (IOException disk) {
-            LOG.error("the old group cannot be put aside: {}", disk.toString());
+            LOG.error("Failed to archive the old Raft group: {}", disk.toString());
         }
     }
 

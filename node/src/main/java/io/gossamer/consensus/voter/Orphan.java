@@ -142,7 +142,7 @@ public final class Orphan {
                 seat.yieldTo(theirs);
             }
         } catch (IOException disk) {
-            LOG.error("the old group cannot be put aside: {}", disk.toString());
+            LOG.error("Failed to archive the old Raft group: {}", disk.toString());
         }
     }
 }

@@ -67,13 +67,13 @@ final class Seed {
 
     private void sown(Throwable failure) {
         if (failure != null) {
-            LOG.warn("the recovered state was not taken yet: {}", failure.toString());
+            LOG.warn("The recovered state has not been committed yet: {}", failure.toString());
             sent = false;
         } else {
             try {
                 home.dropSeed(group);
             } catch (IOException disk) {
-                LOG.error("the seed stays on the disk and is sent again after the next start", disk);
+                LOG.error("The recovery seed remains on disk and will be resent after the next start", disk);
             }
             pending = false;
         }

@@ -90,7 +90,7 @@ public final class Succession {
             if (stands) {
                 stoodInTerm = term;
                 tally.count("successions");
-                LOG.info("stands for election: the leader is gone");
+                LOG.info("Starting an election: the leader is unreachable");
             }
         }
     }

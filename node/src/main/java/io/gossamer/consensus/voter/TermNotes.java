@@ -38,7 +38,7 @@ final class TermNotes {
         try {
             home.noteTerm(term);
         } catch (IOException disk) {
-            LOG.debug("term {} could not be noted: {}", term, disk.getMessage());
+            LOG.debug("Failed to record term {}: {}", term, disk.getMessage());
         } finally {
             writes.set(false);
         }

@@ -45,7 +45,7 @@ final class VoterConnections {
         }
         for (String peer : redial.due(nowNanos, others)) {
             LOG.info(
-                    "voter {} is back and dialled anew",
+                    "Voter {} is back; reconnecting",
                     VoterNames.of(setup.membership().get(), peer));
             tally.count("voters_redialled");
             dialInBackground(division, peer);
@@ -73,7 +73,7 @@ final class VoterConnections {
         try {
             division.redial(peer);
         } catch (RuntimeException closing) {
-            LOG.debug("voter {} is not dialled: {}", peer, closing.toString());
+            LOG.debug("Failed to reconnect to voter {}: {}", peer, closing.toString());
         }
     }
 }

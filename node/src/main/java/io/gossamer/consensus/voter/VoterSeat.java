@@ -260,7 +260,7 @@ public final class VoterSeat {
         boolean isIdle = idleCandidate.is(division, now);
         if (division.isPresent() && (isIdle || !division.get().isAlive())) {
             tally.count("divisions_closed");
-            LOG.warn("the Raft division {}; it is rebuilt", isIdle ? "stands for no election" : "closed itself");
+            LOG.warn("the Raft division {}; it is rebuilt", isIdle ? "Not starting an election" : "closed itself");
             stop();
             retryAtNanos = now + retryNanos;
         } else if (division.isPresent()) {
@@ -302,7 +302,7 @@ public final class VoterSeat {
         retryAtNanos = now + retryNanos;
         String said = "the Raft server does not start: " + failure.getMessage();
         if (!said.equals(problem)) {
-            LOG.error("{}; tried again every few seconds", said, failure);
+            LOG.error("{}; retrying every few seconds", said, failure);
         }
         problem = said;
     }

@@ -84,15 +84,15 @@ public final class LinkDownDetector implements Detector {
                             > 0)
                     .ifPresent(latest -> evidence.add(new Evidence(
                             link.from(),
-                            "of its probes to %s in one window %d were lost on their way there, %d on their way back"
+                            "probes to %s in one window: %d lost outbound, %d lost on return"
                                     .formatted(
                                             other,
                                             latest.lostForward().orElse(0),
                                             latest.lostReverse().orElse(0)),
                             false)));
             DownLinks.hears(picture, link.from(), link.to())
-                    .ifPresent(heard -> evidence.add(
-                            new Evidence(link.from(), (heard ? "hears " : "does not hear ") + other, heard)));
+                    .ifPresent(heard -> evidence.add(new Evidence(
+                            link.from(), (heard ? "receives from " : "receives nothing from ") + other, heard)));
         }
         return evidence;
     }

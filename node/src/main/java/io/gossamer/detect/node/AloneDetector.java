@@ -49,7 +49,7 @@ public final class AloneDetector implements Detector {
         Optional<Long> unheardSince = picture.membership().isolatedSinceNanos();
         if (isLongAgo(picture, unheardSince)) {
             return List.of(
-                    detection(picture, finding(picture, "hears nobody", "nothing received from any member"), true));
+                    detection(picture, finding(picture, "is isolated", "nothing received from any member"), true));
         }
         if (unansweredSince.isPresent() && hearsThem(picture)) {
             return List.of(detection(picture, unheard(picture), isLongAgo(picture, unansweredSince)));
@@ -59,7 +59,7 @@ public final class AloneDetector implements Detector {
                 ? List.of()
                 : List.of(detection(
                         picture,
-                        finding(picture, "gets no answer from anybody", "none of its probes is answered"),
+                        finding(picture, "gets no response from any peer", "none of its probes is answered"),
                         isLongAgo(picture, unansweredSince)));
     }
 
@@ -105,10 +105,10 @@ public final class AloneDetector implements Detector {
                 rule(),
                 self.toString(),
                 name,
-                "nothing that %s sends arrives: it hears %s, and none of them answers it"
+                "all outbound traffic from %s is lost: it receives from %s, but gets no replies"
                         .formatted(name, named(others(picture))),
                 labels,
-                List.of(new Finding.Evidence(self, "hears the others' probes, and gets no answer to its own", false)));
+                List.of(new Finding.Evidence(self, "receives probes from peers, but no replies to its own", false)));
     }
 
     private static String named(List<String> others) {
@@ -131,8 +131,8 @@ public final class AloneDetector implements Detector {
         String self = picture.nameOf(picture.self());
         List<String> others = others(picture);
         String summary = others.size() == 1
-                ? "%s %s: %s is gone or %s is cut off, it cannot tell".formatted(self, what, others.get(0), self)
-                : "%s %s: %s are gone or %s is cut off, it cannot tell".formatted(self, what, named(others), self);
+                ? "%s %s: either %s is down or %s is cut off".formatted(self, what, others.get(0), self)
+                : "%s %s: either %s are down or %s is cut off".formatted(self, what, named(others), self);
         return new Finding(
                 rule(),
                 picture.self().toString(),
@@ -148,7 +148,7 @@ public final class AloneDetector implements Detector {
         if (node.equals(picture.self())) {
             return picture.membership().isolatedSinceNanos().isPresent() || isUnanswered(picture)
                     ? Verdict.blind()
-                    : Verdict.cleared("hears others again");
+                    : Verdict.cleared("is no longer isolated");
         }
         return NodeFate.of(picture, node);
     }

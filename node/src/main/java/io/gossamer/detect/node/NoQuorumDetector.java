@@ -101,7 +101,7 @@ public final class NoQuorumDetector implements Detector {
             String how = heard
                     ? state.map(known -> known.name().toLowerCase(java.util.Locale.ROOT))
                             .orElse("not a member")
-                    : "not heard, like everybody";
+                    : "silent, like all other peers";
             evidence.add(new Evidence(
                     picture.self(), "voter %s is %s".formatted(picture.nameOf(voter.node()), how), answers));
         }
@@ -109,10 +109,10 @@ public final class NoQuorumDetector implements Detector {
         int needed = voters / 2 + 1;
         String self = picture.nameOf(picture.self());
         String why = answering >= needed
-                ? "%d of %d voters are there, yet %s hears of no leader".formatted(answering, voters, self)
+                ? "%d of %d voters are alive, but %s knows no leader".formatted(answering, voters, self)
                         + ownDisk(picture, self)
                 : "%d of %d voters answer %s, %d are needed".formatted(answering, voters, self, needed);
-        String summary = "no quorum: " + why + unreached(picture) + "; until it is back no other alert is decided";
+        String summary = "no quorum: " + why + unreached(picture) + "; other alerts are suspended until it is restored";
         return new Finding(rule(), Rules.MESH_KEY, "mesh", summary, new TreeMap<>(), evidence);
     }
 
@@ -121,7 +121,7 @@ public final class NoQuorumDetector implements Detector {
         StorageHealth own = picture.storage().get(picture.self());
         return own == null || own.isWritable()
                 ? ""
-                : "; %s cannot write to its own disk, which may be all that is wrong".formatted(self);
+                : "; %s cannot write to its own disk, which may be the only fault".formatted(self);
     }
 
     /** Who is called at night is to know where to look first. */

@@ -45,9 +45,10 @@ public final class NodeImpairedDetector implements Detector {
                 rule(),
                 node.toString(),
                 name,
-                name + " is itself late or overloaded: what it measures is no evidence about the network",
+                name + " is stalled or overloaded: its measurements are not used as network evidence",
                 picture.labelsOf(node),
-                List.of(new Finding.Evidence(node, "says so of its newest window; its status says why", false)));
+                List.of(new Finding.Evidence(
+                        node, "self-reported for its latest window; see its status for the cause", false)));
     }
 
     @Override
@@ -60,6 +61,6 @@ public final class NodeImpairedDetector implements Detector {
                 .filter(evidence -> evidence.link().from().equals(node))
                 .flatMap(evidence -> evidence.latest().stream())
                 .findFirst();
-        return newest.isPresent() ? Verdict.cleared("measures in time again") : Verdict.blind();
+        return newest.isPresent() ? Verdict.cleared("measuring on schedule again") : Verdict.blind();
     }
 }

@@ -36,7 +36,7 @@ public final class NodeStorageDetector implements Detector {
 
     private Finding finding(MeshPicture picture, NodeId node, String words) {
         String name = picture.nameOf(node);
-        Finding.Evidence said = new Finding.Evidence(node, "says so of its data directory", false);
+        Finding.Evidence said = new Finding.Evidence(node, "reports a data directory fault", false);
         return new Finding(rule(), node.toString(), name, words, picture.labelsOf(node), List.of(said));
     }
 
@@ -46,7 +46,7 @@ public final class NodeStorageDetector implements Detector {
         if (picture.isCounted(node)) {
             StorageHealth said = picture.storage().get(node);
             boolean isWell = said != null && said.trouble("").isEmpty();
-            return isWell ? Verdict.cleared("keeps its data again") : Verdict.blind();
+            return isWell ? Verdict.cleared("storage has recovered") : Verdict.blind();
         }
         Verdict fate = NodeFate.of(picture, node);
         return fate instanceof Verdict.Cleared cleared && cleared.forGood() ? fate : Verdict.blind();

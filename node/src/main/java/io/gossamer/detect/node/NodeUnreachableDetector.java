@@ -98,7 +98,7 @@ public final class NodeUnreachableDetector implements Detector {
 
     private Finding finding(MeshPicture picture, Member member, boolean deaf) {
         TreeMap<String, String> labels = picture.labelsOf(member.id());
-        String which = deaf ? "nothing gets to it, what it sends arrives; " : "";
+        String which = deaf ? "inbound traffic is lost, outbound traffic arrives; " : "";
         if (deaf) {
             labels.put(
                     COMPONENT,
@@ -112,7 +112,7 @@ public final class NodeUnreachableDetector implements Detector {
 
     private static String accusers(MeshPicture picture, Member member) {
         if (member.accusers().isEmpty()) {
-            return "none of its observers hears it";
+            return "no observer receives from it";
         }
         List<String> names = new ArrayList<>();
         member.accusers().stream().limit(WITNESSES_MAX).forEach(id -> names.add(picture.nameOf(id)));
@@ -131,7 +131,8 @@ public final class NodeUnreachableDetector implements Detector {
             boolean hears = row.deaf().contains(member.id())
                     && picture.freshRow(row.origin()).isPresent();
             if (hears && evidence.size() < 2 * WITNESSES_MAX) {
-                evidence.add(new Evidence(row.origin(), "hears " + member.name() + ", and gets no answer", false));
+                evidence.add(
+                        new Evidence(row.origin(), "receives from " + member.name() + ", but gets no replies", false));
             }
             // what was said before it fell silent is no contradiction
             boolean saysUp = row.outbound().get(member.id()) == LinkState.UP
@@ -140,7 +141,7 @@ public final class NodeUnreachableDetector implements Detector {
             if (saysUp
                     && evidence.size() < 2 * WITNESSES_MAX
                     && !member.accusers().contains(row.origin())) {
-                evidence.add(new Evidence(row.origin(), "last said that " + member.name() + " answers", true));
+                evidence.add(new Evidence(row.origin(), "last reported " + member.name() + " as reachable", true));
             }
         }
         return evidence;

@@ -291,9 +291,9 @@ public final class PartitionDetector implements Detector {
         }
         String subject = String.join(" | ", sides);
         String summary = gone > 0
-                ? "%s fell silent together: cut off from %s, or down together; from here it cannot be told"
+                ? "%s went silent together: either cut off from %s or all down"
                         .formatted(String.join(", then ", sides.subList(all.size() - gone, all.size())), sides.get(0))
-                : "the mesh is partitioned: %s; no way of links leads there and back".formatted(subject);
+                : "the mesh is partitioned: %s; no two-way path connects the sides".formatted(subject);
         TreeMap<String, String> labels = new TreeMap<>();
         labels.put("sides", Integer.toString(all.size()));
         TreeSet<NodeId> cutOff = new TreeSet<>();
@@ -305,6 +305,8 @@ public final class PartitionDetector implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        return picture.isYoung() ? Verdict.blind() : Verdict.cleared("the sides are one again, or named one by one");
+        return picture.isYoung()
+                ? Verdict.blind()
+                : Verdict.cleared("the partition healed, or separate alerts cover it");
     }
 }

@@ -89,18 +89,19 @@ public final class BlackHoleDetector implements Detector {
 
         @Override
         public String single(String subject, LinkId way) {
-            return "%s: packets over %d bytes vanish: connections open and then hang"
+            return "%s: packets over %d bytes are dropped: connections open and then hang"
                     .formatted(subject, found.get(way).bytes());
         }
 
         @Override
         public String evidence(LinkId way, String to) {
-            return "%d bytes get to %s, more do not".formatted(found.get(way).bytes(), to);
+            return "packets of %d bytes reach %s, larger ones do not"
+                    .formatted(found.get(way).bytes(), to);
         }
     }
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        return WayFaults.judge(picture, ways(picture), key, "large packets get through, or named otherwise");
+        return WayFaults.judge(picture, ways(picture), key, "large packets are delivered, or another alert covers it");
     }
 }

@@ -36,12 +36,12 @@ public final class ClassDetector implements Detector {
     }
 
     public static ClassDetector lost() {
-        return new ClassDetector(Rules.CLASS_LOST, Fate.LOST, "the class gets through, or named otherwise");
+        return new ClassDetector(Rules.CLASS_LOST, Fate.LOST, "the class is delivered, or another alert covers it");
     }
 
     public static ClassDetector remarked() {
         return new ClassDetector(
-                Rules.CLASS_REMARKED, Fate.REMARKED_LATELY, "the class arrives as sent, or named otherwise");
+                Rules.CLASS_REMARKED, Fate.REMARKED_LATELY, "the class arrives unchanged, or another alert covers it");
     }
 
     @Override
@@ -93,8 +93,8 @@ public final class ClassDetector implements Detector {
     private WayFaults.Words sentences(int dscp) {
         String name = TrafficClass.name(dscp);
         String what = bad == Fate.LOST
-                ? "packets of class " + name + " vanish, while others get through"
-                : "packets of class " + name + " arrive in another class since lately: they are queued as others are";
+                ? "packets of class " + name + " are dropped, while other classes are delivered"
+                : "packets of class " + name + " now arrive in another class and lose their queueing priority";
         return new WayFaults.Words() {
             @Override
             public String shared(String component, List<LinkId> ways) {
@@ -109,8 +109,8 @@ public final class ClassDetector implements Detector {
             @Override
             public String evidence(LinkId way, String to) {
                 return bad == Fate.LOST
-                        ? "what is sent as %s does not get to %s".formatted(name, to)
-                        : "what is sent as %s gets to %s in another class".formatted(name, to);
+                        ? "packets marked %s do not reach %s".formatted(name, to)
+                        : "packets marked %s reach %s in another class".formatted(name, to);
             }
         };
     }

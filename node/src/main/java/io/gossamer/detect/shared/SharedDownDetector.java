@@ -150,7 +150,7 @@ public final class SharedDownDetector implements Detector {
         List<Evidence> evidence = apart.pairs().stream()
                 .limit(WITNESSES_MAX)
                 .map(pair -> new Evidence(
-                        pair.low(), "does not get through to " + picture.nameOf(pair.high()) + " and back", false))
+                        pair.low(), "has no connectivity to " + picture.nameOf(pair.high()) + " and back", false))
                 .toList();
         String summary = "%s; both reach others: %d pairs of nodes are cut"
                 .formatted(direction.words(first, second), apart.pairs().size());
@@ -203,6 +203,8 @@ public final class SharedDownDetector implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        return picture.isYoung() ? Verdict.blind() : Verdict.cleared("they reach each other, or are named one by one");
+        return picture.isYoung()
+                ? Verdict.blind()
+                : Verdict.cleared("connectivity is restored, or separate alerts cover it");
     }
 }

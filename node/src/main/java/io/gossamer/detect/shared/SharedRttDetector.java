@@ -130,7 +130,7 @@ public final class SharedRttDetector implements Detector {
                 component.words(picture),
                 medianExcess(slowest) / 1e6,
                 found.ways().size(),
-                SlowLink.areQueued(slowest) ? ", and delays vary as in a full queue: congestion" : "");
+                SlowLink.areQueued(slowest) ? ", and delay variation indicates congestion" : "");
         return new Finding(
                 rule(),
                 component.key(),
@@ -154,7 +154,7 @@ public final class SharedRttDetector implements Detector {
             return fate.get();
         }
         return SharedWays.isAnyThrough(picture, states(ways(picture)), key)
-                ? Verdict.cleared("as fast as usual, or named otherwise")
+                ? Verdict.cleared("RTT is back to normal, or another alert covers it")
                 : Verdict.blind();
     }
 }

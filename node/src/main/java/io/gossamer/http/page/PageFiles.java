@@ -72,7 +72,7 @@ public final class PageFiles implements StaticFiles {
         String version = "";
         try (InputStream list = PageFiles.class.getResourceAsStream(ROOT + LIST)) {
             if (list == null) {
-                LOG.warn("this build has no page in it");
+                LOG.warn("this build does not include the web UI");
                 return new Listing(version, files);
             }
             BufferedReader lines = new BufferedReader(new InputStreamReader(list, StandardCharsets.UTF_8));
@@ -82,7 +82,7 @@ public final class PageFiles implements StaticFiles {
                 files.put(parts[0], new Entry(parts[1], parts[2]));
             }
         } catch (IOException unreadable) {
-            LOG.warn("the list of the page's files cannot be read", unreadable);
+            LOG.warn("the web UI file index cannot be read", unreadable);
         }
         return new Listing(version, files);
     }

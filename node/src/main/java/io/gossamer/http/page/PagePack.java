@@ -65,7 +65,7 @@ final class PagePack {
     private static String type(String name) throws IOException {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (type == null) {
-            throw new IOException("the page has no content type for " + name + ": add its ending to PagePack");
+            throw new IOException("no content type for web UI file " + name + ": add its extension to PagePack");
         }
         return type;
     }

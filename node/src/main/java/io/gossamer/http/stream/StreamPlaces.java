@@ -31,7 +31,7 @@ final class StreamPlaces {
      */
     Optional<HttpReply> begin(ChannelHandlerContext context, HttpCall call, Runnable beginning) {
         if (!call.isGet()) {
-            return Optional.of(HttpReply.error(405, "a stream is only read", "GET", Map.of("allow", "GET")));
+            return Optional.of(HttpReply.error(405, "streams are read-only", "GET", Map.of("allow", "GET")));
         }
         if (HttpMethod.HEAD.equals(call.method())) {
             return Optional.of(new HttpReply(200, ServerSentEvents.CONTENT_TYPE, new byte[0], Map.of()));
@@ -41,7 +41,7 @@ final class StreamPlaces {
             tally.count(kind + "_clients_refused", "too_many");
             return Optional.of(HttpReply.error(
                     503,
-                    max + " clients hold such a stream of this node already",
+                    max + " clients already have this stream open",
                     "ask another node",
                     Map.of("retry-after", "5")));
         }

@@ -28,13 +28,13 @@ public final class StampCheck {
     public static void require(LongSupplier wallNanos) throws NoKernelStampsException {
         try {
             if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
-                throw new NoKernelStampsException("only Linux has them");
+                throw new NoKernelStampsException("requires Linux");
             }
             if (Boolean.getBoolean("jna.nounpack")) {
                 throw new NoKernelStampsException("this platform runs in portable mode (see docs/install.md)");
             }
             if (Native.POINTER_SIZE != 8) {
-                throw new NoKernelStampsException("the layouts are those of 64-bit Linux");
+                throw new NoKernelStampsException("requires 64-bit Linux");
             }
             check(wallNanos);
         } catch (LinkageError | SecurityException noJna) {
@@ -97,12 +97,10 @@ public final class StampCheck {
         }
         OptionalLong stamp = batch.control(0).stampNanos();
         if (stamp.isEmpty()) {
-            return "the kernel gives datagrams no stamp";
+            return "the kernel does not timestamp datagrams";
         }
         long beforeReading = readNanos - stamp.getAsLong();
         boolean atArrival = beforeReading >= HELD_NANOS_MIN && stamp.getAsLong() - sentNanos >= -HELD_NANOS_MIN;
-        return atArrival
-                ? ""
-                : "its stamps are not from when a datagram comes in, by the clock that this process reads";
+        return atArrival ? "" : "kernel timestamps do not match arrival times on this process's clock";
     }
 }

@@ -83,7 +83,8 @@ final class FlowTracer {
             return;
         }
         if (!socket.keepErrors(true)) {
-            done.completeExceptionally(new IllegalStateException("the kernel does not hand out ICMP (IP_RECVERR)"));
+            done.completeExceptionally(
+                    new IllegalStateException("the kernel does not report ICMP errors (IP_RECVERR)"));
             return;
         }
         tally.count("traces");

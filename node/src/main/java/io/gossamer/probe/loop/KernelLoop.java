@@ -170,7 +170,7 @@ public final class KernelLoop implements ProbeLoop {
     /** One broken call must not end all measuring, nor a class that cannot be loaded because its jar was replaced. */
     private void count(Throwable broken) {
         if (tally.value("loop_failed", "") == 0) {
-            LOG.error("measuring goes on after an unexpected error", broken);
+            LOG.error("Unexpected error while probing; continuing", broken);
         }
         tally.count("loop_failed");
     }

@@ -221,7 +221,7 @@ class RecoveryTest extends OnLoopback {
         survivor.start();
         List<NodeId> gone = List.of(mesh.hosts.get("n2").id, mesh.hosts.get("n3").id);
         assertThatThrownBy(() -> survivor.node.recover(gone).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
-                .hasMessageContaining("no server reads it now");
+                .hasMessageContaining("the Raft server is not running");
         Files.delete(meta);
         Files.move(away, meta);
         LoopbackMesh.awaitTrue("its old vote", () -> survivor.seat.isPresent());

@@ -13,9 +13,9 @@ class AloneDetectorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a b|a hears nobody: b is gone or a is cut off, it cannot tell",
-                "a b c d|a hears nobody: b, c, d are gone or a is cut off, it cannot tell",
-                "a b c d e f g|a hears nobody: b, c, d, e, f … are gone or a is cut off, it cannot tell"
+                "a b|a is isolated: either b is down or a is cut off",
+                "a b c d|a is isolated: either b, c, d are down or a is cut off",
+                "a b c d e f g|a is isolated: either b, c, d, e, f … are down or a is cut off"
             })
     void allThatAreMissedAreNamedOrItIsSaidThatThereAreMore(String names, String summary) {
         PaperMesh mesh = new PaperMesh(names.split(" "));

@@ -55,10 +55,10 @@ class NoQuorumDetectorTest {
     @Test
     void whoCannotWriteSaysThatThisMayBeAllThatIsWrong() {
         mesh.quorum = false;
-        assertThat(summary()).contains("a hears of no leader").doesNotContain("disk");
+        assertThat(summary()).contains("a knows no leader").doesNotContain("disk");
         mesh.storage("a", Optional.of(new StorageHealth(1 << 30, 1 << 20, false, true)));
         assertThat(summary())
-                .contains("a hears of no leader; a cannot write to its own disk, which may be all that is wrong")
+                .contains("a knows no leader; a cannot write to its own disk, which may be the only fault")
                 .hasSizeLessThan(220); // alerts cut what is longer than 240
         mesh.storage("b", Optional.of(new StorageHealth(1 << 30, 1 << 20, false, true)));
         mesh.storage("a", Optional.empty());

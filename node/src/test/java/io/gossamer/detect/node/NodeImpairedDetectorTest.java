@@ -78,7 +78,7 @@ class NodeImpairedDetectorTest {
     @Test
     void itIsOverWhenTheNodeMeasuresInTimeAgain() {
         measuresWell("a", "b");
-        assertThat(verdictOn("a")).isEqualTo(Verdict.cleared("measures in time again"));
+        assertThat(verdictOn("a")).isEqualTo(Verdict.cleared("measuring on schedule again"));
     }
 
     @Test

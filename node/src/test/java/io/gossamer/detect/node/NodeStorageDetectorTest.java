@@ -54,8 +54,8 @@ class NodeStorageDetectorTest {
                 .isEqualTo("a has 12 MiB free for its data directory and keeps no history below 64 MiB: free space");
         assertThat(summaryOf(UNWRITABLE)).startsWith("a cannot write to its data directory");
         assertThat(summaryOf(EMPTIED))
-                .startsWith("a's data directory was emptied while it runs")
-                .contains("put the directory back", "`gossamer leave`")
+                .startsWith("a's data directory was emptied while running")
+                .contains("restore the directory", "`gossamer leave`")
                 .hasSizeLessThan(220); // alerts cut what is longer than 240, and a has a short name
     }
 
@@ -72,7 +72,7 @@ class NodeStorageDetectorTest {
     @Test
     void itIsOverWhenTheNodeSaysSo() {
         says("a", WELL);
-        assertThat(verdictOnA()).isEqualTo(Verdict.cleared("keeps its data again"));
+        assertThat(verdictOnA()).isEqualTo(Verdict.cleared("storage has recovered"));
     }
 
     @Test

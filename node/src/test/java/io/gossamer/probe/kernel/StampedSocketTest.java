@@ -42,7 +42,7 @@ class StampedSocketTest {
     void aClockThatIsNotTheKernelsIsRefused() {
         assertThatThrownBy(() -> StampCheck.require(() -> System.currentTimeMillis() * 1_000_000 + 3_600_000_000_000L))
                 .isInstanceOf(NoKernelStampsException.class)
-                .hasMessageContaining("by the clock that this process reads");
+                .hasMessageContaining("on this process's clock");
     }
 
     @Test

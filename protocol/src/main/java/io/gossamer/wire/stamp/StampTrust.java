@@ -77,7 +77,7 @@ public final class StampTrust {
         if (stage == Stage.REQUIRE) {
             boolean hasCode = packet.remaining() >= StampFormat.AUTHENTICATED.bytes();
             throw new MalformedPacketException(
-                    hasCode ? "hmac" : "not_authenticated", "a STAMP packet that nobody who knows the key has sent");
+                    hasCode ? "hmac" : "not_authenticated", "a STAMP packet that failed authentication");
         }
         return Optional.empty();
     }

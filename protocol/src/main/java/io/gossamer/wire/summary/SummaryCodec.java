@@ -131,7 +131,7 @@ public final class SummaryCodec {
         List<PathClass> classes = new ArrayList<>(record.getClassesCount());
         for (PathClassRecord each : record.getClassesList()) {
             check(isDscp(each.getDscp()) && isDscp(each.getArrivesAs()), "class", "a DSCP has six bits");
-            check(PathClass.Fate.isCode(each.getFate()), "class", "no fate of a class");
+            check(PathClass.Fate.isCode(each.getFate()), "class", "unknown traffic class outcome");
             classes.add(new PathClass(
                     each.getDscp(),
                     PathClass.Fate.of(each.getFate()),

@@ -184,7 +184,7 @@ public final class RocksStore implements AutoCloseable {
 
     private void noteSuccess() {
         if (failingSinceNanos.isPresent()) {
-            LOG.info("history in {} is written again", directory);
+            LOG.info("history in {} is writable again", directory);
             failingSinceNanos = OptionalLong.empty();
             problem = "";
         }

@@ -17,7 +17,7 @@ public record StorageLimits(
 
     public StorageLimits {
         if (retention.toMillis() < 1 || flushPeriod.toMillis() < 1 || spoolRetention.toMillis() < 1) {
-            throw new IllegalArgumentException("periods are longer than nothing");
+            throw new IllegalArgumentException("periods must be positive");
         }
     }
 }

@@ -78,7 +78,7 @@ public final class EchoSocket implements AutoCloseable {
             }
             fd = LibC.socket(family, SOCK_RAW | NONBLOCK_CLOEXEC, protocol);
         } catch (LinkageError missing) {
-            throw new IOException("icmp needs Linux and its C library, which this host does not give", missing);
+            throw new IOException("icmp needs Linux and its C library, which are not available on this host", missing);
         }
         if (fd < 0) {
             throw new IOException("icmp is not permitted on this host (" + LibC.lastError()
