@@ -73,7 +73,8 @@ class PackagesIT {
         assertThat(asUser("ls gossamer/proto/gossamer/v1")).contains("query.proto");
 
         try (Pair pair = new Pair("gossamer/bin/gossamer")) {
-            String example = "java -cp 'gossamer/lib/*' gossamer/examples/java-client/ListLinks.java ";
+            String example = "GOSSAMER_CA_FILE=$(echo " + Pair.CA_FILE
+                    + ") GOSSAMER_TOKEN=$(gossamer/bin/gossamer token create example --role reader --timeout 60s) java -cp 'gossamer/lib/*' gossamer/examples/java-client/ListLinks.java ";
             assertThat(asUser(example + pair.apiAddress()))
                     .contains("n1 -> n2 LINK_", "n2 -> n1 LINK_")
                     .doesNotContain("DEBUG");
@@ -157,47 +158,68 @@ class PackagesIT {
 
     /** A mesh of two daemons, started as the README says. They end with the sandbox. */
     private final class Pair implements AutoCloseable {
+        private static final String CA_FILE = "~/.local/share/gossamer/*/security/ca.pem";
         private static final String TRACE_ID = "4bf92f3577b34da6";
 
         private final HeldWebhook webhook = new HeldWebhook();
         private final int firstPorts = FreePorts.block();
         private final int secondPorts = FreePorts.block();
+        private final String launcher;
         private final Process second;
 
         Pair(String launcher) throws IOException {
+            this.launcher = launcher;
             webhook.release();
-            String agent = "exec " + launcher + " agent --bind 127.0.0.1 --set alerting.webhooks=" + webhook.url()
-                    + " --port-base ";
-            host.start("n1", ENVIRONMENT, userShell(agent + firstPorts + " --name n1"));
-            second = host.start(
-                    "n2", ENVIRONMENT, userShell(agent + secondPorts + " --name n2 --join 127.0.0.1:" + firstPorts));
+            String printed = asUser(launcher + " init --bind 127.0.0.1 --name n1 --port-base " + firstPorts);
+            String join = printed.lines()
+                    .filter(line -> line.contains("--join"))
+                    .findFirst()
+                    .orElseThrow()
+                    .replace("gossamer init", launcher + " init --bind 127.0.0.1 --name n2 --port-base " + secondPorts)
+                    .replace("gossamer agent", "exec " + launcher + " agent");
+            host.start("n1", ENVIRONMENT, userShell("exec " + launcher + " agent"));
+            second =
+                    host.start("n2", ENVIRONMENT, userShell("mkdir other-host; export HOME=$HOME/other-host; " + join));
             host.awaitLog("n1", "link.up", 180);
             host.awaitLog("n2", "link.up", 180);
-            Await.until("both links are known", 120, () -> {
-                String links = host.run(
-                                ENVIRONMENT, userShell(launcher + " links -o json --timeout 60s --at " + apiAddress()))
-                        .text();
-                return links.lines().filter(line -> line.contains("LINK_UP")).count() == 2;
-            });
+            Await.until(
+                    "both links are known",
+                    120,
+                    () -> gossamer("links -o json")
+                                    .lines()
+                                    .filter(line -> line.contains("LINK_UP"))
+                                    .count()
+                            == 2);
+        }
+
+        private String gossamer(String arguments) throws IOException {
+            return host.run(ENVIRONMENT, userShell(launcher + " " + arguments + " --timeout 60s"))
+                    .text();
         }
 
         String apiAddress() {
-            return "127.0.0.1:" + (firstPorts + 3);
+            return "localhost:" + (firstPorts + 3);
         }
 
         void takeTraceAndSendAlert() throws IOException {
-            String spans = """
-                    [{"traceId":"%s","id":"%<s","name":"checkout","timestamp":%d,"duration":1000,"localEndpoint":{"serviceName":"shop"}}]
-                    """.formatted(TRACE_ID, System.currentTimeMillis() * 1_000);
-            asUser("curl -fsS -H 'Content-Type: application/json' -d '%s' 127.0.0.1:%d/api/v2/spans"
-                    .formatted(spans, secondPorts + 4));
-            Await.until("the other node returns the trace", 60, () -> asUser(
-                            "curl -sS 127.0.0.1:%d/api/v2/trace/%s".formatted(firstPorts + 4, TRACE_ID))
+            asUser("""
+                    TOKEN=$(%s token create shop --role ingest --timeout 60s)
+                    curl -fsS --retry 3 --retry-all-errors --cacert %s -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' \\
+                      -d '[{"traceId":"%s","id":"%<s","name":"checkout","duration":1000,"localEndpoint":{"serviceName":"shop"}}]' \\
+                      https://localhost:%d/api/v2/spans
+                    """.formatted(launcher, CA_FILE, TRACE_ID, secondPorts + 4));
+            Await.until("the other node returns the trace", 60, () -> gossamer("trace " + TRACE_ID)
                     .contains("checkout"));
 
+            asUser("""
+                    echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}]}' >>~/.config/gossamer/gossamer.yaml
+                    %s reload --timeout 60s
+                    """.formatted(webhook.url(), launcher));
+
             second.destroyForcibly();
-            Await.until("the survivor sends an alert", 120, () -> webhook.arrivals().stream()
-                    .anyMatch(arrival -> arrival.notification().getRule().equals("alone")));
+            Await.until("the survivor sends an alert", 120, () -> !webhook.arrivals()
+                    .isEmpty());
+            assertThat(gossamer("alerts")).contains("alone");
         }
 
         @Override
