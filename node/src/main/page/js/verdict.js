@@ -20,7 +20,7 @@ export function judge(status, alerts, matrix) {
   const grouped = (alert) => groups.some((one) => one.links.some((link) => isAbout(alert, link)));
   const lineOf = (alert) => ({
     level: alert.severity === "critical" ? "bad" : "warn",
-    text: alert.summary + " since " + clock(alert.firingAt) + (alert.acknowledged ? "; acknowledged by " + alert.acknowledgedBy : ""),
+    text: alert.summary + (alert.rule === "latency_change" ? "; firing since " : " since ") + clock(alert.firingAt) + (alert.acknowledged ? "; acknowledged by " + alert.acknowledgedBy : ""),
     href: alertTo(alert.id),
   });
   const lines = [

@@ -72,6 +72,14 @@ final class VirtualLabTest {
     }
 
     @Test
+    void aFindingThatNeverFiresDoesNotSilenceTheThresholdRules() throws ConfigException {
+        Scenario scenario = Scenario.parse("test", SITES + "delay plane1 200ms\nwait 5m");
+        VirtualLab lab = new VirtualLab(
+                scenario, 1, Map.of("alerting.rules", "{latency_change: {parameters: {sustain_seconds: 9000}}}"));
+        assertThat(lab.run().extra()).isNotEmpty().allMatch(alert -> alert.contains("_rtt "));
+    }
+
+    @Test
     void aLastingShiftResolvesAsTheNewBaseline() throws ConfigException {
         VirtualLab lab = passes(
                 SITES + "set analysis.adopt_after=3m\nallow zone1<->zone2 delay\ndelay zone1<->zone2 25ms\nwait 6m");

@@ -1,6 +1,7 @@
 package io.gossamer.analysis.file;
 
 import java.io.IOException;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -80,7 +81,10 @@ final class CsvTable {
 
     /** Removes typographic spaces, and the marks with which spreadsheets force a cell to be text. */
     private static String clean(String cell) {
-        String text = SPACES.matcher(cell).replaceAll(" ").replace('−', '-').strip();
+        String text = SPACES.matcher(Normalizer.normalize(cell, Normalizer.Form.NFKC))
+                .replaceAll(" ")
+                .replace('−', '-')
+                .strip();
         if (text.length() > 2 && text.startsWith("=\"") && text.endsWith("\"")) {
             return text.substring(2, text.length() - 1);
         }

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 public final class LatencyChangeDetector implements Detector {
     private static final double SINGLE_PAIR_PATIENCE = 1.5;
     private static final int WITNESSES_MAX = 8;
+    private static final long HOLD_BACK_MILLIS = 90_000;
 
     private final LatencyLimits limits;
     private final Localiser localiser;
@@ -79,7 +80,8 @@ public final class LatencyChangeDetector implements Detector {
                 .locate(reports, rises)) {
             PathComponent component = fault.cause().component();
             linksByKey.put(component.key(), fault.links());
-            if (component.isHop()) {
+            boolean explains = !component.isSingle() && !isStuckPending(picture, component.key());
+            if (component.isHop() && explains) {
                 behindHops.addAll(fault.links());
             } else if (hasThresholdAlert(picture, fault)) {
                 superseded.add(component.key());
@@ -92,9 +94,18 @@ public final class LatencyChangeDetector implements Detector {
                     sustained,
                     List.of(),
                     Collections.emptySortedSet(),
-                    component.isSingle() ? Collections.emptySortedSet() : fault.pairs()));
+                    explains ? fault.pairs() : Collections.emptySortedSet()));
         }
         return found;
+    }
+
+    /** A finding that does not fire must not hold back the threshold rules indefinitely. */
+    private boolean isStuckPending(MeshPicture picture, String key) {
+        return picture.control()
+                .open(rule(), key)
+                .filter(alert -> !alert.hasFiringAt()
+                        && picture.wallUnixMillis() - alert.getPendingAt().getWallUnixMillis() > HOLD_BACK_MILLIS)
+                .isPresent();
     }
 
     private static Map<LinkId, Double> rises(MeshPicture picture) {

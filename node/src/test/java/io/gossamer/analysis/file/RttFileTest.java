@@ -28,6 +28,7 @@ final class RttFileTest {
                 "#\tdate\ttime\thost\tlatency\n1\t3/14/26\t15:00:00\tdb\t1234,5 ms",
                 "epoch|rtt_seconds\n1773500400000|1.2345",
                 "1773500400   1234.5",
+                "1773500400,１２３４．５",
                 "time;rtt\n46095,625;1234,5",
                 "time,rtt_us\n14-Mar-2026 16:00:00 +01:00,1234500"
             })
