@@ -13,10 +13,8 @@ import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
 import io.gossamer.targets.VantageRule;
 import io.gossamer.time.Clock;
+import io.gossamer.tls.Sha256;
 import io.netty.channel.EventLoop;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -151,13 +149,7 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
 
     /** Under which a target's windows lie in the history; another target of the same name later has another. */
     public static NodeId historyId(String name, long targetStateNanos) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest((targetStateNanos + " " + name).getBytes(StandardCharsets.UTF_8));
-            return NodeId.of(Arrays.copyOf(hash, NodeId.BYTES));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new AssertionError("every Java has SHA-256", impossible);
-        }
+        return NodeId.of(Arrays.copyOf(Sha256.of(targetStateNanos + " " + name), NodeId.BYTES));
     }
 
     /** Probes of targets, and targets that are chosen by an unknown rule, counted. */

@@ -82,6 +82,7 @@ public final class Main extends Verb {
             root.addSubcommand(command(verb, terminal));
         }
         GroupedCommandList.install(root);
+        root.setExecutionStrategy(new GroupOptions());
         return root;
     }
 

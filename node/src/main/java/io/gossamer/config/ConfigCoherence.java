@@ -32,21 +32,7 @@ final class ConfigCoherence {
     }
 
     void check() {
-        atLeast(
-                SWIM_SUSPICION_MAX,
-                config.membership().suspicionMax(),
-                SWIM_SUSPICION_MIN,
-                config.membership().suspicionMin());
-        atLeast(
-                SWIM_PROBE_PERIOD,
-                config.membership().probePeriod(),
-                SWIM_GOSSIP_PERIOD,
-                config.membership().gossipPeriod());
-        atLeast(
-                SWIM_FORGET_DEAD,
-                config.membership().forgetDeadAfter(),
-                SWIM_STOP_GRACE,
-                config.membership().stopGrace());
+        membership(config.membership());
         atLeast(
                 HISTORY_RETENTION,
                 config.history().retention(),
@@ -70,6 +56,26 @@ final class ConfigCoherence {
                     NODE_TAGS,
                     "tags, node.name and node.zone take " + bytes + " bytes, but only " + NodeProfile.WRITTEN_BYTES_MAX
                             + " are allowed because they must fit in one gossip packet");
+        }
+    }
+
+    /** Covers every combination that {@code SwimConfig} would refuse at startup. */
+    private void membership(GossamerConfig.Membership periods) {
+        atLeast(SWIM_SUSPICION_MAX, periods.suspicionMax(), SWIM_SUSPICION_MIN, periods.suspicionMin());
+        atLeast(SWIM_SUSPICION_MIN, periods.suspicionMin(), SWIM_PROBE_PERIOD, periods.probePeriod());
+        atLeast(SWIM_DEAD, periods.unreachableToDead(), SWIM_SUSPICION_MIN, periods.suspicionMin());
+        atLeast(SWIM_ANTI_ENTROPY, periods.antiEntropyPeriod(), SWIM_PROBE_PERIOD, periods.probePeriod());
+        atLeast(SWIM_FORGET_DEAD, periods.forgetDeadAfter(), SWIM_STOP_GRACE, periods.stopGrace());
+        if (periods.forgetDeadAfter().compareTo(periods.unreachableToDead()) <= 0) {
+            wrong(
+                    SWIM_FORGET_DEAD,
+                    "must exceed membership.unreachable_to_dead, which is "
+                            + Quantity.show(periods.unreachableToDead()));
+        }
+        if (10 * periods.gossipPeriod().toNanos() > 3 * periods.probePeriod().toNanos()) {
+            wrong(
+                    SWIM_GOSSIP_PERIOD,
+                    "must be at most 30% of membership.probe_period, which is " + Quantity.show(periods.probePeriod()));
         }
     }
 

@@ -15,6 +15,7 @@ import io.gossamer.proto.StateStamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,7 @@ public final class NotifyDriver implements AutoCloseable {
     private final Tally tally;
     private final Map<String, Attempts> attempts = new TreeMap<>();
     private final Map<String, Integer> inFlightByReceiver = new HashMap<>();
+    private final Set<String> reportedMissing = new HashSet<>();
     private Set<String> routed = Set.of();
     private BiConsumer<String, Delivery> results = (receiver, delivery) -> {};
     private boolean wasLeader;
@@ -271,7 +273,10 @@ public final class NotifyDriver implements AutoCloseable {
 
     private void judge(Duty duty, Attempts mine, Delivery delivery) {
         String receiver = duty.record().getReceiver();
-        results.accept(receiver, delivery);
+        // A receiver that is missing here stays queued, because the next leader may have it. One report is enough.
+        if (notifiers.containsKey(receiver) || reportedMissing.add(receiver)) {
+            results.accept(receiver, delivery);
+        }
         if (delivery instanceof Delivery.Delivered) {
             tally.count("sent", receiver);
             settle(duty, mine, NotificationState.NOTIFICATION_SENT, "");

@@ -18,7 +18,7 @@ import io.gossamer.module.Registry;
 import io.gossamer.proto.AuditEntry;
 import io.gossamer.proto.AuditReply;
 import io.gossamer.proto.AuditRequest;
-import io.gossamer.proto.BackupRequest;
+import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.ListTokensRequest;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.SecurityAck;
@@ -57,6 +57,7 @@ final class AuditService {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(8);
 
     private final AuditFiles files;
+    private final PagedTransfers transfers = new PagedTransfers();
     private final Semaphore queue = new Semaphore(QUEUED_MAX);
     private final NodeContext context;
     private final MembershipModule membership;
@@ -89,13 +90,15 @@ final class AuditService {
     }
 
     private void onChange(Rpc<?, ?> rpc, Message request, Caller caller, @Nullable Throwable failure) {
-        if (request instanceof ListTokensRequest
-                || (request instanceof BackupRequest page && !page.getCursor().isEmpty())) {
-            return; // These need the admin role but change nothing. A backup is recorded at its first page.
+        if (request instanceof ListTokensRequest) {
+            return; // Needs the admin role, but changes nothing.
+        }
+        if (transfers.continues(caller.principal().orElse("") + " " + caller.remote(), request, failure != null)) {
+            return;
         }
         record(by(caller)
                 .setAction(rpc.path())
-                .setDetail(RequestSummary.of(request))
+                .setDetail(request instanceof BackupPage ? "" : RequestSummary.of(request))
                 .setOutcome(
                         failure == null
                                 ? "ok"

@@ -287,4 +287,22 @@ class MainTest {
         assertThat(terminal.code()).isEqualTo(3);
         assertThat(terminal.err()).contains("HTTP/1.1", "gRPC port");
     }
+
+    @ParameterizedTest
+    @CsvSource({"alerts,ls", "alerts,unsilence s1", "raft,show", "raft,bootstrap", "target,rm web"})
+    void anAddressBeforeTheSubcommandSelectsTheDaemon(String group, String command) {
+        try (InMemoryMeshServer other = new InMemoryMeshServer()) {
+            terminal.with("GOSSAMER_AT", other.at()).run((group + " --at " + server.at() + " " + command).split(" "));
+            assertThat(server.asked()).as(terminal.err()).isNotEmpty();
+            assertThat(other.asked()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alerts,unsilence s1", "raft,bootstrap", "target,rm web"})
+    void theLaterAddressWinsAndAnInapplicableOptionOnlyWarns(String group, String command) {
+        terminal.run((group + " --no-color --at 127.0.0.1:x " + command + " --at " + server.at()).split(" "));
+        assertThat(server.asked()).as(terminal.err()).isNotEmpty();
+        assertThat(terminal.err()).contains("--no-color does not apply");
+    }
 }

@@ -114,7 +114,8 @@ class TraceFilesTest {
 
     @Test
     void anOptionBeforeTheSubcommandIsNotIgnored() {
-        assertThat(traces(2, "--at", "127.0.0.1:1", "pins").err()).contains("--at after");
+        assertThat(traces(2, "--at", "127.0.0.1:x", "pins").err()).contains("--at: ");
+        assertThat(traces(2, "--errors", "pins").err()).contains("--errors does not apply before 'pins'");
     }
 
     @Test

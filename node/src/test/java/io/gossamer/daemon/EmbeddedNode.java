@@ -25,9 +25,11 @@ import java.util.concurrent.TimeUnit;
 /** A whole daemon inside the test's JVM, on loopback. API tests use it to reach the real handlers over real sockets. */
 public final class EmbeddedNode implements AutoCloseable {
     private final Daemon daemon;
+    private final Map<String, String> flags;
     private final ManagedChannel channel;
 
-    private EmbeddedNode(Daemon daemon) {
+    private EmbeddedNode(Daemon daemon, Map<String, String> flags) {
+        this.flags = flags;
         this.daemon = daemon;
         this.channel = NettyChannelBuilder.forAddress("127.0.0.1", ports().grpc())
                 .usePlaintext()
@@ -46,7 +48,7 @@ public final class EmbeddedNode implements AutoCloseable {
             flags.put("network.ports." + port, String.valueOf(FreePort.next()));
         }
         flags.putAll(settings);
-        EmbeddedNode node = new EmbeddedNode(Daemon.start(ConfigLoader.load(Optional.empty(), Map.of(), flags)));
+        EmbeddedNode node = new EmbeddedNode(Daemon.start(ConfigLoader.load(Optional.empty(), Map.of(), flags)), flags);
         await().until(() ->
                 node.module(ReplicationModule.class).raft().getSummary().hasLeader());
         return node;
@@ -57,6 +59,12 @@ public final class EmbeddedNode implements AutoCloseable {
         EmbeddedNode other = start(directory, name, Map.of("network.join", "127.0.0.1:" + ports().gossip()));
         await().until(() -> module(MembershipModule.class).node().isMember(other.id()));
         return other;
+    }
+
+    /** Reloads the configuration with one setting changed, and returns the reply. */
+    public String reload(String key, String value) throws Exception {
+        flags.put(key, value);
+        return daemon.modules().reload(ConfigLoader.load(Optional.empty(), Map.of(), flags));
     }
 
     public <T extends NodeModule> T module(Class<T> type) {

@@ -1,9 +1,11 @@
 package io.gossamer.history;
 
+import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.timeline.IncidentArchive;
 import io.gossamer.model.LinkId;
@@ -36,6 +38,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -198,5 +201,32 @@ class ArchivingTest {
             assertThat(store.reader().read(window.link(), 0, Long.MAX_VALUE, 10))
                     .containsExactly(window);
         }
+    }
+
+    @Test
+    @Tag("daemons")
+    void loweringRetentionByReloadDropsOldRawRowsAndKeepsTheirRollups() throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.start(dir, "a", Map.of())) {
+            long today = System.currentTimeMillis() / DAY * DAY;
+            HistoryArchive archive = node.module(HistoryModule.class).store().requireArchive();
+            archive.own().append(List.of(window(1, 2, today - 5 * DAY), window(1, 2, today - DAY)));
+            RetentionPolicy before = ArchiveConfig.policy(node.context().config());
+            archive.maintain(before, () -> true);
+            assertThat(oldestMillis(archive, before, "raw")).isEqualTo(today - 5 * DAY);
+
+            assertThat(node.reload("history.retention", "3d")).doesNotContain("restart");
+
+            await().until(() -> oldestMillis(archive, before, "raw") == today - DAY);
+            assertThat(oldestMillis(archive, before, "minutes")).isEqualTo(today - 5 * DAY);
+        }
+    }
+
+    private static long oldestMillis(HistoryArchive archive, RetentionPolicy policy, String table)
+            throws StorageException {
+        return Timestamps.toMillis(archive.usage(policy).getTablesList().stream()
+                .filter(each -> each.getName().equals(table))
+                .findAny()
+                .orElseThrow()
+                .getOldest());
     }
 }

@@ -149,4 +149,10 @@ final class JsonApiTest {
     void metricsAreServedAsText() throws Exception {
         assertThat(RawHttp.get(port, "/metrics")).contains("text/plain; version=0.0.4", "gossamer_ready 1");
     }
+
+    @Test
+    void theAlertmanagerApiListsReceiversByName() throws Exception {
+        assertThat(RawHttp.body(RawHttp.get(port, "/api/v2/receivers")))
+                .isEqualToIgnoringWhitespace("[{\"name\":\"log\"}]");
+    }
 }

@@ -334,4 +334,16 @@ final class NotifyDriverTest {
             assertThat(stateOf(log, "a" + alert, 0)).as(name).isEqualTo(NotificationState.NOTIFICATION_SENT);
         }
     }
+
+    @Test
+    void aRemovedReceiverIsReportedOnceAndALeaderThatHasItStillDelivers() {
+        SimLog log = new SimLog(new Random(1));
+        List<String> reported = new ArrayList<>();
+        change(log, firing("a"));
+        change(log, firing("b"));
+        run(driver(log, new LogNotifier()).reportingTo((receiver, delivery) -> reported.add(receiver)), true, 600);
+        assertThat(reported).containsExactly("w");
+        run(driver(log, new ManualNotifier()), true, 10);
+        assertThat(received).containsExactly("a-firing", "b-firing");
+    }
 }

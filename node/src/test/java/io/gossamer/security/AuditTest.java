@@ -2,8 +2,10 @@ package io.gossamer.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.AuditEntry;
+import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.RevokeTokenRequest;
 import io.gossamer.proto.RotateSecretRequest;
 import java.io.IOException;
@@ -67,5 +69,19 @@ class AuditTest {
                 .hasSize(AuditFiles.FILES_MAX)
                 .startsWith("20")
                 .endsWith("5");
+    }
+
+    @Test
+    void aRestoreIsAuditedAtItsFirstPageAndWhenItFails() {
+        PagedTransfers transfers = new PagedTransfers();
+        BackupPage page = BackupPage.newBuilder()
+                .setNextCursor(ByteString.copyFromUtf8("more"))
+                .build();
+        assertThat(transfers.continues("a", page, false)).isFalse();
+        assertThat(transfers.continues("b", page, false)).isFalse();
+        assertThat(transfers.continues("b", page, true)).isFalse();
+        assertThat(transfers.continues("a", BackupPage.getDefaultInstance(), false))
+                .isTrue();
+        assertThat(transfers.continues("a", page, false)).isFalse();
     }
 }

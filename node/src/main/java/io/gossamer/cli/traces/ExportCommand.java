@@ -43,7 +43,6 @@ import zipkin2.codec.SpanBytesEncoder;
 /** {@code traces export}: writes whole traces, gathered from all nodes, as one JSON document. It holds one trace in memory at a time. */
 @Command(
         name = "export",
-        preprocessor = RejectParentOptions.class,
         description = {
             "Export whole traces as OTLP JSON or Zipkin v2 JSON.",
             "Without ids, exports every matching trace in the time range. Exits with 1 if the result is empty or incomplete.",

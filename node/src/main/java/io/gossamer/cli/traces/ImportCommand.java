@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code traces import}: sends files of spans, logs or metrics to a daemon. */
 @Command(
         name = "import",
-        preprocessor = RejectParentOptions.class,
         description = {
             "Import OTLP JSON or Zipkin v2 JSON files, plain or gzipped.",
             "Timestamps are preserved, and retention counts from the import.",

@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
 /** {@code traces status}: what one node has received and stored. */
 @Command(
         name = "status",
-        preprocessor = RejectParentOptions.class,
         description = {
             "Show what this node has received, repaired, rejected and stored, by service.",
             "Example: gossamer traces status --watch"

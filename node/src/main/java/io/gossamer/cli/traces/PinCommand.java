@@ -52,7 +52,6 @@ public abstract class PinCommand extends Verb {
     /** {@code traces pin}. */
     @Command(
             name = "pin",
-            preprocessor = RejectParentOptions.class,
             description = {
                 "Keep a trace, with a second copy, until it is unpinned.",
                 "Example: gossamer traces pin 4bf92f3577b34da6a3ce929d0e0e4736"
@@ -66,7 +65,6 @@ public abstract class PinCommand extends Verb {
     /** {@code traces unpin}. */
     @Command(
             name = "unpin",
-            preprocessor = RejectParentOptions.class,
             description = {
                 "Let a pinned trace expire like other kept traces.",
                 "Example: gossamer traces unpin 4bf92f3577b34da6a3ce929d0e0e4736"

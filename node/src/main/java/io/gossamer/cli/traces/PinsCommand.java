@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 /** {@code traces pins}: lists the pinned traces of the whole mesh. */
 @Command(
         name = "pins",
-        preprocessor = RejectParentOptions.class,
         description = {
             "List the ids of pinned traces.",
             "Example: gossamer traces export $(gossamer traces pins) --file pinned.json"

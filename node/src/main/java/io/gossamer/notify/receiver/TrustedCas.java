@@ -1,17 +1,14 @@
 package io.gossamer.notify.receiver;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.net.ClientTls;
 import io.gossamer.text.TextFiles;
-import java.io.ByteArrayInputStream;
+import io.gossamer.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -37,8 +34,7 @@ public final class TrustedCas {
             ClientTls http = ClientTls.of(pem, "", "", true);
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+            for (Certificate certificate : Pem.certificates(file.get())) {
                 store.setCertificateEntry("ca" + store.size(), certificate);
             }
             return new TrustedCas(http, store);

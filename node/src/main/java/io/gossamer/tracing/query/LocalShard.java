@@ -7,6 +7,7 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.SpanName;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceHit;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -104,12 +104,12 @@ public final class LocalShard {
     private static void fetch(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
         // A kept span is stored twice and must not count twice against the budget.
         Set<SpanRecord> records = new LinkedHashSet<>();
-        AtomicLong room = new AtomicLong(request.getMaxBytes());
+        RecordBudget budget = new RecordBudget(request.getMaxBytes());
         open.get(
                 request.getFetch().getTraceIdsList().stream().map(TraceId::of).toList(),
-                record -> !records.add(record) || room.addAndGet(-record.span().getSerializedSize()) >= 0);
+                record -> !records.add(record) || budget.add(record));
         Otlp.resourceSpans(List.copyOf(records)).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
-        reply.setTruncated(room.get() < 0);
+        reply.setTruncated(budget.isExceeded());
     }
 
     private static void names(TraceStore open, String service, ShardReply.Builder reply) throws StorageException {

@@ -12,6 +12,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.LogFilter;
+import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -107,7 +108,10 @@ final class LogSearch {
             bytes += log.getSerializedSize();
             reply.addLogs(log);
         }
-        reply.setTruncated(reply.getLogsCount() < entries.size() || entries.size() >= request.getLimit());
+        RecordBudget budget = new RecordBudget(TraceStore.BATCH_BYTES_MAX);
+        entries.forEach(budget::add);
+        reply.setTruncated(
+                budget.isExceeded() || reply.getLogsCount() < entries.size() || entries.size() >= request.getLimit());
     }
 
     private static LogFilter filter(SearchLogsRequest request) {

@@ -4,8 +4,10 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** One search for the newest log entries that match a filter. */
@@ -52,14 +54,16 @@ final class LogSearch {
                 }
             }
         }
-        found = candidates.stream()
-                .sorted(Comparator.comparingLong(LogEntry::timeNanos).reversed())
-                .distinct()
-                .limit(limit)
-                .toList();
-        if (found.size() == limit) {
-            from = Math.max(from, found.get(limit - 1).timeNanos());
+        candidates.sort(Comparator.comparingLong(LogEntry::timeNanos).reversed());
+        RecordBudget budget = new RecordBudget(TraceStore.BATCH_BYTES_MAX);
+        Set<LogEntry> newest = new LinkedHashSet<>();
+        for (LogEntry entry : candidates) {
+            if (newest.add(entry) && (!budget.add(entry) || newest.size() == limit)) {
+                from = Math.max(from, entry.timeNanos());
+                break;
+            }
         }
+        found = List.copyOf(newest);
     }
 
     private boolean hasText(LogRecord log) {

@@ -16,12 +16,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Application metrics at one point per series and minute. Point keys begin with the hour, so old data is deleted as one range. Thread-safe. */
 final class MetricStore {
     private static final byte SERIES = 0;
     private static final byte POINT = 1;
     private static final long HOUR_MILLIS = 3_600_000;
+
+    /** About 50 MB of heap, with their bounds. */
+    private static final int BUCKETS_PER_READ_MAX = 1_000_000;
 
     private final TraceDatabase database;
     /** The hour in which each series last received a point, least recent first. */
@@ -146,6 +150,7 @@ final class MetricStore {
         }
         Metric metric = readMetric(CodedInputStream.newInstance(series));
         List<MetricPoint> points = new ArrayList<>();
+        AtomicLong buckets = new AtomicLong();
         long hourNanos = HOUR_MILLIS * 1_000_000;
         for (int hour = firstHourFrom((int) (Math.max(0, from) / hourNanos));
                 hour <= to / hourNanos;
@@ -155,6 +160,9 @@ final class MetricStore {
                 long minuteNanos = base + key[key.length - 1] * SegmentInfo.MINUTE_NANOS;
                 MetricPoint point = DataPoints.read(metric, minuteNanos, value);
                 if (point != null && minuteNanos + SegmentInfo.MINUTE_NANOS > from && minuteNanos < to) {
+                    if (buckets.addAndGet(point.buckets().size()) > BUCKETS_PER_READ_MAX) {
+                        throw new IOException("a histogram has too many buckets in this time range; use a shorter one");
+                    }
                     points.add(point);
                 }
             });

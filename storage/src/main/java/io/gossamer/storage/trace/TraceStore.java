@@ -42,6 +42,9 @@ public final class TraceStore implements AutoCloseable {
     /** {@link #get} refuses to load more than this many records at once. */
     public static final int RECORDS_PER_READ_MAX = 250_000;
 
+    /** {@link #logs} ends its result with the entry that exceeds a {@link RecordBudget} of this size. */
+    public static final int BATCH_BYTES_MAX = 8 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(TraceStore.class);
     private static final String FORMAT_VERSION = "1";
     private static final String PIN_PREFIX = "pin/";
@@ -237,16 +240,19 @@ public final class TraceStore implements AutoCloseable {
         long now = wallMillis.getAsLong();
         AtomicLong count = new AtomicLong();
         List<Row> rows = new ArrayList<>();
+        RecordBudget budget = new RecordBudget(BATCH_BYTES_MAX);
         Action write = () -> {
             retention.beforeWrite(limits, now);
             kept.append(rows, now, 0, duplicate -> {});
             count.addAndGet(rows.size());
             rows.clear();
+            budget.reset();
         };
         run(() -> {
             forEachRow(recent, traces, row -> {
-                rows.add(new Row(row.record(), trace -> row.startNanos()));
-                if (rows.size() == ROWS_PER_WRITE) {
+                Telemetry record = row.record();
+                rows.add(new Row(record, trace -> row.startNanos()));
+                if (!budget.add(record) || rows.size() == ROWS_PER_WRITE) {
                     write.run();
                 }
             });
