@@ -96,7 +96,9 @@ public final class TargetDefinitions {
         if (NAME.matcher(url).matches() && TargetRedaction.url(url).equals(url)) {
             return url;
         }
-        String visible = TargetRedaction.url(TargetUrl.locate(url).toString()).replace("=***", "");
+        String visible = TargetRedaction.url(TargetUrl.locate(url).toString())
+                .replace("=***", "")
+                .replace("***", "-");
         String name = PercentEncoding.encode(visible, "!$'()*,;@\\^`{|}");
         return name.length() <= NAME_LENGTH_MAX
                 ? name

@@ -14,13 +14,25 @@ public final class TargetRedaction {
     private static final Pattern SECRET_PARAMETER = Pattern.compile(
             "(?i)([?&;#][^=&;#?]*(?:token|key|secret|pass|pw|auth|sig|credential|session|code|jwt|hmac|hash|bearer|ticket|appid)[^=&;#]*=)[^&#]*");
 
+    private static final Pattern ORIGIN = Pattern.compile("^(?:[^:/?#]*://)?[^/?#]*");
+    private static final Pattern LONG_VALUE = Pattern.compile("[^/?&=#]{20,}");
+
+    /** 32 hexadecimal digits, or 16 letters and digits of both cases: unlikely in anything but a generated key. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "\\p{XDigit}{32}|(?<!\\p{Alnum})(?=\\p{Alnum}*\\d\\p{Alpha}+\\d)(?=\\p{Alnum}*[a-z])(?=\\p{Alnum}*[A-Z])\\p{Alnum}{16}");
+
     private TargetRedaction() {}
 
-    /** Masks the user and password, and query parameters whose names suggest a credential. */
+    /** Masks the user and password, query parameters whose names suggest a credential, and values that look like one. */
     public static String url(String url) {
-        return SECRET_PARAMETER
+        String named = SECRET_PARAMETER
                 .matcher(USER_INFO.matcher(url).replaceFirst("$1***@"))
                 .replaceAll("$1***");
+        String rest = ORIGIN.matcher(named).replaceFirst("");
+        return named.substring(0, named.length() - rest.length())
+                + LONG_VALUE
+                        .matcher(rest)
+                        .replaceAll(value -> TOKEN.matcher(value.group()).find() ? "***" : "$0");
     }
 
     /** The options that are set, by name, as text for display. */

@@ -61,7 +61,7 @@ final class HttpBadInputTest {
         assertError(RawHttp.get(port, "/api/v1/history?from=n1&to=nobody"), 404, "nobody");
         assertError(RawHttp.get(port, "/api/v1/nothing"), 404, "nothing is at");
         assertError(RawHttp.get(port, "/api/v1/status?node=n9"), 404, "no member is called 'n9'");
-        assertError(RawHttp.get(port, "/api/v2/status"), 404, "nothing is at");
+        assertError(RawHttp.get(port, "/api/v9/status"), 404, "nothing is at");
         assertError(RawHttp.get(port, "/api/v1/history?from=n1&to=n1"), 404, "itself");
     }
 
