@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /** The table over all scenarios, as a Markdown page. */
 public final class Scoreboard {
     private static final String LAST = "Last run: ";
-    private static final String ANEW = "Anew: ";
+    private static final String ANEW = "Run separately: ";
 
     private Scoreboard() {}
 
@@ -38,9 +38,9 @@ public final class Scoreboard {
         StringBuilder page = new StringBuilder("""
                 # Scoreboard
 
-                Every scenario of the lab, run with real daemons and their shipped settings; what the mesh said by its webhook, beside what was
-                broken. `./gossamer lab score` writes this page; [lab.md](lab.md) says how it is judged. A miss is a fault that nobody named; an extra
-                alert is one about something that was not broken, or that named it otherwise: what the detectors cannot do yet stands here as both.
+                Lab scenarios run with real daemons and default settings, comparing webhook alerts with the injected faults.
+                `./gossamer lab score` generates this page; [lab.md](lab.md#verdicts) gives the criteria. A miss is a fault that no alert identified. An extra
+                alert names a healthy component or misidentifies the fault, so one fault can count as both.
 
                 """);
         runs.forEach(run -> page.append(run).append("\n\n"));
@@ -49,7 +49,7 @@ public final class Scoreboard {
         rows.forEach(row -> page.append(row.line()).append('\n'));
         Optional<Row> wrong = rows.stream().filter(row -> !row.note().isEmpty()).findFirst();
         if (wrong.isPresent()) {
-            page.append("\n## What went wrong\n\n");
+            page.append("\n## Failures\n\n");
         }
         for (Row row : rows) {
             if (!row.note().isEmpty()) {

@@ -238,7 +238,7 @@ class JudgeTest {
         Result right = new Result(dead, judge(dead.expected().get(0)), List.of(), new Result.Busy(0, 0), bounds, 30);
         String after = Scoreboard.renewed(before, List.of(right), "one.");
         assertThat(after)
-                .contains("Last run: two.", "Anew: dead: one.")
+                .contains("Last run: two.", "Run separately: dead: one.")
                 .contains("**1 of 2 scenarios right; 1 of 2 faults named, 1 with their direction; 1 extra alerts")
                 .contains("| dead | n3 is dead | n3 down | node_unreachable n3 | 4.0 s | 6.0 s | 0 | 0 | right |")
                 .doesNotContain("- dead:");
