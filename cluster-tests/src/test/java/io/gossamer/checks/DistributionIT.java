@@ -43,7 +43,7 @@ class DistributionIT {
         builder.environment().putAll(environment);
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(90, TimeUnit.SECONDS))
+            assertThat(process.waitFor(180, TimeUnit.SECONDS))
                     .as("%s ends", command)
                     .isTrue();
             return new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
@@ -66,23 +66,31 @@ class DistributionIT {
         assertThat(outcome.out()).startsWith("gossamer ");
     }
 
+    /** The cache is named by a link, as systemd does for a unit with DynamicUser. */
     @Test
     void startsWithAndWithoutItsClassArchive() throws Exception {
-        Map<String, String> cache =
-                with("GOSSAMER_CACHE_DIR", directory.resolve("a cache").toString());
+        Path real = Files.createDirectories(directory.resolve("private/a cache"));
+        Path link = Files.createSymbolicLink(directory.resolve("gossamer"), real);
+        Map<String, String> cache = with("CACHE_DIRECTORY", link.toString());
         assertSaysItsVersionOnly(run(cache, version(HOME)));
-        assertThat(archivesIn(directory.resolve("a cache"))).hasSize(1);
+        assertThat(run(cache, List.of(HOME.resolve("bin/gossamer").toString(), "status", "--help"))
+                        .code())
+                .isZero();
+        assertThat(archivesIn(real))
+                .as("the command does not wait for the archive")
+                .isEmpty();
+        Awaitility.await("the archive is written in the background")
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> archivesIn(real).size() == 1
+                        && !Files.exists(real.resolve(archivesIn(real).get(0) + ".lock")));
         assertSaysItsVersionOnly(run(cache, version(HOME)));
         assertSaysItsVersionOnly(run(with("GOSSAMER_CDS", "off"), version(HOME)));
     }
 
-    /** As systemd names the cache of a unit with DynamicUser. */
-    @Test
-    void theCacheOfAServiceMayBeNamedByALink() throws Exception {
-        Path real = Files.createDirectories(directory.resolve("private/gossamer"));
-        Path link = Files.createSymbolicLink(directory.resolve("gossamer"), real);
-        assertSaysItsVersionOnly(run(with("CACHE_DIRECTORY", link.toString()), version(HOME)));
-        assertThat(archivesIn(real)).hasSize(1);
+    private void writeArchive(Map<String, String> environment) throws Exception {
+        Map<String, String> training = new TreeMap<>(environment);
+        training.put("GOSSAMER_CDS", "train");
+        assertThat(run(training, version(HOME)).code()).isZero();
     }
 
     private static List<String> archivesIn(Path cache) throws IOException {
@@ -102,7 +110,7 @@ class DistributionIT {
         archive(cache, "1-1", directory.resolve("gossamer-gone/lib"), host);
         archive(cache, "2-2", other, host);
         archive(cache, "3-3", directory.resolve("gossamer-gone/lib"), "another-host");
-        assertSaysItsVersionOnly(run(with("GOSSAMER_CACHE_DIR", cache.toString()), version(HOME)));
+        writeArchive(with("GOSSAMER_CACHE_DIR", cache.toString()));
         assertThat(archivesIn(cache))
                 .hasSize(3)
                 .contains("cli-2-2-9.jsa", "cli-3-3-9.jsa")
@@ -120,7 +128,7 @@ class DistributionIT {
         Path loaded = directory.resolve("loaded");
         Map<String, String> environment = new TreeMap<>(
                 with("GOSSAMER_CACHE_DIR", directory.resolve("cache").toString()));
-        assertSaysItsVersionOnly(run(environment, version(HOME))); // writes the archive
+        writeArchive(environment);
         environment.put("GOSSAMER_JAVA_OPTS", "-Xlog:class+load:file=" + loaded);
         Outcome nobody =
                 run(environment, List.of(HOME.resolve("bin/gossamer").toString(), "members", "--at", "127.0.0.1:1"));

@@ -74,7 +74,8 @@ class PackagesIT {
 
         try (Pair pair = new Pair("gossamer/bin/gossamer")) {
             String example = "GOSSAMER_CA_FILE=$(echo " + Pair.CA_FILE
-                    + ") GOSSAMER_TOKEN=$(gossamer/bin/gossamer token create example --role reader --timeout 60s) java -cp 'gossamer/lib/*' gossamer/examples/java-client/ListLinks.java ";
+                    + ") GOSSAMER_TOKEN=$(gossamer/bin/gossamer token create example --role reader --timeout 60s --at "
+                    + pair.apiAddress() + ") java -cp 'gossamer/lib/*' gossamer/examples/java-client/ListLinks.java ";
             assertThat(asUser(example + pair.apiAddress()))
                     .contains("n1 -> n2 LINK_", "n2 -> n1 LINK_")
                     .doesNotContain("DEBUG");
@@ -193,7 +194,7 @@ class PackagesIT {
         }
 
         private String gossamer(String arguments) throws IOException {
-            return host.run(ENVIRONMENT, userShell(launcher + " " + arguments + " --timeout 60s"))
+            return host.run(ENVIRONMENT, userShell(launcher + " " + arguments + " --timeout 60s --at " + apiAddress()))
                     .text();
         }
 
@@ -203,18 +204,18 @@ class PackagesIT {
 
         void takeTraceAndSendAlert() throws IOException {
             asUser("""
-                    TOKEN=$(%s token create shop --role ingest --timeout 60s)
+                    TOKEN=$(%s token create shop --role ingest --timeout 60s --at %s)
                     curl -fsS --retry 3 --retry-all-errors --cacert %s -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' \\
                       -d '[{"traceId":"%s","id":"%<s","name":"checkout","duration":1000,"localEndpoint":{"serviceName":"shop"}}]' \\
                       https://localhost:%d/api/v2/spans
-                    """.formatted(launcher, CA_FILE, TRACE_ID, secondPorts + 4));
+                    """.formatted(launcher, apiAddress(), CA_FILE, TRACE_ID, secondPorts + 4));
             Await.until("the other node returns the trace", 60, () -> gossamer("trace " + TRACE_ID)
                     .contains("checkout"));
 
             asUser("""
                     echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}]}' >>~/.config/gossamer/gossamer.yaml
-                    %s reload --timeout 60s
-                    """.formatted(webhook.url(), launcher));
+                    %s reload --timeout 60s --at %s
+                    """.formatted(webhook.url(), launcher, apiAddress()));
 
             second.destroyForcibly();
             Await.until("the survivor sends an alert", 120, () -> !webhook.arrivals()

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RefusedPartIT extends ClusterTest {
     private static final String REFUSE_ALERTS = """
             const ask = window.fetch;
-            window.fetch = (url, options) => String(url).includes("/api/v1/alerts")
+            window.fetch = (url, options) => String(url).includes("api/v1/alerts")
               ? Promise.resolve(new Response('{"error": "there are too many", "hint": ""}', { status: 400 }))
               : ask(url, options);
             """;

@@ -40,6 +40,8 @@ import picocli.CommandLine.Option;
             ""
         })
 public final class InitCommand extends Verb {
+    private static final Path SYSTEM_FILE = Path.of("/etc/gossamer/gossamer.yaml");
+
     @Mixin
     SettingOptions settings;
 
@@ -55,7 +57,7 @@ public final class InitCommand extends Verb {
     @Override
     protected ExitCode run() throws IOException {
         Path file = destination();
-        if (Files.exists(file) && !force) {
+        if (hasSettings(file) && !force) {
             throw new CommandException(
                     ExitCode.REFUSED,
                     file + " already exists; choose another file with --config, or replace it with --force");
@@ -90,10 +92,17 @@ public final class InitCommand extends Verb {
         }
         String home = terminal().environment().getOrDefault("HOME", "");
         return ConfigLoader.find(terminal().environment())
-                .orElse(
-                        home.isBlank()
-                                ? Path.of("/etc/gossamer/gossamer.yaml")
-                                : Path.of(home, ".config/gossamer/gossamer.yaml"));
+                .filter(found -> !found.equals(SYSTEM_FILE) || hasSettings(found))
+                .orElse(home.isBlank() ? SYSTEM_FILE : Path.of(home, ".config/gossamer/gossamer.yaml"));
+    }
+
+    /** False for the sample that packages install, which has only comments and empty sections. */
+    private static boolean hasSettings(Path file) {
+        try {
+            return Files.readAllLines(file).stream().anyMatch(line -> !line.matches("\\s*([a-z_]+:)?\\s*(#.*)?"));
+        } catch (IOException unreadable) {
+            return Files.exists(file);
+        }
     }
 
     private Map<String, String> values() {

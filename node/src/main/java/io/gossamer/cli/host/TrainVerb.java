@@ -98,20 +98,21 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
 
     @Override
     protected ExitCode run() throws IOException {
+        CommandLine commands = everything.get();
         try (CannedMesh mesh = new CannedMesh(answers())) {
-            WORDS.forEach(words -> say(words, mesh.address()));
+            WORDS.forEach(words -> say(commands, words, mesh.address()));
         }
-        say("members", NOBODY);
-        everything.get().usage(terminal().out());
+        say(commands, "members", NOBODY);
+        commands.usage(terminal().out());
         return ExitCode.OK;
     }
 
-    private void say(String words, String at) {
+    private static void say(CommandLine commands, String words, String at) {
         String[] typed = words.split(" ");
         String[] all = Arrays.copyOf(typed, typed.length + 2);
         all[typed.length] = "--at";
         all[typed.length + 1] = at;
-        everything.get().execute(all);
+        commands.execute(all);
     }
 
     /** To every call of the service a reply of its type with every field set. */
