@@ -28,7 +28,7 @@ class SnapshotCatchUpIT extends ClusterTest {
     @Test
     void silencesAtTheirLimitFitASmallHeap() throws Exception {
         DaemonProcess voter = startMeshAndKillAVoter("-Xmx128m -XX:MaxDirectMemorySize=32m");
-        StateFiller filler = new StateFiller(mesh.running());
+        StateFiller filler = new StateFiller(mesh.running(), voter);
         filler.fillSilences();
         filler.overflowLog();
 
@@ -39,7 +39,7 @@ class SnapshotCatchUpIT extends ClusterTest {
     @Tag("soak")
     void largestStateFitsTheShippedHeap() throws Exception {
         DaemonProcess voter = startMeshAndKillAVoter("");
-        StateFiller filler = new StateFiller(mesh.running());
+        StateFiller filler = new StateFiller(mesh.running(), voter);
         filler.fillSilences();
         filler.fillOtherTables();
         filler.overflowLog();

@@ -5,6 +5,10 @@ import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
+import io.gossamer.identity.DataDirectory;
+import io.gossamer.identity.DataDirectoryException;
+import io.gossamer.identity.NodeKeys;
+import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertChanges;
 import io.gossamer.proto.AlertPhase;
@@ -17,8 +21,13 @@ import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.ExpireSilenceAction;
 import io.gossamer.proto.ProposeRequest;
 import io.gossamer.proto.SilenceRecord;
+import io.gossamer.proto.StatusRequest;
 import io.gossamer.proto.TargetRecord;
+import io.gossamer.tls.IdentityProof;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -28,11 +37,28 @@ final class StateFiller {
     private static final String PADDING = "x".repeat(ControlLimits.WORD_BYTES_MAX - 100);
     private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
 
-    private final List<DaemonProcess> voters;
+    private final List<ConsensusGrpc.ConsensusBlockingStub> voters = new ArrayList<>();
+    private final int targetPort;
     private int leaderGuess;
 
-    StateFiller(List<DaemonProcess> voters) {
-        this.voters = voters;
+    /** Calls are signed with the key of {@code stopped}, because only members may propose. */
+    StateFiller(List<DaemonProcess> running, DaemonProcess stopped) throws DataDirectoryException {
+        targetPort = running.get(0).port(4);
+        try (DataDirectory directory = DataDirectory.open(stopped.dataDir())) {
+            NodeKeys keys = NodeKeys.loadOrCreate(directory);
+            for (DaemonProcess voter : running) {
+                NodeId id = NodeId.parse(voter.api()
+                        .status(StatusRequest.getDefaultInstance())
+                        .getNode()
+                        .getId());
+                Metadata headers = new Metadata();
+                headers.put(
+                        Metadata.Key.of("gossamer-peer", Metadata.ASCII_STRING_MARSHALLER),
+                        IdentityProof.PEER_CALL.sign(keys, id.bytes()));
+                voters.add(ConsensusGrpc.newBlockingStub(voter.api().getChannel())
+                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
+            }
+        }
     }
 
     void fillSilences() {
@@ -62,7 +88,7 @@ final class StateFiller {
             propose(Command.newBuilder()
                     .setAddTarget(TargetRecord.newBuilder()
                             .setName("target-" + i)
-                            .setUrl("tcp://127.0.0.1:" + voters.get(0).port(4))
+                            .setUrl("tcp://127.0.0.1:" + targetPort)
                             .setFrom("zone=none")
                             .setEveryNanos(DAY_NANOS)
                             .setTimeoutNanos(1_000_000_000)
@@ -107,8 +133,7 @@ final class StateFiller {
                 .setCommand(command.setVersion(ControlState.VERSION).build().toByteString())
                 .build();
         Await.until("a command is committed", 60, () -> {
-            boolean accepted = ConsensusGrpc.newBlockingStub(
-                            voters.get(leaderGuess).api().getChannel())
+            boolean accepted = voters.get(leaderGuess)
                     .withDeadlineAfter(10, TimeUnit.SECONDS)
                     .propose(request)
                     .getAccepted();
