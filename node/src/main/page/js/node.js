@@ -99,7 +99,7 @@ function Health({ node }) {
     ["disk free", self && bytes(self.diskFreeBytes) + (self.diskWritable ? "" : ", not writable")],
     ["CPU since start", self && span(self.cpuSeconds)],
     ["id", html`<code>${node.id}</code>`],
-    ["self-reported status", !own && !failure ? "loading…" : failure && html`<span class="warn" id="own-word">◐ ${failure.message}${own ? "; the values above are from " + clock(at) : "; its loop lag and memory are unavailable"}</span>`],
+    ["self-reported status", !own && !failure ? "loading…" : failure && html`<span class="warn" id="own-word">◐ ${failure.message}${own ? "; the values above are as of " + clock(at) : "; its loop lag and memory are unavailable"}</span>`],
     ["direct view", !node.self && node.state === "ALIVE" && html`<a href=${page}>its own page</a>`],
   ]} />`;
 }
