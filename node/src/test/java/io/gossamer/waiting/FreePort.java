@@ -1,18 +1,20 @@
 package io.gossamer.waiting;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * TCP ports for servers that must be told theirs and may be down for a while. Below the kernel's ephemeral range: a port out
- * of it can be taken by any outgoing connection meanwhile, even by one that is trying to reach that very port.
+ * Ports for servers that must be told theirs and may be down for a while. Below the kernel's ephemeral range: a port out
+ * of it can be taken by any outgoing connection meanwhile, even by one that is trying to reach that very port. Each of up to
+ * four parallel test JVMs has its own range.
  */
 public final class FreePort {
-    private static final int FIRST = 31_000;
-    private static final int LAST = 32_700;
+    private static final int RANGE = 425;
+    private static final int FIRST = 31_000 + (Integer.getInteger("test.jvm.number", 0) % 4) * RANGE;
+    private static final int LAST = FIRST + RANGE;
     private static final AtomicInteger NEXT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 37 % (LAST - FIRST)));
 
@@ -22,8 +24,9 @@ public final class FreePort {
     public static int next() {
         for (int tries = 0; tries < LAST - FIRST; tries++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), LAST - FIRST);
-            try (ServerSocket probe = new ServerSocket()) {
-                probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            try (ServerSocket tcp = new ServerSocket();
+                    DatagramSocket udp = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+                tcp.bind(udp.getLocalSocketAddress());
                 return port;
             } catch (IOException taken) {
                 // the next one, then

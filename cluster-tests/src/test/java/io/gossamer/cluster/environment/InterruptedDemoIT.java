@@ -68,9 +68,20 @@ class InterruptedDemoIT {
     private void awaitChildren(int count) {
         Await.until(count + " daemons run", 120, () -> {
             children = demo.descendants().toList();
-            return children.size() >= count || !demo.isAlive();
+            return children.stream().filter(InterruptedDemoIT::isDaemon).count() >= count || !demo.isAlive();
         });
         assertThat(demo.isAlive()).as(() -> "the demo goes on: " + said()).isTrue();
+    }
+
+    /** The launcher's own subshells are descendants too, before the demo has even started. */
+    private static boolean isDaemon(ProcessHandle process) {
+        try {
+            // ProcessHandle.Info truncates a command line as long as the daemon's.
+            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
+                    .contains("--port-base");
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     private void assertInterruptLeavesNothing() throws Exception {
@@ -78,7 +89,8 @@ class InterruptedDemoIT {
         assertThat(demo.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(demo.exitValue()).as(said()).isEqualTo(130);
         Await.until("all children are gone", 60, () -> children.stream().noneMatch(ProcessHandle::isAlive));
-        assertThat(isSentToItsGroup("0")).as("a process of its group is left").isFalse();
+        // An orphan stays in the group until init has reaped it.
+        Await.until("no process of its group is left", 20, () -> !isSentToItsGroup("0"));
         try (var files = Files.list(directory)) {
             assertThat(files).isEmpty();
         }

@@ -36,8 +36,11 @@ final class Programs implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
+        // Not in the build directory: another user may be unable to enter it, and a Unix socket's path is limited to
+        // 107 bytes.
         directory = Files.setPosixFilePermissions(
-                Files.createTempDirectory("gossamer-receiver"), PosixFilePermissions.fromString("rwxrwxrwx"));
+                Files.createTempDirectory(Path.of("/tmp"), "gossamer-receiver"),
+                PosixFilePermissions.fromString("rwxrwxrwx"));
     }
 
     Path path(String name) {
