@@ -101,7 +101,7 @@ public final class FallbackBook {
         boolean alone = detections.stream()
                 .anyMatch(detection -> detection.finding().kind().equals(Rules.ALONE));
 
-        AlertBook book = speaks(picture) ? speaking : listening;
+        AlertBook book = speaks(picture, alone) ? speaking : listening;
         stateTime.observe(picture.control(), picture.nowNanos());
         long aheadNanos = picture.nowNanos() - stateTime.now(picture.nowNanos());
         List<AlertChange> changes = book.step(
@@ -136,12 +136,15 @@ public final class FallbackBook {
         return wokeNanos.filter(at -> nowNanos - at < WOKEN_NANOS).isPresent();
     }
 
-    /** The oldest of the side, so to say: the lowest id among those that this node believes to be alive. */
-    private boolean speaks(MeshPicture picture) {
+    /**
+     * Whether this node notifies for its side: it has the lowest id among the members it believes alive. A node that is alone notifies
+     * for itself, since the members it still hears are not on its side.
+     */
+private boolean speaks(MeshPicture picture, boolean alone) {
         NodeId lowest = picture.self();
         for (Member member : picture.members()) {
             boolean lower = member.state() == MemberState.ALIVE && member.id().compareTo(lowest) < 0;
-            boolean heard = picture.membership().isolatedSinceNanos().isEmpty();
+            boolean heard = !alone && picture.membership().isolatedSinceNanos().isEmpty();
             lowest = lower && heard ? member.id() : lowest;
         }
         if (!lowest.equals(speaker)) {
