@@ -1,5 +1,5 @@
 // @ts-check
-// A link's RTT with its baseline, change points and forecast.
+// A link's or target's RTT with its baseline, change points and forecast.
 import { html, useMemo } from "./ui.js";
 import { Chart } from "./chart.js";
 import { clock, duration, span } from "./words.js";

@@ -5,6 +5,7 @@ import { useGet } from "./api.js";
 import { setQuery } from "./route.js";
 import { Refusal } from "./parts.js";
 import { Chart } from "./chart.js";
+import { Outlook } from "./outlook.js";
 import { count, duration, percent } from "./words.js";
 
 /** @typedef {{start: string, measures: Record<string, number>}} Point */
@@ -19,6 +20,7 @@ export function TargetHistory({ name, nodes, query }) {
   const range = query.range in RANGES ? query.range : "1h";
   const period = zoomed ? { start: query.start, end: query.end } : { start: range };
   const { data, failure } = useGet("history", { target: name, from, ...period }, { refreshSeconds: zoomed ? 0 : Math.max(10, RANGES[range] / 360) });
+  const { data: outlook } = useGet("outlook", { from, to: name }, { refreshSeconds: 10 });
   const now = Date.now() / 1000;
   return html`<section class="card stack" id="target-history">
     <div class="bar"><h2>History</h2>
@@ -32,7 +34,8 @@ export function TargetHistory({ name, nodes, query }) {
     <${Refusal} failure=${failure} />
     ${data?.unreached.map((/** @type {any} */ one) => html`<p class="small warn">${one.node.name} stores this history and did not respond: ${one.reason}</p>`)}
     ${data && html`<${Charts} history=${data} range=${zoomed ? [Number(query.start), Number(query.end)] : [now - RANGES[range], now]} />`}
-  </section>`;
+  </section>
+  ${data && !zoomed && !outlook?.unanswered && html`<${Outlook} from=${nodes.find((node) => node.id === from)?.name ?? from} to=${name} windows=${data.points} reply=${outlook} />`}`;
 }
 
 /**
