@@ -140,7 +140,7 @@ public final class FallbackBook {
      * Whether this node notifies for its side: it has the lowest id among the members it believes alive. A node that is alone notifies
      * for itself, since the members it still hears are not on its side.
      */
-private boolean speaks(MeshPicture picture, boolean alone) {
+    private boolean speaks(MeshPicture picture, boolean alone) {
         NodeId lowest = picture.self();
         for (Member member : picture.members()) {
             boolean lower = member.state() == MemberState.ALIVE && member.id().compareTo(lowest) < 0;

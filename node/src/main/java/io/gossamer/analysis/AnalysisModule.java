@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class AnalysisModule implements NodeModule {
     private static final Logger LOG = LoggerFactory.getLogger(AnalysisModule.class);
     private static final int QUEUED_WINDOWS_MAX = 64;
+    private static final Duration PLUGIN_CALL_MAX = Duration.ofSeconds(1);
 
     private final NodeContext context;
     private final MembershipModule membership;
@@ -146,10 +147,11 @@ public final class AnalysisModule implements NodeModule {
         List<String> problems = new ArrayList<>();
         for (Detector plugin : context.plugins().load(Detector.class)) {
             try {
+                Detector limited = new TimeLimitedDetector(plugin, PLUGIN_CALL_MAX);
                 detectors.replace(
                         "plugin",
-                        Stream.concat(accepted.stream(), Stream.of(plugin)).toList());
-                accepted.add(plugin);
+                        Stream.concat(accepted.stream(), Stream.of(limited)).toList());
+                accepted.add(limited);
             } catch (RuntimeException | LinkageError failure) {
                 problems.add(
                         "Detector plug-in " + plugin.getClass().getName() + " is disabled: " + failure.getMessage());

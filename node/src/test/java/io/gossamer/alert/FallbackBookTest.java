@@ -227,12 +227,20 @@ final class FallbackBookTest {
                 .toList();
     }
 
-@Test
-void aNodeWhoseOutboundTrafficIsLostDoesNotWaitForALowerIdToNotify() {
-mesh.quorum = false;
-for (String peer : List.of("n1", "n2")) { mesh.band("n3", peer, LinkState.DOWN); mesh.hears("n3", peer, true); }
-for (int second = 0; second < 12; second++) { mesh.advance(SECOND); book.onTick(mesh.picture(mesh.id("n3"), mesh.id("n1"), ControlView.EMPTY)); }
-assertThat(book.alerts()).filteredOn(alert -> alert.getNotificationsCount() > 0).singleElement()
- .satisfies(alert -> assertThat(alert.getSummary()).contains("all outbound traffic from n3 is lost"));
-}
+    @Test
+    void aNodeWhoseOutboundTrafficIsLostDoesNotWaitForALowerIdToNotify() {
+        mesh.quorum = false;
+        for (String peer : List.of("n1", "n2")) {
+            mesh.band("n3", peer, LinkState.DOWN);
+            mesh.hears("n3", peer, true);
+        }
+        for (int second = 0; second < 12; second++) {
+            mesh.advance(SECOND);
+            book.onTick(mesh.picture(mesh.id("n3"), mesh.id("n1"), ControlView.EMPTY));
+        }
+        assertThat(book.alerts())
+                .filteredOn(alert -> alert.getNotificationsCount() > 0)
+                .singleElement()
+                .satisfies(alert -> assertThat(alert.getSummary()).contains("all outbound traffic from n3 is lost"));
+    }
 }

@@ -81,7 +81,8 @@ class TargetsBehindProxyIT extends ClusterTest {
             browser.screenshot(Path.of("target/screenshots/targets.png"));
 
             browser.click("a[href='#/targets/shop']");
-            browser.await("#target-history canvas"); browser.awaitText("#outlook", "shop");
+            browser.await("#target-history canvas");
+            browser.awaitText("#outlook", "shop");
             assertThat(browser.text(".targets"))
                     .contains("% available", "team=web")
                     .doesNotContain("CANARY");
