@@ -29,15 +29,14 @@ import picocli.CommandLine.Parameters;
         description = "Run all scenarios and write docs/scoreboard.md.",
         mixinStandardHelpOptions = true)
 final class ScoreVerb implements Callable<Integer> {
-    private static final double LOADED = 1;
 
-    @Parameters(
-            paramLabel = "NAME",
-            arity = "0..*",
-            description = "Only these; the lines of the others stay as they are.")
+    @Parameters(paramLabel = "NAME", arity = "0..*", description = "Run only these scenarios and keep the other rows.")
     private List<String> names = List.of();
 
-    @Option(names = "--jobs", defaultValue = "1", description = "So many labs at once. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--jobs",
+            defaultValue = "1",
+            description = "Number of labs to run in parallel. Default: ${DEFAULT-VALUE}.")
     private int jobs;
 
     @Mixin
@@ -71,7 +70,7 @@ final class ScoreVerb implements Callable<Integer> {
                 whole
                         ? Scoreboard.page(results, conditions())
                         : Scoreboard.renewed(Files.readString(file), results, conditions()));
-        System.out.println("written: " + file);
+        System.out.println("Wrote " + file);
         broken.forEach(System.err::println);
         // That the table has misses is what it is for: only what could not be run at all is a failure.
         return broken.isEmpty() ? LabMain.RIGHT : LabMain.WRONG;
@@ -157,14 +156,13 @@ final class ScoreVerb implements Callable<Integer> {
                         .max()
                         .orElse(0)
                 / 1e6;
-        return ("%d scenarios, %d labs at once on %d cores, load average up to %.0f%s; the switch was late by up to %.2f ms at"
+        return ("%d scenarios, %d at a time on %d cores, load average up to %.0f; the switch was late by up to %.2f ms at"
                         + " the 99th percentile, and a run is void above %.1f ms.%s")
                 .formatted(
                         results.size(),
                         jobs,
                         cores,
                         busiest,
-                        busiest > LOADED * cores ? " (so other work ran beside)" : "",
                         late,
                         quality.bounds().lateP99Nanos() / 1e6,
                         broken.isEmpty() ? "" : " Could not be run: " + broken.size() + ".");

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * @param note empty where all was right
  */
 record Row(List<String> cells, String note) implements Comparable<Row> {
-    static final String HEAD = "| scenario | what is broken | expected | said | after | over after | extra | again | |";
+    static final String HEAD =
+            "| Scenario | Fault | Expected | Alert | Fired after | Resolved after | Extra | Duplicates | Verdict |";
 
     private static final int CELLS = 9;
     private static final String MISS = "**miss**";
