@@ -165,7 +165,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Any thread. */
     private void finish(ChannelHandlerContext context, PendingRequest request, Optional<HttpReply> reply) {
-        request.permit().release();
+        request.release();
         HttpCall head = request.head();
         boolean keepAlive = request.keepAlive();
         ChannelFutureListener next =
@@ -192,7 +192,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void abandon() {
         if (pending != null) {
-            pending.permit().release();
+            pending.release();
             pending = null;
         }
     }

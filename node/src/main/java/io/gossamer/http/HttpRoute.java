@@ -25,6 +25,7 @@ public final class HttpRoute {
     private BodyAdmission admission = BodyAdmission.upTo(HttpServer.BODY_BYTES_MAX);
     private boolean anyHost;
     private boolean onEventLoop;
+    private boolean offHeap;
 
     HttpRoute(HttpMethod method, String pattern, Permission permission, Handler handler) {
         this.method = method;
@@ -43,6 +44,12 @@ public final class HttpRoute {
     /** Calls the handler on the event loop instead of a worker. It must return at once. */
     public HttpRoute onEventLoop() {
         onEventLoop = true;
+        return this;
+    }
+
+    /** Buffers bodies outside the heap and frees them when the handler completes. Large bodies that wait on the heap cause full garbage collections. */
+    public HttpRoute offHeap() {
+        offHeap = true;
         return this;
     }
 
@@ -74,6 +81,10 @@ public final class HttpRoute {
 
     boolean acceptsAnyHost() {
         return anyHost;
+    }
+
+    boolean buffersOffHeap() {
+        return offHeap;
     }
 
     boolean runsOnEventLoop() {

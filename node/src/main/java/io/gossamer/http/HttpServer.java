@@ -121,8 +121,10 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private void addHandlers(ChannelPipeline pipeline) {
-        HttpDecoderConfig limits =
-                new HttpDecoderConfig().setMaxInitialLineLength(LINE_BYTES_MAX).setMaxHeaderSize(HEADER_BYTES_MAX);
+        HttpDecoderConfig limits = new HttpDecoderConfig()
+                .setMaxInitialLineLength(LINE_BYTES_MAX)
+                .setMaxHeaderSize(HEADER_BYTES_MAX)
+                .setMaxChunkSize(64 << 10);
         policy.tls().ifPresent(tls -> pipeline.addLast(new TlsDetector(tls)));
         pipeline.addLast(new HttpServerCodec(limits))
                 .addLast(new RequestDeadline(settings.requestTimeout(), settings.replyTimeout(), tally))

@@ -2,7 +2,7 @@ package io.gossamer.http;
 
 import io.gossamer.http.message.HttpCall;
 import io.netty.buffer.ByteBuf;
-import java.util.Arrays;
+import io.netty.buffer.Unpooled;
 
 /** An admitted request whose body is still arriving. Event loop only. */
 final class PendingRequest {
@@ -10,8 +10,7 @@ final class PendingRequest {
     private final HttpCall head;
     private final boolean keepAlive;
     private final BodyAdmission.Permit permit;
-    private byte[] body = new byte[0];
-    private int length;
+    private final ByteBuf body;
     private long reserved;
 
     PendingRequest(HttpRoute route, HttpCall head, boolean keepAlive) {
@@ -19,6 +18,7 @@ final class PendingRequest {
         this.head = head;
         this.keepAlive = keepAlive;
         this.permit = route.admission().admit(head);
+        this.body = route.buffersOffHeap() ? Unpooled.directBuffer(0) : Unpooled.buffer(0);
     }
 
     /** Makes room for a body of this size, or throws the admission's rejection. */
@@ -27,23 +27,20 @@ final class PendingRequest {
             permit.reserve(totalBytes);
             reserved = totalBytes;
         }
-        if (totalBytes > body.length) {
-            body = Arrays.copyOf(body, Math.toIntExact(Math.max(totalBytes, body.length * 3L / 2)));
+        if (totalBytes > body.capacity()) {
+            body.capacity(Math.toIntExact(Math.max(totalBytes, body.capacity() * 3L / 2)));
         }
     }
 
     void append(ByteBuf piece) {
         int size = piece.readableBytes();
-        reserve((long) length + size);
-        piece.getBytes(piece.readerIndex(), body, length, size);
-        length += size;
+        reserve((long) body.writerIndex() + size);
+        body.writeBytes(piece, piece.readerIndex(), size);
     }
 
     /** The request with its whole body. */
     HttpCall complete() {
-        if (body.length != length) {
-            body = Arrays.copyOf(body, length);
-        }
+
         return head.withContent(body);
     }
 
@@ -59,7 +56,11 @@ final class PendingRequest {
         return keepAlive;
     }
 
-    BodyAdmission.Permit permit() {
-        return permit;
+    /** Called once, from any thread, when the request has been handled or abandoned. */
+    void release() {
+        if (route.buffersOffHeap()) {
+            body.release();
+        }
+        permit.release();
     }
 }

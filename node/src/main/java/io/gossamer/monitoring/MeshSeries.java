@@ -144,7 +144,7 @@ final class MeshSeries {
 
     void onSpans(List<SpanRecord> spans) {
         for (SpanRecord span : spans) {
-            SpanKind kind = span.span().getKind();
+            SpanKind kind = span.kind();
             if (kind == SpanKind.SPAN_KIND_SERVER || kind == SpanKind.SPAN_KIND_CONSUMER || span.parentId() == 0) {
                 services.addRequest(
                         List.of(Escape.truncate(span.service(), LABEL_LENGTH_MAX)), span.error(), span.durationNanos());

@@ -127,7 +127,7 @@ public final class OverloadSoak {
                         - server.metric("gossamer_tracing_rejected_total")),
                 0);
         figures.atMost("peak_disk_mib", diskMax / 1048576.0, DISK_MIB);
-        figures.put("peak_rss_mb", server.peakRssMegabytes());
+        figures.atMost("peak_rss_mb", server.peakRssMegabytes(), 400);
     }
 
     private @Nullable Void flood(TraceServer server, @Nullable ManagedChannel channel, ByteString scopeSpans)

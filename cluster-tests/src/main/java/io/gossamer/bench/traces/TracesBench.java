@@ -113,6 +113,7 @@ public final class TracesBench {
     /** Each server repeats the query for three seconds, and at least five times. Their answers must agree. */
     private void compareQuery(String name, String path) throws IOException {
         List<Double> medians = new ArrayList<>();
+        List<Double> firsts = new ArrayList<>();
         Set<List<String>> answers = new HashSet<>();
         for (Map.Entry<String, TraceServer> server : servers.entrySet()) {
             List<Double> millis = new ArrayList<>();
@@ -128,11 +129,12 @@ public final class TracesBench {
                     .map(MatchResult::group)
                     .sorted()
                     .toList());
-            figures.put(server.getKey() + "_" + name + "_first_ms", millis.get(0));
+            firsts.add(figures.put(server.getKey() + "_" + name + "_first_ms", millis.get(0)));
             medians.add(figures.put(server.getKey() + "_" + name + "_median_ms", median(millis)));
         }
         if (medians.size() == 2) {
             figures.atMost(name + "_distinct_answers", answers.size(), 1);
+            figures.put(name + "_first_ratio", firsts.get(1) / firsts.get(0));
             figures.atLeast(name + "_ratio", medians.get(1) / medians.get(0), 10);
         }
     }

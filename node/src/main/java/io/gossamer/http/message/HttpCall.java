@@ -2,6 +2,8 @@ package io.gossamer.http.message;
 
 import io.gossamer.api.CallFailure;
 import io.gossamer.api.Caller;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -23,16 +25,15 @@ import org.slf4j.LoggerFactory;
  * @param path decoded, with a leading slash
  * @param parameters the query parameters, in order
  * @param variables the values of the route's {@code {name}} segments
- * @param content the body as sent, without decompression
+ * @param content the body as sent, without decompression; on an off-heap route, valid only until the handler completes
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared; a copy would double the memory of large bodies
 public record HttpCall(
         HttpMethod method,
         String path,
         Map<String, List<String>> parameters,
         Map<String, String> variables,
         Caller caller,
-        byte[] content) {
+        ByteBuf content) {
     static final int PARAMETERS_MAX = 64;
     private static final Logger LOG = LoggerFactory.getLogger(HttpCall.class);
 
@@ -48,14 +49,15 @@ public record HttpCall(
                 Optional.ofNullable(channel.pipeline().get(SslHandler.class))
                         .map(tls -> tls.engine().getSession()),
                 Optional.empty());
-        return new HttpCall(request.method(), target.path(), target.parameters(), Map.of(), caller, new byte[0]);
+        return new HttpCall(
+                request.method(), target.path(), target.parameters(), Map.of(), caller, Unpooled.EMPTY_BUFFER);
     }
 
     public HttpCall routed(Map<String, String> values, Caller authorized) {
         return new HttpCall(method, path, parameters, values, authorized, content);
     }
 
-    public HttpCall withContent(byte[] bytes) {
+    public HttpCall withContent(ByteBuf bytes) {
         return new HttpCall(method, path, parameters, variables, caller, bytes);
     }
 
@@ -105,7 +107,7 @@ public record HttpCall(
 
     /** The body as UTF-8 text. */
     public String body() {
-        return new String(content, StandardCharsets.UTF_8);
+        return content.toString(StandardCharsets.UTF_8);
     }
 
     public boolean isGet() {

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.clean;
 
+import io.gossamer.storage.trace.FlatSpan;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
@@ -45,7 +46,17 @@ public final class Cleaner {
         Batch batch = new Batch(listener);
         List<SpanRecord> cleaned = new ArrayList<>(spans.size());
         for (SpanRecord received : spans) {
-            batch.select(received.origin());
+            Origin origin = batch.select(received.origin());
+            FlatSpan flat = received.flat();
+            // Most spans need no change, and are stored without ever becoming an OTLP message.
+            if (flat != null
+                    && plugins.isEmpty()
+                    && validator.accepts(flat)
+                    && scrubber.accepts(flat)
+                    && flat.sizeBound() <= RECORD_BYTES_MAX) {
+                cleaned.add(new SpanRecord(origin, flat));
+                continue;
+            }
             SpanRecord span = validator.process(received, batch);
             for (int i = 0; span != null && i < plugins.size(); i++) {
                 span = runPlugin(plugins.get(i), span, batch);

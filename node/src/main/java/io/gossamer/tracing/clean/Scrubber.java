@@ -3,6 +3,8 @@ package io.gossamer.tracing.clean;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.EncodedAttribute;
+import io.gossamer.storage.trace.FlatSpan;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
@@ -34,6 +36,9 @@ final class Scrubber implements SpanProcessor {
     private final Redactor redactor;
     /** Small attributes that recently needed no change. Most repeat from span to span. */
     private final @Nullable KeyValue[] knownClean = new KeyValue[1024];
+
+    /** Marks the encoded attributes that need no change under these rules. */
+    private final Object cleanMark = new Object();
 
     private boolean redacted;
     private boolean truncated;
@@ -77,6 +82,41 @@ final class Scrubber implements SpanProcessor {
             result = new SpanRecord(record.origin(), changed.build());
         }
         return finish(result, report);
+    }
+
+    /** Whether {@link #process} would neither change the span nor report anything. */
+    boolean accepts(FlatSpan span) {
+        text(span.name(), NAME_CHARS_MAX);
+        Span rest = span.rest();
+        if (rest.getSerializedSize() > 0) {
+            text(rest.getTraceState(), VALUE_CHARS_MAX);
+            text(rest.getStatus().getMessage(), VALUE_CHARS_MAX);
+            limit(rest.getEventsList()).forEach(this::event);
+            limit(rest.getLinksList()).forEach(this::link);
+        }
+        truncated |= span.attributes().length > ITEMS_MAX;
+        for (EncodedAttribute attribute : span.attributes()) {
+            if (!attribute.isMarked(cleanMark) && foundNothing()) {
+                check(attribute);
+            }
+        }
+        return finish(foundNothing(), reason -> {});
+    }
+
+    private void check(EncodedAttribute attribute) {
+        String key = truncate(attribute.key(), NAME_CHARS_MAX);
+        if (attribute.isString() && redactor.action(key) == Redactor.Action.KEEP) {
+            text(attribute.text(), valueCharsMax(key));
+        } else {
+            scrubAttribute(attribute.toMessage());
+        }
+        if (foundNothing()) {
+            attribute.mark(cleanMark);
+        }
+    }
+
+    private boolean foundNothing() {
+        return !redacted && !truncated && !invalidUtf8;
     }
 
     LogRecord scrub(LogRecord log, Report report) {
@@ -237,16 +277,17 @@ final class Scrubber implements SpanProcessor {
                         && !value.hasIntValue()
                         && !value.hasDoubleValue();
         redacted |= mask;
-        AnyValue scrubbed = mask ? MASKED : value(value, namesService(key) ? NAME_CHARS_MAX : VALUE_CHARS_MAX);
+        AnyValue scrubbed = mask ? MASKED : value(value, valueCharsMax(key));
         return scrubbed == value && key.equals(attribute.getKey())
                 ? attribute
                 : attribute.toBuilder().setKey(key).setValue(scrubbed).build();
     }
 
-    private static boolean namesService(String key) {
+    private static int valueCharsMax(String key) {
         return switch (key) {
-            case Attributes.SERVICE_NAME, Attributes.REMOTE_SERVICE, "peer.service", "service.peer.name" -> true;
-            default -> false;
+            case Attributes.SERVICE_NAME, Attributes.REMOTE_SERVICE, "peer.service", "service.peer.name" ->
+                NAME_CHARS_MAX;
+            default -> VALUE_CHARS_MAX;
         };
     }
 

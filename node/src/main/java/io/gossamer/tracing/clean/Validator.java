@@ -2,6 +2,7 @@ package io.gossamer.tracing.clean;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.FlatSpan;
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.SpanRecord;
@@ -77,6 +78,18 @@ final class Validator implements SpanProcessor {
                     .build();
         }
         return new SpanRecord(record.origin(), span);
+    }
+
+    /** Whether {@link #process} would pass the span on unchanged. */
+    boolean accepts(FlatSpan span) {
+        long duration = span.endNanos() - span.startNanos();
+        return !span.traceId().isZero()
+                && span.spanId() != 0
+                && span.parentId() != span.spanId()
+                && isPlausible(span.startNanos())
+                && unitFactor(span.startNanos()) == 1
+                && duration >= 0
+                && duration <= DURATION_NANOS_MAX;
     }
 
     /** A log entry is useful without its trace or its own time, so it is never rejected. */

@@ -10,32 +10,42 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /** Parses OTLP protobuf with the generated classes, adding limits and the repair of invalid UTF-8, for which they refuse a whole batch. */
 public final class OtlpProto {
-    /** A smaller body cannot exhaust the heap, however it is made. */
-    private static final int COUNTED_FROM_BYTES = 512 << 10;
 
     private OtlpProto() {}
 
     /** Reads a request body into an empty builder. */
     public static void read(byte[] body, Message.Builder into) throws IOException {
+        read(
+                ByteBuffer.wrap(body),
+                into,
+                body.length > DecodeBudget.SMALL_BODY_BYTES ? new DecodeBudget() : DecodeBudget.unlimited(),
+                0);
+    }
+
+    /** Reads a message that is nested {@code depth} levels deep in its request. */
+    static <B extends Message.Builder> B read(ByteBuffer body, B into, DecodeBudget budget, int depth)
+            throws IOException {
         Descriptor type = into.getDescriptorForType();
-        if (body.length > COUNTED_FROM_BYTES) {
-            count(CodedInputStream.newInstance(body), type, new DecodeBudget(), 0);
+        if (budget.isLimited()) {
+            count(CodedInputStream.newInstance(body), type, budget, depth);
         }
         try {
-            parse(CodedInputStream.newInstance(body), into);
+            parse(CodedInputStream.newInstance(body), into, depth);
         } catch (InvalidProtocolBufferException e) {
             if (!String.valueOf(e.getMessage()).contains("UTF-8")) {
                 throw e;
             }
-            parse(repair(CodedInputStream.newInstance(body), type, 0).newCodedInput(), into.clear());
+            parse(repair(CodedInputStream.newInstance(body), type, depth).newCodedInput(), into.clear(), depth);
         }
+        return into;
     }
 
-    private static void parse(CodedInputStream in, Message.Builder into) throws IOException {
-        in.setRecursionLimit(DecodeBudget.DEPTH_MAX);
+    private static void parse(CodedInputStream in, Message.Builder into, int depth) throws IOException {
+        in.setRecursionLimit(DecodeBudget.DEPTH_MAX - depth);
         into.mergeFrom(in);
         in.checkLastTagWas(0);
     }

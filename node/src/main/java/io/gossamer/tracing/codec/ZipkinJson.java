@@ -2,11 +2,13 @@ package io.gossamer.tracing.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.ByteSource;
+import io.gossamer.storage.trace.EncodedAttribute;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +48,7 @@ public final class ZipkinJson {
 
     void readField(String name, ZipkinSpanBuilder span) throws IOException {
         switch (name) {
-            case "traceId" -> span.traceId(Json.id(in));
-            case "id" -> span.span.setSpanId(Json.id(in));
-            case "parentId" -> span.span.setParentSpanId(Json.id(in));
+            case "traceId", "id", "parentId" -> readId(name, span);
             case "name" -> span.name(Json.text(in));
             case "kind" -> span.kind(Json.text(in).toUpperCase(Locale.ROOT));
             case "timestamp" -> span.timestampMicros = Json.integer(in);
@@ -64,6 +64,15 @@ public final class ZipkinJson {
         }
     }
 
+    private void readId(String name, ZipkinSpanBuilder span) throws IOException {
+        ByteSource id = new ByteSource(ByteBuffer.wrap(Json.id(in).toByteArray()));
+        switch (name) {
+            case "traceId" -> span.traceId(id, id.remaining());
+            case "id" -> span.fields.spanId(id, id.remaining());
+            default -> span.fields.parentId(id, id.remaining());
+        }
+    }
+
     private void readTags(ZipkinSpanBuilder span) throws IOException {
         // Lua and PHP encode an empty map as [].
         if (in.isExpectedStartArrayToken() && in.nextToken() == JsonToken.END_ARRAY) {
@@ -72,7 +81,7 @@ public final class ZipkinJson {
         Json.expect(in, JsonToken.START_OBJECT);
         for (String key = Json.nextField(in); key != null; key = Json.nextField(in)) {
             budget.spend(2);
-            span.tag(Attributes.of(key, Json.text(in)));
+            span.tag(EncodedAttribute.of(key, Json.text(in)));
         }
     }
 

@@ -1,8 +1,7 @@
 package io.gossamer.tracing.codec;
 
-import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.Attributes;
-import io.gossamer.storage.trace.Ids;
+import io.gossamer.storage.trace.EncodedAttribute;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
@@ -77,7 +76,7 @@ public final class ZipkinMapper {
                 case Attributes.REMOTE_IPV4, Attributes.REMOTE_IPV6 ->
                     remote.ip(attribute.getValue().getStringValue());
                 case Attributes.REMOTE_PORT -> remote.port(port(attribute));
-                case Attributes.SHARED -> result.shared(attribute.getValue().getBoolValue());
+                case Attributes.SHARED -> result.shared(record.shared());
                 case Attributes.DEBUG -> result.debug(attribute.getValue().getBoolValue());
                 default -> {
                     String text = Attributes.text(attribute.getValue());
@@ -136,13 +135,13 @@ public final class ZipkinMapper {
                 "");
     }
 
-    static List<KeyValue> remoteAttributes(Endpoint remote) {
-        return attributes(
+    static EncodedAttribute[] remoteAttributes(Endpoint remote) {
+        return EncodedAttribute.of(attributes(
                 remote,
                 Attributes.REMOTE_SERVICE,
                 Attributes.REMOTE_IPV4,
                 Attributes.REMOTE_IPV6,
-                Attributes.REMOTE_PORT);
+                Attributes.REMOTE_PORT));
     }
 
     private static List<KeyValue> attributes(
@@ -165,10 +164,7 @@ public final class ZipkinMapper {
 
     private static SpanRecord toOtlp(zipkin2.Span span, Origin origin) {
         ZipkinSpanBuilder result = new ZipkinSpanBuilder();
-        result.span
-                .setTraceId(TraceId.parse(span.traceId()).bytes())
-                .setSpanId(id(span.id()))
-                .setParentSpanId(id(span.parentId()));
+        result.fields.ids(TraceId.parse(span.traceId()), id(span.id()), id(span.parentId()));
         result.name(Objects.requireNonNullElse(span.name(), ""));
         result.kind(Objects.toString(span.kind(), ""));
         result.origin = origin;
@@ -177,14 +173,14 @@ public final class ZipkinMapper {
         result.durationMicros = span.durationAsLong();
         result.shared = Objects.equals(span.shared(), true);
         result.debug = Objects.equals(span.debug(), true);
-        span.tags().forEach((key, value) -> result.tag(Attributes.of(key, value)));
+        span.tags().forEach((key, value) -> result.tag(EncodedAttribute.of(key, value)));
         for (Annotation annotation : span.annotations()) {
             result.annotation(annotation.timestamp(), annotation.value());
         }
         return result.build();
     }
 
-    private static ByteString id(@Nullable String hex) {
-        return hex == null ? ByteString.EMPTY : Ids.toBytes(HexFormat.fromHexDigitsToLong(hex));
+    private static long id(@Nullable String hex) {
+        return hex == null ? 0 : HexFormat.fromHexDigitsToLong(hex);
     }
 }

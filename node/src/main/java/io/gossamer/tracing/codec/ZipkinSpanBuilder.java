@@ -1,81 +1,87 @@
 package io.gossamer.tracing.codec;
 
-import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.ByteSource;
+import io.gossamer.storage.trace.EncodedAttribute;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.storage.trace.TraceId;
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import zipkin2.Endpoint;
 
 /** Collects the fields of one Zipkin span, in any order, as an OTLP span. Names are lower-cased, as Zipkin does. */
 final class ZipkinSpanBuilder {
-    private static final Status ERROR =
-            Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR).build();
-    private static final KeyValue SHARED = Attributes.of(Attributes.SHARED, true);
-    private static final KeyValue DEBUG = Attributes.of(Attributes.DEBUG, true);
+    private static final Span FAILED = Span.newBuilder()
+            .setStatus(Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR))
+            .build();
+    private static final EncodedAttribute SHARED = EncodedAttribute.of(Attributes.of(Attributes.SHARED, true));
+    private static final EncodedAttribute DEBUG = EncodedAttribute.of(Attributes.of(Attributes.DEBUG, true));
+    private static final EncodedAttribute[] NO_ATTRIBUTES = {};
     private static final Origin NO_ENDPOINT =
             ZipkinMapper.origin(Endpoint.newBuilder().build());
 
-    final Span.Builder span = Span.newBuilder();
+    final SpanFields fields = new SpanFields();
     Origin origin = NO_ENDPOINT;
-    List<KeyValue> remote = List.of();
+    EncodedAttribute[] remote = NO_ATTRIBUTES;
     long timestampMicros;
     long durationMicros;
     boolean shared;
     boolean debug;
 
+    private final List<Span.Event> events = new ArrayList<>();
+    private boolean failed;
+
     /** A 64-bit trace id is valid in Zipkin, so it is widened here and does not count as a repair. */
-    void traceId(ByteString id) {
-        span.setTraceId(id.size() == Long.BYTES ? TraceId.of(id).bytes() : id);
+    void traceId(ByteSource in, int length) throws IOException {
+        fields.traceId(in, length, true);
     }
 
     void name(String name) {
-        span.setName(name.toLowerCase(Locale.ROOT));
+        fields.name = name.toLowerCase(Locale.ROOT);
     }
 
     void kind(String kind) {
-        span.setKind(
-                switch (kind) {
-                    case "CLIENT" -> Span.SpanKind.SPAN_KIND_CLIENT;
-                    case "SERVER" -> Span.SpanKind.SPAN_KIND_SERVER;
-                    case "PRODUCER" -> Span.SpanKind.SPAN_KIND_PRODUCER;
-                    case "CONSUMER" -> Span.SpanKind.SPAN_KIND_CONSUMER;
-                    default -> Span.SpanKind.SPAN_KIND_UNSPECIFIED;
-                });
+        fields.kind = switch (kind) {
+            case "CLIENT" -> Span.SpanKind.SPAN_KIND_CLIENT_VALUE;
+            case "SERVER" -> Span.SpanKind.SPAN_KIND_SERVER_VALUE;
+            case "PRODUCER" -> Span.SpanKind.SPAN_KIND_PRODUCER_VALUE;
+            case "CONSUMER" -> Span.SpanKind.SPAN_KIND_CONSUMER_VALUE;
+            default -> Span.SpanKind.SPAN_KIND_UNSPECIFIED_VALUE;
+        };
     }
 
-    void tag(KeyValue tag) {
-        span.addAttributes(tag);
-        if (tag.getKey().equals("error")) {
-            span.setStatus(ERROR);
-        }
+    void tag(EncodedAttribute tag) {
+        fields.add(tag);
+        failed |= tag.key().equals("error");
     }
 
     void annotation(long micros, String value) {
-        span.addEvents(Span.Event.newBuilder().setTimeUnixNano(nanos(micros)).setName(value));
+        events.add(Span.Event.newBuilder()
+                .setTimeUnixNano(nanos(micros))
+                .setName(value)
+                .build());
     }
 
     SpanRecord build() {
-        for (KeyValue attribute : remote) {
-            span.addAttributes(attribute);
+        for (EncodedAttribute attribute : remote) {
+            fields.add(attribute);
         }
         if (debug) {
-            span.addAttributes(DEBUG);
+            fields.add(DEBUG);
         }
-        if (shared && span.getKind() != Span.SpanKind.SPAN_KIND_CLIENT) {
-            span.addAttributes(SHARED);
+        if (shared && fields.kind != Span.SpanKind.SPAN_KIND_CLIENT_VALUE) {
+            fields.add(SHARED);
         }
-        long start = nanos(timestampMicros);
-        return new SpanRecord(
+        fields.startNanos = nanos(timestampMicros);
+        fields.endNanos = fields.startNanos + nanos(durationMicros);
+        Span rest = failed ? FAILED : Span.getDefaultInstance();
+        return fields.build(
                 origin,
-                span.setStartTimeUnixNano(start)
-                        .setEndTimeUnixNano(start + nanos(durationMicros))
-                        .build());
+                events.isEmpty() ? rest : rest.toBuilder().addAllEvents(events).build());
     }
 
     static int port(long port) {

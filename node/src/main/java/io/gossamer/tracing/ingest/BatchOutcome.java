@@ -15,12 +15,22 @@ final class BatchOutcome implements Cleaner.Listener {
         long stored;
         final Map<String, Long> rejected = new TreeMap<>();
         final Map<String, Long> repaired = new TreeMap<>();
+
+        void add(Counts other) {
+            stored += other.stored;
+            other.rejected.forEach((reason, count) -> rejected.merge(reason, count, Long::sum));
+            other.repaired.forEach((reason, count) -> repaired.merge(reason, count, Long::sum));
+        }
     }
 
     final Map<String, Counts> services = new HashMap<>();
 
     private Counts of(String service) {
         return services.computeIfAbsent(service, name -> new Counts());
+    }
+
+    void add(BatchOutcome other) {
+        other.services.forEach((service, counts) -> of(service).add(counts));
     }
 
     void stored(String service) {

@@ -14,6 +14,9 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.Unpooled;
 import io.opentelemetry.proto.collector.logs.v1.LogsServiceGrpc;
 import io.opentelemetry.proto.collector.metrics.v1.MetricsServiceGrpc;
 import io.opentelemetry.proto.collector.trace.v1.TraceServiceGrpc;
@@ -38,10 +41,7 @@ public final class GrpcReceiver {
     private static final int READERS_PER_SENDER_MAX = 2;
     private static final long READ_TIMEOUT_SECONDS = 10;
 
-    /** A message that has not been decoded, or the reason it could not be read. */
-    private interface Body {
-        byte[] bytes();
-    }
+    private static final int COPY_BYTES = 16 << 10;
 
     private final IngestGate gate;
     private final IngestPipeline pipeline;
@@ -68,7 +68,8 @@ public final class GrpcReceiver {
                 (call, headers) -> start(signal, call));
     }
 
-    private synchronized ServerCall.Listener<Body> start(Signal signal, ServerCall<Body, Body> call) {
+    private synchronized ServerCall.Listener<InputStream> start(
+            Signal signal, ServerCall<InputStream, InputStream> call) {
         Caller caller = Caller.CURRENT.get();
         try {
             Export export = new Export(signal, call, IngestGate.sender(caller), gate.admit(caller));
@@ -103,7 +104,7 @@ public final class GrpcReceiver {
         return first;
     }
 
-    private void refuse(ServerCall<Body, Body> call, Throwable failure) {
+    private void refuse(ServerCall<InputStream, InputStream> call, Throwable failure) {
         Refusal refusal = gate.counters().refuse(failure);
         var status = refusal.toStatus();
         if (refusal.reason.isRetryable()) {
@@ -115,14 +116,14 @@ public final class GrpcReceiver {
         call.close(error.getStatus(), requireNonNull(error.getTrailers()));
     }
 
-    private final class Export extends ServerCall.Listener<Body> {
+    private final class Export extends ServerCall.Listener<InputStream> {
         private final Signal signal;
-        private final ServerCall<Body, Body> call;
+        private final ServerCall<InputStream, InputStream> call;
         private final String sender;
         private final IngestQueue.Ticket ticket;
         private final ScheduledFuture<?> timeout;
 
-        Export(Signal signal, ServerCall<Body, Body> call, String sender, IngestQueue.Ticket ticket) {
+        Export(Signal signal, ServerCall<InputStream, InputStream> call, String sender, IngestQueue.Ticket ticket) {
             this.signal = signal;
             this.call = call;
             this.sender = sender;
@@ -134,26 +135,49 @@ public final class GrpcReceiver {
         }
 
         @Override
-        public void onMessage(Body message) {
+        public void onMessage(InputStream message) {
             if (!finishReading(this)) {
                 return;
             }
+            // A body that waited on the heap would reach the old generation.
+            ByteBuf body = Unpooled.directBuffer(0);
             CompletableFuture.completedFuture(message)
-                    .thenApply(Body::bytes)
-                    .thenCompose(body -> {
-                        gate.reserve(ticket, body.length);
-                        return gate.queue().submit(sender, body.length, () -> pipeline.otlp(signal, body, false));
+                    .thenCompose(in -> {
+                        copy(in, body);
+                        return gate.queue()
+                                .submit(
+                                        sender,
+                                        body.readableBytes(),
+                                        () -> pipeline.otlp(signal, new ByteBufInputStream(body), false));
                     })
                     .whenComplete((response, failure) -> {
+                        body.release();
                         ticket.release();
                         if (failure != null) {
                             refuse(call, failure);
                         } else {
                             call.sendHeaders(new Metadata());
-                            call.sendMessage(response::toByteArray);
+                            call.sendMessage(new ByteArrayInputStream(response.toByteArray()));
                             call.close(Status.OK, new Metadata());
                         }
                     });
+        }
+
+        /** Reserves memory before using it. A compressed message reveals its size only as it is read. */
+        private void copy(InputStream in, ByteBuf body) {
+            try {
+                gate.reserve(ticket, in.available());
+                body.capacity(in.available());
+                byte[] piece = new byte[COPY_BYTES];
+                for (int size = in.read(piece); size >= 0; size = in.read(piece)) {
+                    gate.reserve(ticket, (long) body.writerIndex() + size);
+                    body.writeBytes(piece, 0, size);
+                }
+            } catch (IOException e) {
+                throw Refusal.of(e);
+            } catch (StatusRuntimeException e) {
+                throw new Refusal(Refusal.Reason.TOO_LARGE, e.getMessage());
+            }
         }
 
         @Override
@@ -181,26 +205,16 @@ public final class GrpcReceiver {
         }
     }
 
-    private final class BodyMarshaller implements MethodDescriptor.Marshaller<Body> {
+    /** Leaves messages undecoded. gRPC closes a request's stream when {@code onMessage} returns. */
+    private static final class BodyMarshaller implements MethodDescriptor.Marshaller<InputStream> {
         @Override
-        public InputStream stream(Body body) {
-            return new ByteArrayInputStream(body.bytes());
+        public InputStream stream(InputStream body) {
+            return body;
         }
 
-        /** An exception thrown from here would reach the sender as UNKNOWN, so it is deferred. */
         @Override
-        public Body parse(InputStream in) {
-            try {
-                byte[] bytes = in.readNBytes(gate.bodyBytesMax() + 1);
-                return () -> bytes;
-            } catch (IOException | StatusRuntimeException e) {
-                Refusal refusal = e instanceof IOException
-                        ? Refusal.of(e)
-                        : new Refusal(Refusal.Reason.TOO_LARGE, e.getMessage());
-                return () -> {
-                    throw refusal;
-                };
-            }
+        public InputStream parse(InputStream body) {
+            return body;
         }
     }
 }

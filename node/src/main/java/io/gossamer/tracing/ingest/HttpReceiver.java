@@ -10,8 +10,8 @@ import io.gossamer.http.message.HttpCall;
 import io.gossamer.http.message.HttpReply;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.tracing.codec.OtlpJson;
+import io.netty.buffer.ByteBufInputStream;
 import io.netty.handler.codec.http.HttpMethod;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public final class HttpReceiver {
     private static final String TEXT = "text/plain; charset=utf-8";
 
     private interface Handler {
-        HttpReply handle(HttpCall call, byte[] body) throws IOException, StorageException;
+        HttpReply handle(HttpCall call, InputStream body) throws IOException, StorageException;
     }
 
     private final IngestGate gate;
@@ -56,11 +56,12 @@ public final class HttpReceiver {
         routes.add(HttpMethod.POST, path, Permission.INGEST, call -> gate.queue()
                         .submit(
                                 IngestGate.sender(call.caller()),
-                                call.content().length,
-                                () -> handler.handle(call, decompress(call)))
+                                call.content().readableBytes(),
+                                () -> handle(call, handler))
                         .exceptionally(failure -> refuse(call, failure)))
                 .anyHost()
                 .onEventLoop()
+                .offHeap()
                 .admit(this::admit);
         // A browser sends no credentials with a preflight.
         routes.add(
@@ -73,7 +74,7 @@ public final class HttpReceiver {
     }
 
     /** Zipkin's protocol has no partial success: the text names rejected spans, and only a batch that is rejected whole fails. */
-    private HttpReply zipkin(HttpCall call, byte[] body) throws IOException, StorageException {
+    private HttpReply zipkin(HttpCall call, InputStream body) throws IOException, StorageException {
         BatchOutcome outcome = pipeline.zipkin(body, !isProtobuf(call));
         if (outcome.lost() == 0) {
             return reply(call, 202, TEXT, new byte[0]);
@@ -133,16 +134,11 @@ public final class HttpReceiver {
         }
     }
 
-    private byte[] decompress(HttpCall call) throws IOException {
-        if (!encoding(call).endsWith("gzip") || call.content().length == 0) {
-            return call.content();
-        }
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(call.content()), 8192)) {
-            byte[] body = in.readNBytes(gate.bodyBytesMax());
-            if (in.read() >= 0) {
-                throw Refusal.tooLarge(gate.bodyBytesMax());
-            }
-            return body;
+    private static HttpReply handle(HttpCall call, Handler handler) throws IOException, StorageException {
+        boolean gzipped = encoding(call).endsWith("gzip") && call.content().isReadable();
+        InputStream sent = new ByteBufInputStream(call.content());
+        try (InputStream body = gzipped ? new GZIPInputStream(sent, 8192) : sent) {
+            return handler.handle(call, body);
         }
     }
 

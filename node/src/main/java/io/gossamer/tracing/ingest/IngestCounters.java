@@ -39,16 +39,10 @@ public final class IngestCounters {
             BatchOutcome.Counts total = services.computeIfAbsent(
                     services.size() < SERVICES_MAX || services.containsKey(service) ? service : OTHER_SERVICES,
                     name -> new BatchOutcome.Counts());
-            total.stored += counts.stored;
+            total.add(counts);
             stored.increment(counts.stored);
-            counts.rejected.forEach((reason, count) -> {
-                total.rejected.merge(reason, count, Long::sum);
-                rejected(signal, reason).increment(count);
-            });
-            counts.repaired.forEach((reason, count) -> {
-                total.repaired.merge(reason, count, Long::sum);
-                repaired(signal, reason).increment(count);
-            });
+            counts.rejected.forEach((reason, count) -> rejected(signal, reason).increment(count));
+            counts.repaired.forEach((reason, count) -> repaired(signal, reason).increment(count));
         });
     }
 

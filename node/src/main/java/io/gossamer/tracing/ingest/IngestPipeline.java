@@ -13,8 +13,11 @@ import io.gossamer.time.Clock;
 import io.gossamer.tracing.clean.Cleaner;
 import io.gossamer.tracing.clean.RedactionRules;
 import io.gossamer.tracing.clean.SpanProcessor;
+import io.gossamer.tracing.codec.DecodeBudget;
 import io.gossamer.tracing.codec.OtlpJson;
 import io.gossamer.tracing.codec.OtlpProto;
+import io.gossamer.tracing.codec.OtlpSpans;
+import io.gossamer.tracing.codec.SpanSlices;
 import io.gossamer.tracing.codec.TooLargeException;
 import io.gossamer.tracing.codec.ZipkinJson;
 import io.gossamer.tracing.codec.ZipkinProto;
@@ -27,9 +30,10 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.proto.logs.v1.ResourceLogs;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
-import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -39,15 +43,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes, cleans, stores and counts a request. When a method returns, the records are in the write-ahead log. Confined to the ingest thread. */
 public final class IngestPipeline {
-    /** A resource is processed once for each of its scopes, so their product needs a limit of its own. */
-    private static final long EXPANDED_RESOURCE_BYTES_MAX = 32 << 20;
-
-    private static final int RECORDS_MAX = 200_000;
+    private final BodyBuffer buffer = new BodyBuffer();
 
     private final Supplier<TracingConfig> config;
     private final StoreHolder store;
@@ -73,38 +73,57 @@ public final class IngestPipeline {
         this.clock = clock;
     }
 
-    BatchOutcome zipkin(byte[] body, boolean json) throws IOException, StorageException {
-        return storeSpans(json ? ZipkinJson.read(body) : ZipkinProto.read(body));
+    BatchOutcome zipkin(InputStream content, boolean json) throws IOException, StorageException {
+        ByteBuffer body = buffer.read(content, config.get().bodyBytesMax());
+        BatchOutcome outcome = json ? storeSpans(ZipkinJson.read(toArray(body))) : storeSlices(body, ZipkinProto::read);
+        syncIfConfigured();
+        return outcome;
     }
 
     /** Returns the signal's OTLP response. */
-    Message otlp(Signal signal, byte[] body, boolean json) throws IOException, StorageException {
-        return switch (signal) {
-            case SPANS ->
-                exportSpans(decode(body, json, ExportTraceServiceRequest.newBuilder())
-                        .getResourceSpansList());
-            case LOGS ->
-                exportLogs(decode(body, json, ExportLogsServiceRequest.newBuilder())
-                        .getResourceLogsList());
-            case METRICS ->
-                exportMetrics(decode(body, json, ExportMetricsServiceRequest.newBuilder())
-                        .getResourceMetricsList());
-        };
+    Message otlp(Signal signal, InputStream content, boolean json) throws IOException, StorageException {
+        ByteBuffer body = buffer.read(content, config.get().bodyBytesMax());
+        Message response =
+                switch (signal) {
+                    case SPANS ->
+                        spansResponse(json ? storeSpans(jsonSpans(body)) : storeSlices(body, OtlpSpans::read));
+                    case LOGS ->
+                        exportLogs(decode(body, json, ExportLogsServiceRequest.newBuilder())
+                                .getResourceLogsList());
+                    case METRICS ->
+                        exportMetrics(decode(body, json, ExportMetricsServiceRequest.newBuilder())
+                                .getResourceMetricsList());
+                };
+        syncIfConfigured();
+        return response;
     }
 
-    private static <B extends Message.Builder> B decode(byte[] body, boolean json, B request) throws IOException {
+    private static byte[] toArray(ByteBuffer body) {
+        byte[] bytes = new byte[body.remaining()];
+        body.get(bytes);
+        return bytes;
+    }
+
+    private static <B extends Message.Builder> B decode(ByteBuffer body, boolean json, B request) throws IOException {
         if (json) {
-            OtlpJson.read(body, request);
+            OtlpJson.read(toArray(body), request);
         } else {
-            OtlpProto.read(body, request);
+            OtlpProto.read(toArray(body), request);
         }
         return request;
     }
 
-    private Message exportSpans(List<ResourceSpans> resources) throws IOException, StorageException {
-        checkExpansion(resources.stream()
-                .mapToLong(each -> expanded(each.getResource(), each.getSchemaUrl(), each.getScopeSpansCount())));
-        BatchOutcome outcome = storeSpans(Otlp.spans(resources));
+    private static List<SpanRecord> jsonSpans(ByteBuffer body) throws IOException {
+        List<ResourceSpans> resources =
+                decode(body, true, ExportTraceServiceRequest.newBuilder()).getResourceSpansList();
+        DecodeBudget budget = new DecodeBudget();
+        for (ResourceSpans each : resources) {
+            budget.spendScopes(each.getResource(), each.getSchemaUrl(), each.getScopeSpansCount());
+        }
+        return Otlp.spans(resources);
+    }
+
+    private static Message spansResponse(BatchOutcome outcome) {
         ExportTraceServiceResponse.Builder response = ExportTraceServiceResponse.newBuilder();
         if (outcome.lost() > 0) {
             response.getPartialSuccessBuilder()
@@ -115,8 +134,10 @@ public final class IngestPipeline {
     }
 
     private Message exportLogs(List<ResourceLogs> resources) throws IOException, StorageException {
-        checkExpansion(resources.stream()
-                .mapToLong(each -> expanded(each.getResource(), each.getSchemaUrl(), each.getScopeLogsCount())));
+        DecodeBudget budget = new DecodeBudget();
+        for (ResourceLogs each : resources) {
+            budget.spendScopes(each.getResource(), each.getSchemaUrl(), each.getScopeLogsCount());
+        }
         List<LogEntry> logs = checkCount(Otlp.logs(resources));
         BatchOutcome outcome = new BatchOutcome();
         append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome);
@@ -130,8 +151,10 @@ public final class IngestPipeline {
     }
 
     private Message exportMetrics(List<ResourceMetrics> resources) throws IOException, StorageException {
-        checkExpansion(resources.stream()
-                .mapToLong(each -> expanded(each.getResource(), each.getSchemaUrl(), each.getScopeMetricsCount())));
+        DecodeBudget budget = new DecodeBudget();
+        for (ResourceMetrics each : resources) {
+            budget.spendScopes(each.getResource(), each.getSchemaUrl(), each.getScopeMetricsCount());
+        }
         List<MetricSample> samples = checkCount(MetricSample.of(resources));
         BatchOutcome outcome = new BatchOutcome();
         Deque<MetricSample> unwritten = new ArrayDeque<>(cleaner().metrics(samples, nowNanos(), outcome));
@@ -149,7 +172,7 @@ public final class IngestPipeline {
             unwritten.forEach(sample -> outcome.rejected(sample.origin().service(), "storage"));
             counters.add(Signal.METRICS, samples.size(), outcome);
         }
-        syncIfConfigured();
+
         ExportMetricsServiceResponse.Builder response = ExportMetricsServiceResponse.newBuilder();
         if (outcome.lost() > 0) {
             response.getPartialSuccessBuilder()
@@ -157,6 +180,12 @@ public final class IngestPipeline {
                     .setErrorMessage(outcome.describeLosses());
         }
         return response.build();
+    }
+
+    private BatchOutcome storeSlices(ByteBuffer body, SpanSlices.Decoder decoder) throws IOException, StorageException {
+        BatchOutcome outcome = new BatchOutcome();
+        SpanSlices.read(body, decoder, slice -> outcome.add(storeSpans(slice)));
+        return outcome;
     }
 
     private BatchOutcome storeSpans(List<SpanRecord> spans) throws IOException, StorageException {
@@ -188,7 +217,7 @@ public final class IngestPipeline {
         } finally {
             counters.add(signal, received, outcome);
         }
-        syncIfConfigured();
+
         return stored;
     }
 
@@ -198,20 +227,8 @@ public final class IngestPipeline {
         }
     }
 
-    private static long expanded(Resource resource, String schemaUrl, int scopes) {
-        return (256L + resource.getSerializedSize() + schemaUrl.length()) * scopes;
-    }
-
-    private static void checkExpansion(LongStream bytes) throws TooLargeException {
-        if (bytes.sum() > EXPANDED_RESOURCE_BYTES_MAX) {
-            throw new TooLargeException("The request has too many instrumentation scopes; send smaller batches");
-        }
-    }
-
     private static <T> List<T> checkCount(List<T> records) throws TooLargeException {
-        if (records.size() > RECORDS_MAX) {
-            throw new TooLargeException("The request has more than " + RECORDS_MAX + " records; send smaller batches");
-        }
+        DecodeBudget.checkRecords(records.size());
         return records;
     }
 

@@ -11,6 +11,7 @@ import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ final class SpanRows {
     private final SpanColumns.Builder columns = SpanColumns.newBuilder();
     private final Map<String, Integer> strings = new HashMap<>();
 
+    /** The indexes of the service, operation and remote service of each {@link SpanSummary#group}. */
+    private final IdentityHashMap<Object, int[]> names = new IdentityHashMap<>();
+
     private SpanRows() {}
 
     static void scan(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
@@ -53,7 +57,12 @@ final class SpanRows {
     }
 
     private void add(SpanSummary span) {
-        int kind = span.kind() == SpanKind.UNRECOGNIZED ? 0 : span.kind().getNumber();
+        int[] indexes = names.get(span.group());
+        if (indexes == null) {
+            indexes = new int[] {index(span.service()), index(span.operation()), index(span.remoteService())};
+            names.put(span.group(), indexes);
+        }
+        int kind = span.kind().getNumber();
         columns.addTraceHigh(span.traceHigh())
                 .addTraceLow(span.traceLow())
                 .addSpanId(span.spanId())
@@ -62,9 +71,9 @@ final class SpanRows {
                 .addDurationNanos(span.durationNanos())
                 .addFlags(
                         kind | (span.shared() ? SHARED : 0) | (span.error() ? ERROR : 0) | (span.timed() ? 0 : UNTIMED))
-                .addService(index(span.service()))
-                .addOperation(index(span.operation()))
-                .addRemoteService(index(span.remoteService()))
+                .addService(indexes[0])
+                .addOperation(indexes[1])
+                .addRemoteService(indexes[2])
                 .addInstance(span.instance());
     }
 

@@ -87,7 +87,7 @@ public final class TraceSearch<T> {
     }
 
     private Results<T> search(boolean firstPage) {
-        int wanted = 2 * limit + 10;
+        int wanted = limit + limit / 4 + 2;
         int batch = Math.min(BATCH_MAX, limit + 2);
         Hits round = firstPage
                 ? chooseDriver(wanted)

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.util.JsonFormat;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Otlp;
@@ -17,6 +21,8 @@ import io.gossamer.storage.trace.Telemetry;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.clean.Cleaner;
+import io.gossamer.tracing.clean.RedactionRules;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
@@ -25,15 +31,21 @@ import io.opentelemetry.proto.logs.v1.LogsData;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,6 +72,20 @@ class CodecFuzzTest {
         Message.Builder builder = type.newBuilderForType();
         OtlpProto.read(body, builder);
         return builder.build();
+    }
+
+    private static List<SpanRecord> spans(SpanSlices.Decoder decoder, byte[] body)
+            throws IOException, StorageException {
+        List<SpanRecord> spans = new ArrayList<>();
+        SpanSlices.read(ByteBuffer.wrap(body), decoder, spans::addAll);
+        return spans;
+    }
+
+    private static byte[] request(List<SpanRecord> spans) {
+        return TracesData.newBuilder()
+                .addAllResourceSpans(Otlp.resourceSpans(spans))
+                .build()
+                .toByteArray();
     }
 
     /** Any other exception fails the test. */
@@ -98,6 +124,114 @@ class CodecFuzzTest {
     }
 
     @Test
+    void flatSpansAgreeWithTheGeneratedCode() throws Exception {
+        for (int round = 0; round < ROUNDS; round++) {
+            byte[] valid = round % 2 == 0
+                    ? messages.fill(TracesData.newBuilder(), 0).build().toByteArray()
+                    : request(ZipkinMapper.fromZipkin(List.of(zipkinSpan())));
+            for (int i = 0; i < 20; i++) {
+                byte[] body = i == 0 ? valid : messages.mutate(valid);
+                assertThat(unlessMalformed(() -> spans(OtlpSpans::read, body)))
+                        .isEqualTo(unlessMalformed(
+                                () -> Otlp.spans(((TracesData) proto(TYPES.get(0), body)).getResourceSpansList())));
+            }
+        }
+    }
+
+    @Test
+    void aFlatSpanIsCleanedAndStoredLikeItsMessage(@TempDir Path directory) throws Exception {
+        long now = 1_700_000_000_000_000_000L;
+        Cleaner cleaner =
+                new Cleaner(new RedactionRules(true, List.of("masked"), List.of("dropped"), List.of()), List.of());
+        int unchanged = 0;
+        try (TraceStore store = TraceStore.open(directory, StoreLimits.DEFAULT, () -> 1)) {
+            for (int round = 1; round <= 10 * ROUNDS; round++) {
+                List<SpanRecord> message = List.of(new SpanRecord(Origin.of("s"), sometimesFaulty(round, now)));
+                Reasons expectedReasons = new Reasons(new ArrayList<>());
+                Reasons reasons = new Reasons(new ArrayList<>());
+                List<SpanRecord> expected = cleaner.spans(message, now, expectedReasons);
+                List<SpanRecord> cleaned = cleaner.spans(spans(OtlpSpans::read, request(message)), now, reasons);
+
+                assertThat(cleaned).isEqualTo(expected);
+                assertThat(reasons).isEqualTo(expectedReasons);
+                if (!cleaned.isEmpty() && cleaned.get(0).flat() != null) {
+                    unchanged++;
+                    assertThat(store.appendSpans(cleaned)).isOne();
+                    assertThat(store.appendSpans(expected)).as("a duplicate").isZero();
+                    assertThat(store.records(Tier.RECENT, List.of(new TraceId(0, round)), false))
+                            .isEqualTo(expected);
+                }
+            }
+        }
+        assertThat(unchanged).isBetween(2 * ROUNDS, 8 * ROUNDS);
+    }
+
+    private record Reasons(List<String> all) implements Cleaner.Listener {
+        @Override
+        public void repaired(String service, String reason) {
+            all.add(reason);
+        }
+
+        @Override
+        public void rejected(String service, String reason) {
+            all.add("rejected " + reason);
+        }
+    }
+
+    private Span sometimesFaulty(int trace, long now) {
+        Supplier<String> text =
+                () -> usually(messages.text(), List.of("password=x", "x".repeat(1025), "caf" + (char) 0xfffd));
+        Supplier<String> key = () -> usually(text.get(), List.of("masked", "dropped", "token", "peer.service"));
+        long start = usually(now, List.of(0L, -1L, now / 1000, 2 * now));
+        return Span.newBuilder()
+                .setTraceId(usually(new TraceId(0, trace).bytes(), List.of(ByteString.EMPTY, Ids.toBytes(1))))
+                .setSpanId(usually(Ids.toBytes(1), List.of(ByteString.EMPTY, ByteString.copyFromUtf8("short"))))
+                .setParentSpanId(usually(Ids.toBytes(2), List.of(Ids.toBytes(1), ByteString.copyFrom(new byte[8]))))
+                .setStartTimeUnixNano(start)
+                .setEndTimeUnixNano(start + usually(5L, List.of(-1L, now)))
+                .setName(text.get())
+                .setTraceState(text.get())
+                .setStatus(Status.newBuilder().setMessage(text.get()))
+                .addAttributes(Attributes.of(key.get(), text.get()))
+                .addAllAttributes(Collections.nCopies(usually(1, List.of(0, 2, 2048)), Attributes.of(key.get(), 7)))
+                .addEvents(Span.Event.newBuilder().setName(text.get()))
+                .addLinks(Span.Link.newBuilder().setTraceState(text.get()))
+                .build();
+    }
+
+    private <T> T usually(T usual, List<T> others) {
+        return random.nextInt(16) > 0 ? usual : others.get(random.nextInt(others.size()));
+    }
+
+    @Test
+    void aLargeRequestArrivesInSlicesOrNotAtAll() throws Exception {
+        List<SpanRecord> sent = new ArrayList<>();
+        for (int i = 1; i <= 1100; i++) {
+            sent.add(new SpanRecord(
+                    Origin.of("s"),
+                    Span.newBuilder()
+                            .setName("x".repeat(500))
+                            .setStartTimeUnixNano(i)
+                            .build()));
+        }
+        byte[] body = request(sent);
+        List<Integer> sizes = new ArrayList<>();
+        SpanSlices.Sink<List<SpanRecord>> sink = slice -> sizes.add(slice.size());
+
+        assertThatThrownBy(() ->
+                        SpanSlices.read(ByteBuffer.wrap(Arrays.copyOf(body, body.length + 1)), OtlpSpans::read, sink))
+                .hasMessageContaining("invalid or truncated");
+        assertThat(sizes).isEmpty();
+        SpanSlices.read(ByteBuffer.wrap(body), OtlpSpans::read, sink);
+        assertThat(sizes).containsExactly(512, 512, 76);
+        assertThat(spans(OtlpSpans::read, body)).isEqualTo(sent);
+
+        sent.add(new SpanRecord(Origin.of("untimed"), Span.getDefaultInstance()));
+        SpanSlices.read(ByteBuffer.wrap(request(sent)), OtlpSpans::read, sink);
+        assertThat(sizes).endsWith(1101);
+    }
+
+    @Test
     void zipkinAgreesWithItsOwnCodecsAndRoundTrips() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             List<zipkin2.Span> spans = Stream.generate(this::zipkinSpan)
@@ -108,10 +242,10 @@ class CodecFuzzTest {
             byte[] proto = SpanBytesEncoder.PROTO3.encodeList(spans);
             assertThat(expected.stream().map(ZipkinMapper::toZipkin)).isEqualTo(spans);
             assertThat(ZipkinJson.read(json)).isEqualTo(expected);
-            assertThat(ZipkinProto.read(proto)).isEqualTo(expected);
+            assertThat(spans(ZipkinProto::read, proto)).isEqualTo(expected);
             for (int i = 0; i < 20; i++) {
                 byte[] mutated = messages.mutate(proto);
-                Optional<List<SpanRecord>> ours = unlessMalformed(() -> ZipkinProto.read(mutated));
+                Optional<List<SpanRecord>> ours = unlessMalformed(() -> spans(ZipkinProto::read, mutated));
                 if (ours.isPresent()) {
                     assertThat(ours.get())
                             .hasSameSizeAs(UnknownFieldSet.parseFrom(mutated)
@@ -182,6 +316,15 @@ class CodecFuzzTest {
                 .orElseThrow();
         assertThatThrownBy(() -> proto(deep, deep.toByteArray())).hasMessageContaining("nesting");
         assertThatThrownBy(() -> json(deep, OtlpJson.write(deep))).hasMessageContaining("nested");
+        Span nested = Span.newBuilder().addAttributes(Attributes.of("k", deep)).build();
+        assertThatThrownBy(() -> spans(OtlpSpans::read, request(List.of(new SpanRecord(Origin.of("s"), nested)))))
+                .hasMessageContaining("nesting");
+        Span wide = Span.newBuilder()
+                .addAllEvents(Collections.nCopies(800_000, Span.Event.getDefaultInstance()))
+                .build();
+        assertThatThrownBy(() ->
+                        spans(OtlpSpans::read, request(Collections.nCopies(2, new SpanRecord(Origin.of("s"), wide)))))
+                .isInstanceOf(TooLargeException.class);
         assertThatThrownBy(() -> proto(TYPES.get(0), "\n\0".repeat(2_000_000).getBytes(UTF_8)))
                 .isInstanceOf(TooLargeException.class);
         assertThatThrownBy(() -> json(deep, "{\"intValue\":1e999999999}".getBytes(UTF_8)))

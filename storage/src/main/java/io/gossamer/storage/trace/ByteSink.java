@@ -2,22 +2,42 @@ package io.gossamer.storage.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnsafeByteOperations;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** An append-only buffer that writes protobuf's primitive encodings. Written bytes never change, so views need no copy. */
 final class ByteSink {
-    private byte[] bytes = new byte[256];
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private byte[] bytes;
     private int size;
+
+    ByteSink() {
+        this(256);
+    }
+
+    ByteSink(int capacity) {
+        bytes = new byte[capacity];
+    }
 
     int size() {
         return size;
     }
 
     ByteSink varint(long value) {
-        reserve(10);
+        if ((value & ~0x7fL) != 0 || size == bytes.length) {
+            return longVarint(value);
+        }
+        bytes[size++] = (byte) value;
+        return this;
+    }
+
+    private ByteSink longVarint(long value) {
+        reserve(CodedOutputStream.computeUInt64SizeNoTag(value));
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             bytes[size++] = (byte) (rest | 0x80);
@@ -33,9 +53,8 @@ final class ByteSink {
 
     ByteSink fixed64(long value) {
         reserve(Long.BYTES);
-        for (int shift = 0; shift < Long.SIZE; shift += 8) {
-            bytes[size++] = (byte) (value >>> shift);
-        }
+        LONGS.set(bytes, size, value);
+        size += Long.BYTES;
         return this;
     }
 
@@ -52,12 +71,13 @@ final class ByteSink {
         return slice(other.bytes, offset, other.size - offset);
     }
 
-    ByteString view() {
-        return UnsafeByteOperations.unsafeWrap(bytes, 0, size);
+    ByteBuffer view() {
+        return ByteBuffer.wrap(bytes, 0, size);
     }
 
+    /** The result must not be changed. */
     byte[] toArray() {
-        return Arrays.copyOf(bytes, size);
+        return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
     private ByteSink slice(byte[] source, int offset, int length) {

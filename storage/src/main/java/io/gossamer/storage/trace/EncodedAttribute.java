@@ -1,35 +1,112 @@
 package io.gossamer.storage.trace;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
+import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An attribute with its bytes and their hash. Immutable. */
-final class EncodedAttribute {
-    private static final int CACHED_BYTES_MAX = 256;
+/** An attribute as the store writes it, with its hashes. Spans that repeat an attribute share one instance, so it is prepared once. Thread-safe. */
+public final class EncodedAttribute {
+    static final int KEY_TAG = KeyValue.KEY_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    static final int VALUE_TAG = KeyValue.VALUE_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    static final int STRING_TAG = AnyValue.STRING_VALUE_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
-    /** Most attributes repeat from span to span. Threads share this without a lock: a race only costs encoding one again. */
+    private static final int CACHED_BYTES_MAX = 256;
+    /** Threads share this without a lock: a race only costs encoding an attribute again. */
     private static final @Nullable EncodedAttribute[] CACHE = new EncodedAttribute[1024];
 
-    final KeyValue attribute;
+    /** The serialized {@link KeyValue}. */
     final byte[] bytes;
-    final long hash;
 
-    private EncodedAttribute(KeyValue attribute) {
-        this.attribute = attribute;
-        bytes = attribute.toByteArray();
+    final long hash;
+    final long keyHash;
+    final long term;
+
+    private final String key;
+    private final String text;
+    /** Null if the key and the text say everything. */
+    private final @Nullable KeyValue message;
+
+    private @Nullable Object mark;
+
+    private EncodedAttribute(String key, String text, @Nullable KeyValue message) {
+        byte[] keyBytes = key.getBytes(UTF_8);
+        byte[] textBytes = text.getBytes(UTF_8);
+        this.key = key;
+        this.text = text;
+        this.message = message;
+        bytes = message == null ? encode(keyBytes, textBytes) : message.toByteArray();
         hash = Hashes.of(bytes);
+        keyHash = Hashes.of(keyBytes);
+        term = Hashes.attributeTerm(keyHash, textBytes);
     }
 
-    static EncodedAttribute of(KeyValue attribute) {
-        if (attribute.getSerializedSize() > CACHED_BYTES_MAX) {
-            return new EncodedAttribute(attribute);
-        }
+    public static EncodedAttribute of(String key, String value) {
+        return new EncodedAttribute(key, value, key.isEmpty() ? Attributes.of(key, value) : null);
+    }
+
+    public static EncodedAttribute of(KeyValue attribute) {
         int slot = Attributes.quickHash(attribute) & CACHE.length - 1;
-        EncodedAttribute cached = CACHE[slot];
-        if (cached == null || !cached.attribute.equals(attribute)) {
-            cached = new EncodedAttribute(attribute);
-            CACHE[slot] = cached;
+        EncodedAttribute encoded = CACHE[slot];
+        if (encoded == null || !attribute.equals(encoded.message)) {
+            encoded = new EncodedAttribute(attribute.getKey(), Attributes.text(attribute.getValue()), attribute);
+            if (encoded.bytes.length <= CACHED_BYTES_MAX) {
+                CACHE[slot] = encoded;
+            }
         }
-        return cached;
+        return encoded;
+    }
+
+    public static EncodedAttribute[] of(List<KeyValue> attributes) {
+        EncodedAttribute[] encoded = new EncodedAttribute[attributes.size()];
+        Arrays.setAll(encoded, i -> of(attributes.get(i)));
+        return encoded;
+    }
+
+    private static byte[] encode(byte[] key, byte[] text) {
+        int valueSize = fieldSize(text.length);
+        return new ByteSink(fieldSize(key.length) + fieldSize(valueSize))
+                .varint(KEY_TAG)
+                .bytes(key)
+                .varint(VALUE_TAG)
+                .varint(valueSize)
+                .varint(STRING_TAG)
+                .bytes(text)
+                .toArray();
+    }
+
+    private static int fieldSize(int length) {
+        return 1 + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    /** The text by which the value is shown and searched. */
+    public String text() {
+        return text;
+    }
+
+    public boolean isString() {
+        return message == null || message.getValue().hasStringValue();
+    }
+
+    public KeyValue toMessage() {
+        return message == null ? Attributes.of(key, text) : message;
+    }
+
+    /** Notes that the attribute passed the check which the token stands for. Only the latest token is remembered. */
+    public void mark(Object token) {
+        mark = token;
+    }
+
+    public boolean isMarked(Object token) {
+        return token.equals(mark);
     }
 }

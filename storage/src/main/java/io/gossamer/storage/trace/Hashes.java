@@ -30,6 +30,10 @@ final class Hashes {
 
     /** The index term of an attribute; with an empty value, of the key's presence. */
     static long attributeTerm(long keyHash, String value) {
+        return attributeTerm(keyHash, value.getBytes(UTF_8));
+    }
+
+    static long attributeTerm(long keyHash, byte[] value) {
         return mix(keyHash, of(value));
     }
 

@@ -95,7 +95,7 @@ public final class Otlp {
                         .build();
     }
 
-    private static Origin origin(Resource resource, String resourceUrl, InstrumentationScope scope, String scopeUrl) {
+    public static Origin origin(Resource resource, String resourceUrl, InstrumentationScope scope, String scopeUrl) {
         String node = Attributes.text(resource.getAttributesList(), Attributes.NODE);
         if (node.isEmpty()) {
             return new Origin(resource, resourceUrl, scope, scopeUrl);

@@ -1,9 +1,9 @@
 package io.gossamer.storage.trace;
 
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 
 /** A span or log entry split into the columns of a segment. It is prepared and hashed outside the writer's lock. */
@@ -14,6 +14,8 @@ final class Row {
     static final int UNTIMED = 8;
     /** Start delta and duration are stored in microseconds. */
     static final int MICROS = 16;
+
+    private static final byte[] NO_BYTES = {};
 
     final Telemetry record;
     final Origin origin;
@@ -40,32 +42,24 @@ final class Row {
         this.record = record;
         origin = record.origin();
         traceId = record.traceId();
-        List<KeyValue> pairs;
+
         long start;
         long time;
         if (record instanceof SpanRecord spanRecord) {
-            Span span = spanRecord.span();
-            start = span.getStartTimeUnixNano();
+            FlatSpan span = Objects.requireNonNullElseGet(spanRecord.flat(), () -> FlatSpan.of(spanRecord.span()));
+            start = span.startNanos();
             time = start;
-            spanId = spanRecord.spanId();
-            parentId = spanRecord.parentId();
-            durationNanos = span.getEndTimeUnixNano() - start;
+            spanId = span.spanId();
+            parentId = span.parentId();
+            durationNanos = span.endNanos() - start;
             flags = (spanRecord.error() ? ERROR : 0) | (spanRecord.shared() ? SHARED : 0) | (start == 0 ? UNTIMED : 0);
-            kind = span.getKindValue();
-            name = new SpanName(origin.service(), span.getName(), spanRecord.remoteService());
-            pairs = span.getAttributesList();
-            events = span.getEventsList();
-            remainder = span.toBuilder()
-                    .clearTraceId()
-                    .clearSpanId()
-                    .clearParentSpanId()
-                    .clearName()
-                    .clearKind()
-                    .clearStartTimeUnixNano()
-                    .clearEndTimeUnixNano()
-                    .clearAttributes()
-                    .build()
-                    .toByteArray();
+            kind = span.kind();
+            name = new SpanName(origin.service(), span.name(), spanRecord.remoteService());
+            attributes = span.attributes();
+            events = span.rest().getEventsList();
+            remainder = span.rest().getSerializedSize() == 0
+                    ? NO_BYTES
+                    : span.rest().toByteArray();
         } else {
             LogEntry entry = (LogEntry) record;
             LogRecord log = entry.log();
@@ -77,7 +71,7 @@ final class Row {
             flags = LOG | (start == 0 ? UNTIMED : 0);
             kind = entry.severity();
             name = new SpanName(origin.service(), "", "");
-            pairs = log.getAttributesList();
+            attributes = EncodedAttribute.of(log.getAttributesList());
             events = List.of();
             remainder = log.toBuilder()
                     .clearTraceId()
@@ -96,10 +90,8 @@ final class Row {
         long hash = Hashes.mix(shapeHash, Hashes.of(traceId));
         hash = Hashes.mix(hash, Hashes.mix(spanId, parentId));
         hash = Hashes.mix(hash + Hashes.of(remainder), Hashes.mix(start, durationNanos));
-        attributes = new EncodedAttribute[pairs.size()];
-        for (int i = 0; i < attributes.length; i++) {
-            attributes[i] = EncodedAttribute.of(pairs.get(i));
-            hash = Long.rotateLeft(hash, 23) * 0x9E3779B97F4A7C15L + attributes[i].hash;
+        for (EncodedAttribute attribute : attributes) {
+            hash = Long.rotateLeft(hash, 23) * 0x9E3779B97F4A7C15L + attribute.hash;
         }
         contentHash = hash;
     }

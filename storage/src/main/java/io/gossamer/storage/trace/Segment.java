@@ -1,12 +1,10 @@
 package io.gossamer.storage.trace;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
-import java.nio.ByteOrder;
-import java.nio.LongBuffer;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -22,19 +20,20 @@ final class Segment implements SpanSummary {
     /** What many rows have in common. */
     record Shape(int origin, int instance, boolean log, int kind, SpanName name) {}
 
-    /** Loads a {@link Part}. */
+    /** Loads a {@link Part}. The buffer may be shared, so it must not be moved. */
     interface Source {
-        ByteString load(int part) throws IOException;
+        ByteBuffer load(int part) throws IOException;
     }
 
     private final Source source;
     private final List<Shape> shapes;
-    private final LongBuffer ids;
-    private final CodedInputStream rows;
-    private final CodedInputStream times;
+    private final byte[] ids;
+    private final ByteSource rows;
+    private final ByteSource times;
     private final long[] rowIds = new long[IDS_PER_ROW];
     private @Nullable SegmentDetails details;
     private int row = -1;
+    private int idsRead;
     private int shape;
     private int flags;
     private long start;
@@ -43,45 +42,43 @@ final class Segment implements SpanSummary {
     Segment(Source source) throws IOException {
         this.source = source;
         shapes = readShapes(source.load(Part.SHAPES));
-        ids = source.load(Part.IDS)
-                .asReadOnlyByteBuffer()
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .asLongBuffer();
-        rows = source.load(Part.ROWS).newCodedInput();
-        times = source.load(Part.TIMES).newCodedInput();
+        ids = source.load(Part.IDS).array();
+        rows = new ByteSource(source.load(Part.ROWS));
+        times = new ByteSource(source.load(Part.TIMES));
     }
 
-    static List<Shape> readShapes(ByteString column) throws IOException {
+    static List<Shape> readShapes(ByteBuffer column) throws IOException {
         List<Shape> shapes = new ArrayList<>();
-        CodedInputStream in = column.newCodedInput();
-        while (!in.isAtEnd()) {
+        ByteSource in = new ByteSource(column);
+        while (in.hasMore()) {
             shapes.add(new Shape(
-                    in.readInt32(),
-                    in.readInt32(),
-                    in.readBool(),
-                    in.readInt32(),
-                    new SpanName(in.readString(), in.readString(), in.readString())));
+                    in.varint32(),
+                    in.varint32(),
+                    in.varint32() != 0,
+                    in.varint32(),
+                    new SpanName(in.string(), in.string(), in.string())));
         }
         return shapes;
     }
 
     /** Moves to the next row; false at the end. */
     boolean next() throws IOException {
-        if (rows.isAtEnd()) {
+        if (!rows.hasMore()) {
             return false;
         }
         row++;
-        shape = rows.readRawVarint32();
-        flags = rows.readRawVarint32();
+        shape = rows.varint32();
+        flags = rows.varint32();
         for (int field = 0; field < IDS_PER_ROW; field++) {
-            int code = rows.readRawVarint32();
+            int code = rows.varint32();
             if (code != 1) {
-                rowIds[field] = code == 0 ? ids.get() : ids.get(ids.position() + 1 - code);
+                int index = code == 0 ? idsRead++ : idsRead + 1 - code;
+                rowIds[field] = (long) ByteSink.LONGS.get(ids, index * Long.BYTES);
             }
         }
         long unit = (flags & Row.MICROS) != 0 ? 1000 : 1;
-        start += times.readSInt64() * unit;
-        duration = times.readSInt64() * unit;
+        start += times.signed() * unit;
+        duration = times.signed() * unit;
         return true;
     }
 
@@ -207,6 +204,11 @@ final class Segment implements SpanSummary {
     @Override
     public boolean error() {
         return (flags & Row.ERROR) != 0;
+    }
+
+    @Override
+    public Object group() {
+        return shape();
     }
 
     @Override

@@ -1,14 +1,12 @@
 package io.gossamer.storage.trace;
 
-import com.google.protobuf.ByteString;
-import io.opentelemetry.proto.common.v1.KeyValue;
+import com.google.protobuf.CodedOutputStream;
 import io.opentelemetry.proto.trace.v1.Span;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -19,7 +17,7 @@ final class SegmentBuilder {
     static final int ROWS_MAX = 4096;
     private static final int BYTES_MAX = 1 << 20;
 
-    final SegmentInfo info;
+    SegmentInfo info;
     private final ByteSink[] columns = new ByteSink[Part.COLUMNS];
     private final int[] journaled = new int[Part.COLUMNS];
     private final List<Segment.Shape> shapes = new ArrayList<>();
@@ -29,7 +27,7 @@ final class SegmentBuilder {
     private final LongIntMap attributes = new LongIntMap(2 * ROWS_MAX);
 
     private final LongIntMap traces = new LongIntMap(512);
-    private final Map<String, Long> keyHashes = new HashMap<>();
+    private final LongIntMap keyHashes = new LongIntMap(64);
     private final Set<String> names = new HashSet<>();
     private final long[] previousIds = new long[Segment.IDS_PER_ROW];
     private long previousStart;
@@ -39,6 +37,19 @@ final class SegmentBuilder {
     SegmentBuilder(int id) {
         info = new SegmentInfo(id);
         Arrays.setAll(columns, column -> new ByteSink());
+    }
+
+    /** Starts the next segment. The tables are reused, which spares the garbage collector; the columns are not, as queries may be reading them. */
+    void startNext() {
+        info = new SegmentInfo(info.id + 1);
+        Arrays.setAll(columns, column -> new ByteSink(Math.min(BYTES_MAX, columns[column].size() * 9 / 8)));
+        List.of(shapeIndexes, origins, ids, attributes, traces, keyHashes).forEach(LongIntMap::clear);
+        shapes.clear();
+        names.clear();
+        Arrays.fill(journaled, 0);
+        Arrays.fill(previousIds, 0);
+        previousStart = 0;
+        termCount = 0;
     }
 
     boolean isFull() {
@@ -71,15 +82,15 @@ final class SegmentBuilder {
             if (known == LongIntMap.ABSENT) {
                 attributes.put(encoded.hash, attributes.size());
                 columns[Part.ATTRIBUTES].bytes(encoded.bytes);
-                index(encoded.attribute);
+                index(encoded);
             }
         }
         details.bytes(row.remainder);
         if ((row.flags & Row.ERROR) != 0) {
-            indexKey("error");
+            indexKey(Hashes.of("error"));
         }
         for (Span.Event event : row.events) {
-            indexKey(event.getName());
+            indexKey(Hashes.of(event.getName()));
         }
     }
 
@@ -136,24 +147,21 @@ final class SegmentBuilder {
         if (origins.get(key) == LongIntMap.ABSENT) {
             origins.put(key, origins.size());
             columns[Part.ORIGINS].bytes(origin.encode()).string(origin.node());
-            origin.resource().getAttributesList().forEach(this::index);
+            origin.resource().getAttributesList().forEach(attribute -> index(EncodedAttribute.of(attribute)));
         }
         return origins.get(key);
     }
 
-    private void index(KeyValue attribute) {
-        addTerm(Hashes.attributeTerm(indexKey(attribute.getKey()), Attributes.text(attribute.getValue())));
+    private void index(EncodedAttribute attribute) {
+        indexKey(attribute.keyHash);
+        addTerm(attribute.term);
     }
 
-    /** Returns the hash of the key. */
-    private long indexKey(String key) {
-        Long hash = keyHashes.get(key);
-        if (hash == null) {
-            hash = Hashes.of(key);
-            keyHashes.put(key, hash);
+    private void indexKey(long hash) {
+        if (keyHashes.get(hash) == LongIntMap.ABSENT) {
+            keyHashes.put(hash, 0);
             addTerm(Hashes.attributeTerm(hash, ""));
         }
-        return hash;
     }
 
     private void addTerm(long term) {
@@ -165,7 +173,12 @@ final class SegmentBuilder {
 
     /** Returns the receive time and what each column gained since the previous call. */
     byte[] takeJournalEntry() {
-        ByteSink entry = new ByteSink().varint(info.receivedMillis);
+        int size = CodedOutputStream.computeUInt64SizeNoTag(info.receivedMillis);
+        for (int column = 0; column < Part.COLUMNS; column++) {
+            int gained = columns[column].size() - journaled[column];
+            size += CodedOutputStream.computeUInt32SizeNoTag(gained) + gained;
+        }
+        ByteSink entry = new ByteSink(size).varint(info.receivedMillis);
         for (int column = 0; column < Part.COLUMNS; column++) {
             entry.tail(columns[column], journaled[column]);
             journaled[column] = columns[column].size();
@@ -173,7 +186,11 @@ final class SegmentBuilder {
         return entry.toArray();
     }
 
-    List<ByteString> columns() {
+    byte[] column(int part) {
+        return columns[part].toArray();
+    }
+
+    List<ByteBuffer> columns() {
         return Arrays.stream(columns).map(ByteSink::view).toList();
     }
 

@@ -2,10 +2,10 @@ package io.gossamer.storage.trace;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
-import io.opentelemetry.proto.common.v1.AnyValue;
+import com.google.protobuf.UnsafeByteOperations;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -14,17 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the origins, attributes and remaining fields of a segment's rows, parsing each dictionary entry at most once. */
 final class SegmentDetails {
-    private static final int STRING_TAG =
-            AnyValue.STRING_VALUE_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
     private final List<ByteString> originBytes = new ArrayList<>();
     private final List<String> originNodes = new ArrayList<>();
     private final @Nullable Origin[] origins;
-    private final ByteString dictionary;
+    private final byte[] dictionary;
     private int[] entryOffsets = new int[1024];
     private final @Nullable KeyValue[] entries;
-    private final ByteString column;
-    private final CodedInputStream in;
+    private final ByteBuffer column;
+    private final ByteSource in;
     private int row = -1;
     private int nextNewEntry;
     private int[] references = new int[32];
@@ -32,39 +30,39 @@ final class SegmentDetails {
     private int remainderLength;
 
     SegmentDetails(Segment.Source source) throws IOException {
-        CodedInputStream originColumn = source.load(Part.ORIGINS).newCodedInput();
+        CodedInputStream originColumn = CodedInputStream.newInstance(source.load(Part.ORIGINS));
         while (!originColumn.isAtEnd()) {
             originBytes.add(originColumn.readBytes());
             originNodes.add(originColumn.readString());
         }
         origins = new Origin[originBytes.size()];
-        dictionary = source.load(Part.ATTRIBUTES);
-        CodedInputStream dictionaryColumn = dictionary.newCodedInput();
+        ByteSource dictionaryColumn = new ByteSource(source.load(Part.ATTRIBUTES));
+        dictionary = dictionaryColumn.array();
         int count = 0;
-        while (!dictionaryColumn.isAtEnd()) {
+        while (dictionaryColumn.hasMore()) {
             if (count == entryOffsets.length) {
                 entryOffsets = Arrays.copyOf(entryOffsets, count * 2);
             }
-            entryOffsets[count++] = dictionaryColumn.getTotalBytesRead();
-            dictionaryColumn.skipRawBytes(dictionaryColumn.readRawVarint32());
+            entryOffsets[count++] = dictionaryColumn.position();
+            dictionaryColumn.skip(dictionaryColumn.varint32());
         }
         entries = new KeyValue[count];
         column = source.load(Part.DETAILS);
-        in = column.newCodedInput();
+        in = new ByteSource(column);
     }
 
     void advanceTo(int target) throws IOException {
         for (; row < target; row++) {
-            referenceCount = in.readRawVarint32();
+            referenceCount = in.varint32();
             if (referenceCount > references.length) {
                 references = new int[referenceCount];
             }
             for (int i = 0; i < referenceCount; i++) {
-                int code = in.readRawVarint32();
+                int code = in.varint32();
                 references[i] = code == 0 ? nextNewEntry++ : code - 1;
             }
-            remainderLength = in.readRawVarint32();
-            in.skipRawBytes(remainderLength);
+            remainderLength = in.varint32();
+            in.skip(remainderLength);
         }
     }
 
@@ -85,18 +83,29 @@ final class SegmentDetails {
         return attributes;
     }
 
-    boolean refersToAny(BitSet wanted) {
-        for (int i = 0; i < referenceCount; i++) {
-            if (wanted.get(references[i])) {
-                return true;
+    /** Finds the rows that have one of the dictionary entries. */
+    BitSet rowsWithAny(BitSet wanted) throws IOException {
+        BitSet rows = new BitSet();
+        int lowest = wanted.nextSetBit(0);
+        int highest = wanted.length() - 1;
+        int nextNew = 0;
+        ByteSource scan = new ByteSource(column);
+        for (int index = 0; lowest >= 0 && scan.hasMore(); index++) {
+            for (int count = scan.varint32(); count > 0; count--) {
+                int code = scan.varint32();
+                int entry = code == 0 ? nextNew++ : code - 1;
+                if (entry >= lowest && entry <= highest && wanted.get(entry)) {
+                    rows.set(index);
+                }
             }
+            scan.skip(scan.varint32());
         }
-        return false;
+        return rows;
     }
 
     /** Finds the dictionary entries with this key and, unless it is empty, this value. Most are ruled out without being parsed. */
     BitSet entriesMatching(String key, String value) throws IOException {
-        byte[] bytes = dictionary.toByteArray();
+
         byte[] prefix = KeyValue.newBuilder().setKey(key).build().toByteArray();
         byte[] asString = Attributes.of(key, value).toByteArray();
         // In an entry shorter than 128 bytes, the key is followed by the tag and one-byte length of the value, and then
@@ -104,14 +113,14 @@ final class SegmentDetails {
         int typeOffset = prefix.length + 2;
         BitSet matching = new BitSet();
         for (int index = 0; index < entries.length; index++) {
-            int length = bytes[entryOffsets[index]];
+            int length = dictionary[entryOffsets[index]];
             int start = entryOffsets[index] + 1;
             boolean ruledOut = length > typeOffset
-                    && (!sameRange(bytes, start, prefix, 0, prefix.length)
+                    && (!sameRange(start, prefix, 0, prefix.length)
                             || !value.isEmpty()
-                                    && bytes[start + typeOffset] == STRING_TAG
+                                    && dictionary[start + typeOffset] == EncodedAttribute.STRING_TAG
                                     && (length < asString.length
-                                            || !sameRange(bytes, start, asString, typeOffset, asString.length)));
+                                            || !sameRange(start, asString, typeOffset, asString.length)));
             if (!ruledOut && matches(entry(index), key, value)) {
                 matching.set(index);
             }
@@ -130,8 +139,11 @@ final class SegmentDetails {
         return matching;
     }
 
-    private static boolean sameRange(byte[] bytes, int start, byte[] expected, int from, int to) {
-        return Arrays.equals(bytes, start + from, start + to, expected, from, to);
+    private boolean sameRange(int start, byte[] expected, int from, int to) {
+        // The last byte settles most comparisons.
+        return from == to
+                || dictionary[start + to - 1] == expected[to - 1]
+                        && Arrays.equals(dictionary, start + from, start + to, expected, from, to);
     }
 
     private static boolean matches(KeyValue attribute, String key, String value) {
@@ -142,14 +154,14 @@ final class SegmentDetails {
     private KeyValue entry(int index) throws IOException {
         KeyValue entry = entries[index];
         if (entry == null) {
-            entry = KeyValue.parseFrom(
-                    dictionary.substring(entryOffsets[index]).newCodedInput().readByteArray());
+            ByteSource encoded = new ByteSource(dictionary, entryOffsets[index], dictionary.length);
+            entry = KeyValue.parseFrom(encoded.copy(encoded.varint32()));
             entries[index] = entry;
         }
         return entry;
     }
 
     ByteString remainder() {
-        return column.substring(in.getTotalBytesRead() - remainderLength, in.getTotalBytesRead());
+        return UnsafeByteOperations.unsafeWrap(in.array(), in.position() - remainderLength, remainderLength);
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class SegmentLog {
 
     private final RecentContent recent = new RecentContent();
     private TraceIndex traceIndex = new TraceIndex();
-    private SegmentBuilder open;
+    private final SegmentBuilder open;
     private long openedMillis;
     private int firstId;
 
@@ -59,7 +58,7 @@ final class SegmentLog {
     private void load(int id) throws IOException {
         Segment.Source source = source(id);
         SegmentRef ref =
-                new SegmentRef(SegmentInfo.decode(id, source.load(Part.INFO).toByteArray()), source, true);
+                new SegmentRef(SegmentInfo.decode(id, source.load(Part.INFO).array()), source, true);
         sealed.put(id, ref);
         addNames(id, Segment.readShapes(source.load(Part.SHAPES)));
         if (id >= TraceIndex.groupStart(open.info.id)) {
@@ -86,7 +85,7 @@ final class SegmentLog {
                 columns.set(column, columns.get(column).concat(in.readBytes()));
             }
         });
-        for (Row row : rows(column -> ByteString.copyFrom(columns.get(column).toByteArray()))) {
+        for (Row row : rows(column -> ByteBuffer.wrap(columns.get(column).toByteArray()))) {
             open.add(row);
             recent.put(row.contentHash, open.info.id);
         }
@@ -147,9 +146,8 @@ final class SegmentLog {
             traceIndex.add(id, hash);
         }
         database.write(batch -> {
-            List<ByteString> columns = open.columns();
             for (int column = 0; column < Part.COLUMNS; column++) {
-                batch.put(family, Part.key(id, column), columns.get(column).toByteArray());
+                batch.put(family, Part.key(id, column), open.column(column));
             }
             batch.put(family, Part.key(id, Part.INFO), open.info.encode());
             batch.put(family, Part.key(id, Part.TERMS), TermFilter.build(open.terms()));
@@ -161,7 +159,7 @@ final class SegmentLog {
         });
         sealed.put(id, new SegmentRef(open.info, source(id), true));
         addNames(id, open.shapes());
-        open = new SegmentBuilder(id + 1);
+        open.startNext();
         if (endsGroup) {
             traceIndex = new TraceIndex();
         }
@@ -289,7 +287,7 @@ final class SegmentLog {
             if (value == null) {
                 throw new SegmentRef.ExpiredException();
             }
-            return UnsafeByteOperations.unsafeWrap(value);
+            return ByteBuffer.wrap(value);
         };
     }
 

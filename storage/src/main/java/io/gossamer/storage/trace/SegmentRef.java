@@ -1,7 +1,7 @@
 package io.gossamer.storage.trace;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** A segment as one query sees it. The open segment has no term filter. */
@@ -24,7 +24,7 @@ record SegmentRef(SegmentInfo info, Segment.Source source, boolean sealed) {
     void readIfIndexed(List<Long> terms, Visitor visitor) throws IOException {
         try {
             if (sealed && !terms.isEmpty()) {
-                ByteString filter = source.load(Part.TERMS);
+                ByteBuffer filter = source.load(Part.TERMS);
                 for (long term : terms) {
                     if (!TermFilter.mayContain(filter, term)) {
                         return;

@@ -1,49 +1,116 @@
 package io.gossamer.storage.trace;
 
-import io.opentelemetry.proto.common.v1.AnyValue;
+import static java.util.Objects.requireNonNull;
+
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** An OTLP span with its origin. A span without a timestamp starts at zero and ends at its duration. */
-public record SpanRecord(Origin origin, Span span) implements Telemetry {
+/** An OTLP span with its origin. A span without a timestamp starts at zero and ends at its duration. Immutable. */
+public final class SpanRecord implements Telemetry {
+    private final Origin origin;
+    private final @Nullable FlatSpan flat;
+    private volatile @Nullable Span message;
+
+    public SpanRecord(Origin origin, Span span) {
+        this.origin = origin;
+        flat = null;
+        message = span;
+    }
+
+    /** A record whose OTLP message is built only if {@link #span} is called. */
+    public SpanRecord(Origin origin, FlatSpan span) {
+        this.origin = origin;
+        flat = span;
+    }
+
+    @Override
+    public Origin origin() {
+        return origin;
+    }
+
+    public Span span() {
+        Span span = message;
+        if (span == null) {
+            span = requireNonNull(flat).toBuilder().build();
+            message = span;
+        }
+        return span;
+    }
+
+    /** The flat form, if the record was made from one. */
+    public @Nullable FlatSpan flat() {
+        return flat;
+    }
+
     @Override
     public TraceId traceId() {
-        return TraceId.of(span.getTraceId());
+        return flat != null ? flat.traceId() : TraceId.of(span().getTraceId());
     }
 
     public long spanId() {
-        return Ids.toLong(span.getSpanId());
+        return flat != null ? flat.spanId() : Ids.toLong(span().getSpanId());
     }
 
     /** Zero for a root span. */
     public long parentId() {
-        return Ids.toLong(span.getParentSpanId());
+        return flat != null ? flat.parentId() : Ids.toLong(span().getParentSpanId());
+    }
+
+    public Span.SpanKind kind() {
+        return flat != null
+                ? Objects.requireNonNullElse(Span.SpanKind.forNumber(flat.kind()), Span.SpanKind.UNRECOGNIZED)
+                : span().getKind();
     }
 
     public long startNanos() {
-        return span.getStartTimeUnixNano();
+        return flat != null ? flat.startNanos() : span().getStartTimeUnixNano();
     }
 
     public long durationNanos() {
-        return Math.max(0, span.getEndTimeUnixNano() - span.getStartTimeUnixNano());
+        return Math.max(0, (flat != null ? flat.endNanos() : span().getEndTimeUnixNano()) - startNanos());
     }
 
     public boolean error() {
-        return span.getStatus().getCodeValue() == Status.StatusCode.STATUS_CODE_ERROR_VALUE;
+        return (flat != null ? flat.rest() : span()).getStatus().getCodeValue()
+                == Status.StatusCode.STATUS_CODE_ERROR_VALUE;
     }
 
     /** Whether this is the server half of a Zipkin span that shares its id with the client half. */
     public boolean shared() {
-        AnyValue value = Attributes.find(span.getAttributesList(), Attributes.SHARED);
-        return value != null && value.getBoolValue();
+        return attribute(Attributes.SHARED).equals("true");
     }
 
     /** The service at the other end of the call, or empty if the span names none. */
     public String remoteService() {
         if (origin.isZipkin()) {
-            return Attributes.text(span.getAttributesList(), Attributes.REMOTE_SERVICE);
+            return attribute(Attributes.REMOTE_SERVICE);
         }
-        String name = Attributes.text(span.getAttributesList(), "peer.service");
-        return name.isEmpty() ? Attributes.text(span.getAttributesList(), "service.peer.name") : name;
+        String name = attribute("peer.service");
+        return name.isEmpty() ? attribute("service.peer.name") : name;
+    }
+
+    private String attribute(String key) {
+        if (flat == null) {
+            return Attributes.text(span().getAttributesList(), key);
+        }
+        EncodedAttribute found = flat.find(key);
+        return found == null ? "" : found.text();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SpanRecord that && span().equals(that.span()) && origin.equals(that.origin);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * origin.hashCode() + span().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return origin + " " + span();
     }
 }

@@ -62,7 +62,11 @@ final class SpanSearch {
                 && nameMatches(filter.operation(), shape.name().operation())
                 && nameMatches(filter.remoteService(), shape.name().remoteService()));
         List<AttributeTest> tests = new ArrayList<>();
-        while (row.next()) {
+        int candidate = 0;
+        while (candidate >= 0 && row.next()) {
+            if (row.row() < candidate) {
+                continue;
+            }
             if (row.startNanos() >= from
                     && row.startNanos() < to
                     && namesMatch.getAsBoolean()
@@ -72,6 +76,7 @@ final class SpanSearch {
                     && (filter.attributes().isEmpty() || attributesMatch(row, tests))) {
                 hits.merge(row.traceId(), row.startNanos(), Math::max);
             }
+            candidate = tests.isEmpty() ? 0 : tests.get(0).nextCandidate(row.row() + 1);
         }
         if (hits.size() >= limit) {
             long[] starts =
@@ -86,21 +91,29 @@ final class SpanSearch {
     }
 
     /** One attribute condition, evaluated against the dictionaries of one segment. */
-    private record AttributeTest(String key, String value, BitSet entries, BitSet origins) {}
+    private record AttributeTest(String key, String value, BitSet rows, BitSet origins) {
+        /** The first row from this one on that may match, or -1. */
+        int nextCandidate(int row) {
+            return value.isEmpty() || !origins.isEmpty() ? row : rows.nextSetBit(row);
+        }
+    }
 
     /** Fills {@code tests} when the first row of a segment needs them. */
     private boolean attributesMatch(Segment row, List<AttributeTest> tests) throws IOException {
-        SegmentDetails details = row.details();
         if (tests.isEmpty()) {
+            SegmentDetails details = row.details();
             for (Map.Entry<String, String> wanted : filter.attributes().entrySet()) {
                 String key = wanted.getKey();
                 String value = wanted.getValue();
                 tests.add(new AttributeTest(
-                        key, value, details.entriesMatching(key, value), details.originsMatching(key, value)));
+                        key,
+                        value,
+                        details.rowsWithAny(details.entriesMatching(key, value)),
+                        details.originsMatching(key, value)));
             }
         }
         for (AttributeTest test : tests) {
-            if (!details.refersToAny(test.entries())
+            if (!test.rows().get(row.row())
                     && !test.origins().get(row.shape().origin())
                     && !(test.value().isEmpty() && hasEvent(row, test.key()))) {
                 return false;

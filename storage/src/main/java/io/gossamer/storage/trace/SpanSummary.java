@@ -28,6 +28,9 @@ public interface SpanSummary {
     /** Tells apart the processes of one service: a hash of the origin, which for Zipkin spans is the local endpoint. */
     int instance();
 
+    /** Spans that return the same object have the same kind, instance and names. */
+    Object group();
+
     String service();
 
     String operation();

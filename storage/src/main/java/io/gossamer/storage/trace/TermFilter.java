@@ -1,6 +1,6 @@
 package io.gossamer.storage.trace;
 
-import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
 
 /** The Bloom filter of a segment's index terms: 16 bits per term, about 0.1% false positives. */
 final class TermFilter {
@@ -19,10 +19,10 @@ final class TermFilter {
         return bits;
     }
 
-    static boolean mayContain(ByteString bits, long term) {
+    static boolean mayContain(ByteBuffer bits, long term) {
         for (int probe = 0; probe < PROBES; probe++) {
-            int bit = bit(term, probe, bits.size());
-            if ((bits.byteAt(bit >>> 3) & 1 << (bit & 7)) == 0) {
+            int bit = bit(term, probe, bits.limit());
+            if ((bits.get(bit >>> 3) & 1 << (bit & 7)) == 0) {
                 return false;
             }
         }

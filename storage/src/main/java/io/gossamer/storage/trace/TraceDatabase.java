@@ -15,6 +15,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -118,6 +119,7 @@ final class TraceDatabase implements AutoCloseable {
                 .setTargetFileSizeBase(walBytes / 2)
                 .setMaxBytesForLevelBase(walBytes * 2)
                 .setCompressionType(CompressionType.ZSTD_COMPRESSION)
+                .setCompressionOptions(own(new CompressionOptions().setLevel(1)))
                 .setTableFormatConfig(
                         new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(blockBytes)));
     }

@@ -1,0 +1,157 @@
+package io.gossamer.tracing.codec;
+
+import com.google.protobuf.WireFormat;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.ByteSource;
+import io.gossamer.storage.trace.EncodedAttribute;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.SpanRecord;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.trace.v1.ResourceSpans;
+import io.opentelemetry.proto.trace.v1.ScopeSpans;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** Reads an OTLP protobuf trace request into flat spans. Only the fields that have columns are decoded here; the rest go to the generated code. */
+public final class OtlpSpans {
+    private static final int VARINT = WireFormat.WIRETYPE_VARINT;
+    private static final int FIXED64 = WireFormat.WIRETYPE_FIXED64;
+    private static final int BYTES = WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    private static final int RESOURCE_SPANS = TracesData.RESOURCE_SPANS_FIELD_NUMBER << 3 | BYTES;
+    private static final int SCOPE_SPANS = ResourceSpans.SCOPE_SPANS_FIELD_NUMBER << 3 | BYTES;
+    private static final int SPANS = ScopeSpans.SPANS_FIELD_NUMBER << 3 | BYTES;
+    /** The nesting level of a span in a request. */
+    private static final int SPAN_DEPTH = 3;
+
+    private static final RepeatCache<String> NAMES = new RepeatCache<>(256, (in, budget) -> in.text(in.remaining()));
+    private static final RepeatCache<EncodedAttribute> ATTRIBUTES = new RepeatCache<>(256, OtlpSpans::readAttribute);
+    /** Usually just flags and a status. */
+    private static final RepeatCache<Span> RESTS =
+            new RepeatCache<>(32, (in, budget) -> OtlpProto.read(in.view(), Span.newBuilder(), budget, SPAN_DEPTH)
+                    .build());
+
+    private final ByteSource in;
+    private final DecodeBudget budget;
+    private final SpanSlices.Sink<SpanRecord> sink;
+    /** The fields of the current message that are left to the generated code. */
+    private final ByteArrayOutputStream others = new ByteArrayOutputStream();
+
+    private OtlpSpans(ByteSource in, DecodeBudget budget, SpanSlices.Sink<SpanRecord> sink) {
+        this.in = in;
+        this.budget = budget;
+        this.sink = sink;
+    }
+
+    public static void read(ByteSource in, DecodeBudget budget, SpanSlices.Sink<SpanRecord> sink)
+            throws IOException, StorageException {
+        OtlpSpans reader = new OtlpSpans(in, budget, sink);
+        while (reader.skipTo(RESOURCE_SPANS)) {
+            reader.readResource();
+        }
+    }
+
+    private void readResource() throws IOException, StorageException {
+        int outer = in.enter();
+        ResourceSpans resource = OtlpProto.read(
+                        fieldsExcept(SCOPE_SPANS), ResourceSpans.newBuilder(), budget, SPAN_DEPTH - 2)
+                .build();
+        while (skipTo(SCOPE_SPANS)) {
+            budget.spendScopes(resource.getResource(), resource.getSchemaUrl(), 1);
+            readScope(resource);
+        }
+        in.leave(outer);
+    }
+
+    private void readScope(ResourceSpans resource) throws IOException, StorageException {
+        int outer = in.enter();
+        ScopeSpans.Builder scope = OtlpProto.read(fieldsExcept(SPANS), ScopeSpans.newBuilder(), budget, SPAN_DEPTH - 1);
+        Origin origin =
+                Otlp.origin(resource.getResource(), resource.getSchemaUrl(), scope.getScope(), scope.getSchemaUrl());
+        while (skipTo(SPANS)) {
+            sink.accept(readSpan(origin));
+        }
+        in.leave(outer);
+    }
+
+    private boolean skipTo(int wanted) throws IOException {
+        while (in.hasMore()) {
+            int tag = in.varint32();
+            if (tag == wanted) {
+                return true;
+            }
+            in.skipField(tag);
+        }
+        return false;
+    }
+
+    /** Looks ahead, because a resource or scope may follow its spans. */
+    private ByteBuffer fieldsExcept(int unwanted) throws IOException {
+        others.reset();
+        for (ByteSource ahead = new ByteSource(in.view()); ahead.hasMore(); ) {
+            int start = ahead.position();
+            int tag = ahead.varint32();
+            ahead.skipField(tag);
+            if (tag != unwanted) {
+                others.write(ahead.array(), start, ahead.position() - start);
+            }
+        }
+        return ByteBuffer.wrap(others.toByteArray());
+    }
+
+    private SpanRecord readSpan(Origin origin) throws IOException {
+        budget.spend(1);
+        int outer = in.enter();
+        SpanFields span = new SpanFields();
+        others.reset();
+        while (in.hasMore()) {
+            int start = in.position();
+            int tag = in.varint32();
+            switch (tag) {
+                case Span.TRACE_ID_FIELD_NUMBER << 3 | BYTES -> span.traceId(in, in.varint32(), false);
+                case Span.SPAN_ID_FIELD_NUMBER << 3 | BYTES -> span.spanId(in, in.varint32());
+                case Span.PARENT_SPAN_ID_FIELD_NUMBER << 3 | BYTES -> span.parentId(in, in.varint32());
+                case Span.NAME_FIELD_NUMBER << 3 | BYTES -> span.name = NAMES.read(in, budget);
+                case Span.KIND_FIELD_NUMBER << 3 | VARINT -> span.kind = in.varint32();
+                case Span.START_TIME_UNIX_NANO_FIELD_NUMBER << 3 | FIXED64 -> span.startNanos = in.fixed64();
+                case Span.END_TIME_UNIX_NANO_FIELD_NUMBER << 3 | FIXED64 -> span.endNanos = in.fixed64();
+                case Span.ATTRIBUTES_FIELD_NUMBER << 3 | BYTES -> {
+                    budget.spend(2);
+                    span.add(ATTRIBUTES.read(in, budget));
+                }
+                default -> {
+                    in.skipField(tag);
+                    others.write(in.array(), start, in.position() - start);
+                }
+            }
+        }
+        in.leave(outer);
+        byte[] rest = others.toByteArray();
+        return span.build(origin, RESTS.decode(new ByteSource(rest, 0, rest.length), budget));
+    }
+
+    /** Recognises a key followed by a string and nothing else. */
+    private static EncodedAttribute readAttribute(ByteSource in, DecodeBudget budget) throws IOException {
+        ByteBuffer whole = in.view();
+        if (isNext(in, KeyValue.KEY_FIELD_NUMBER)) {
+            String key = NAMES.read(in, budget);
+            if (isLast(in, KeyValue.VALUE_FIELD_NUMBER) && isLast(in, AnyValue.STRING_VALUE_FIELD_NUMBER)) {
+                return EncodedAttribute.of(key, in.text(in.remaining()));
+            }
+        }
+        return EncodedAttribute.of(OtlpProto.read(whole, KeyValue.newBuilder(), budget, SPAN_DEPTH + 1)
+                .build());
+    }
+
+    private static boolean isNext(ByteSource in, int field) throws IOException {
+        return in.hasMore() && in.varint32() == (field << 3 | BYTES);
+    }
+
+    private static boolean isLast(ByteSource in, int field) throws IOException {
+        return isNext(in, field) && in.varint32() == in.remaining();
+    }
+}
