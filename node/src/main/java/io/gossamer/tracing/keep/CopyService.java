@@ -10,6 +10,7 @@ import io.gossamer.proto.TraceExchangeAck;
 import io.gossamer.proto.TraceExchangeGrpc;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Telemetry;
@@ -31,11 +32,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives this node's kept records a second copy on a partner, in another zone if there is one, and stores the copies of others. While
- * the partner is away, new records go to a substitute. After an hour it is replaced and everything is copied again.
+ * the partner is away, new records go to a substitute. After an hour it is replaced and everything is copied again. Likewise, the
+ * copies of a node that stays away are passed on to the partner.
  */
 public final class CopyService {
     private static final String POSITION = "copies";
@@ -46,6 +49,7 @@ public final class CopyService {
     private final TracePeers peers;
     private final IngestGate gate;
     private final Clock clock;
+    private final CopySources sources = new CopySources();
     private long partnerSeenNanos;
     private int failedRuns;
     private volatile @Nullable String problem;
@@ -68,14 +72,43 @@ public final class CopyService {
     /** Sends what was kept since the last run. One thread only; blocks on the network. */
     public void run(TraceStore store) throws StorageException {
         List<String> targets = targets(store);
-        for (int i = 0; i < PAGES_PER_RUN_MAX && !targets.isEmpty(); i++) {
-            TraceStore.Page page = Positions.read(store, Tier.KEPT, Positions.load(store, POSITION), 2048);
-            List<Telemetry> own = Positions.own(page);
-            if (page.records().isEmpty() || !own.isEmpty() && !send(targets, encode(own, store.pinned()))) {
-                return;
-            }
-            Positions.save(store, POSITION, page.next());
+        if (targets.isEmpty()) {
+            return;
         }
+        copy(store, targets, POSITION, Set.of(""));
+        Set<String> alive = peers.others().stream()
+                .filter(member -> member.state() == MemberState.ALIVE)
+                .map(Member::name)
+                .collect(Collectors.toSet());
+        Set<String> adopted = sources.adopt(store, alive, clock.monotonicNanos(), absenceNanosMax());
+        if (!adopted.isEmpty() && copy(store, targets, CopySources.POSITION, adopted)) {
+            sources.markCopied(store);
+        }
+    }
+
+    /** Sends the next records that the given nodes first received, and returns whether none is left. This node's name is empty. */
+    private boolean copy(TraceStore store, List<String> targets, String position, Set<String> origins)
+            throws StorageException {
+        for (int i = 0; i < PAGES_PER_RUN_MAX; i++) {
+            TraceStore.Page page = Positions.read(store, Tier.KEPT, Positions.load(store, position), 2048);
+            if (page.records().isEmpty()) {
+                return store.remaining(Tier.KEPT, page.next()) == 0;
+            }
+            List<Telemetry> records = page.records().stream()
+                    .filter(record -> origins.contains(record.origin().node()))
+                    .toList();
+            if (!records.isEmpty() && !send(targets, encode(records, store.pinned()))) {
+                return false;
+            }
+            Positions.save(store, position, page.next());
+        }
+        return false;
+    }
+
+    /** With a short retention, an hour would leave records without a second copy for much of their life. */
+    private long absenceNanosMax() {
+        return Math.min(
+                REPLACE_NANOS, gate.config().get().limits().keptRetention().toNanos() / 100);
     }
 
     /** The live nodes in order of preference. The order differs between nodes, which spreads the copies. */
@@ -95,8 +128,9 @@ public final class CopyService {
         if (targets.contains(partner)) {
             partnerSeenNanos = clock.monotonicNanos();
         } else if (!targets.isEmpty()
-                && (partner.isEmpty() || clock.monotonicNanos() - partnerSeenNanos > REPLACE_NANOS)) {
+                && (partner.isEmpty() || clock.monotonicNanos() - partnerSeenNanos > absenceNanosMax())) {
             Positions.save(store, POSITION, 0);
+            sources.copyAgain(store);
             store.putState(PARTNER, targets.get(0));
             partnerSeenNanos = clock.monotonicNanos();
         }
@@ -163,6 +197,11 @@ public final class CopyService {
                 });
     }
 
+    /** Adopted records already name the node that first received them. */
+    private static Origin attributed(Origin origin, TraceCopies copies) {
+        return origin.node().isEmpty() ? origin.withNode(copies.getNode()) : origin;
+    }
+
     private TraceExchangeAck store(TraceCopies copies) throws IOException, StorageException {
         TracesData.Builder spans = TracesData.newBuilder();
         LogsData.Builder logs = LogsData.newBuilder();
@@ -170,10 +209,14 @@ public final class CopyService {
         OtlpProto.read(copies.getLogs().toByteArray(), logs);
         List<Telemetry> records = new ArrayList<>();
         Otlp.spans(spans.getResourceSpansList())
-                .forEach(span -> records.add(new SpanRecord(span.origin().withNode(copies.getNode()), span.span())));
+                .forEach(span -> records.add(new SpanRecord(attributed(span.origin(), copies), span.span())));
         Otlp.logs(logs.getResourceLogsList())
-                .forEach(log -> records.add(new LogEntry(log.origin().withNode(copies.getNode()), log.log())));
+                .forEach(log -> records.add(new LogEntry(attributed(log.origin(), copies), log.log())));
         TraceStore store = gate.store().get();
+        for (String origin :
+                records.stream().map(record -> record.origin().node()).collect(Collectors.toSet())) {
+            sources.received(store, origin, copies.getNode());
+        }
         store.append(Tier.KEPT, records, duplicate -> {});
         for (String trace : copies.getPinnedTraceIdsList()) {
             store.setPinned(TraceId.parse(trace), true);

@@ -1,0 +1,73 @@
+package io.gossamer.tracing.keep;
+
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.TraceStore;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Remembers which node holds the other copy of the records that this node stores for others. When that node stays away, this node adopts
+ * the records and copies them again. Nodes are identified by name. Thread-safe.
+ */
+final class CopySources {
+    /** The read position of the pass that copies adopted records. */
+    static final String POSITION = "adopted";
+
+    /** Followed by the node that first received the records. The value is one of the next three. */
+    private static final String PREFIX = "copy-source/";
+
+    private static final String HELD_BY = "held by ";
+    private static final String PENDING = "pending";
+    private static final String COPIED = "copied";
+
+    private final Map<String, Long> absentSinceNanos = new HashMap<>();
+
+    /** Only the origin itself takes its records back, or two nodes that adopted different parts would each rely on the other. */
+    synchronized void received(TraceStore store, String origin, String sender) throws StorageException {
+        String state = store.state(PREFIX).get(origin);
+        if (state == null || origin.equals(sender) && !state.equals(HELD_BY + sender)) {
+            store.putState(PREFIX + origin, HELD_BY + sender);
+        }
+    }
+
+    /** Adopts the records of holders that have been absent too long, and returns the origins whose records are still to be copied. */
+    synchronized Set<String> adopt(TraceStore store, Set<String> alive, long nowNanos, long absenceNanosMax)
+            throws StorageException {
+        absentSinceNanos.keySet().removeAll(alive);
+        Set<String> pending = new HashSet<>();
+        for (Map.Entry<String, String> source : store.state(PREFIX).entrySet()) {
+            if (source.getValue().startsWith(HELD_BY)) {
+                String holder = source.getValue().substring(HELD_BY.length());
+                if (!alive.contains(holder)
+                        && nowNanos - absentSinceNanos.computeIfAbsent(holder, name -> nowNanos) > absenceNanosMax) {
+                    Positions.save(store, POSITION, 0);
+                    store.putState(PREFIX + source.getKey(), PENDING);
+                    pending.add(source.getKey());
+                }
+            } else if (source.getValue().equals(PENDING)) {
+                pending.add(source.getKey());
+            }
+        }
+        return pending;
+    }
+
+    synchronized void markCopied(TraceStore store) throws StorageException {
+        replace(store, PENDING, COPIED);
+    }
+
+    /** Called when the partner that held the new copies is replaced. */
+    synchronized void copyAgain(TraceStore store) throws StorageException {
+        Positions.save(store, POSITION, 0);
+        replace(store, COPIED, PENDING);
+    }
+
+    private static void replace(TraceStore store, String from, String to) throws StorageException {
+        for (Map.Entry<String, String> source : store.state(PREFIX).entrySet()) {
+            if (source.getValue().equals(from)) {
+                store.putState(PREFIX + source.getKey(), to);
+            }
+        }
+    }
+}
