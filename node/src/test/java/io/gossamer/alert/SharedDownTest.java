@@ -186,4 +186,15 @@ final class SharedDownTest {
         book.run(40);
         assertThat(book.firingWords()).containsExactly("link_down n1 ↔ n4", "link_down n1 ↔ n5", "link_down n5 ↔ n7");
     }
+
+    @Test
+    void lateRowsDoNotMakeATwoWayCutLookOneWay() {
+        zones();
+        all(LinkState.UP);
+        book.run(40);
+        between(ONE, TWO, LinkState.DOWN, false);
+        List.of("n2", "n3").forEach(late -> TWO.forEach(two -> mesh.hears(late, two, true)));
+        book.run(8);
+        assertThat(book.firingWords()).containsExactly("shared_down eu/site1 ↔ eu/site2");
+    }
 }

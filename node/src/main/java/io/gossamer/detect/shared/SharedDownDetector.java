@@ -165,6 +165,14 @@ public final class SharedDownDetector implements Detector {
             boolean isAlong = first.contains(pair.low());
             said.merge(isAlong ? direction : direction.reversed(), 1, Integer::sum);
         }
+        // A row from before the cut, which still reports its peers as heard, can stand for ten seconds or more. So a
+        // quarter of the
+        // pairs is enough to show that a direction is lost.
+        int lostInWeakerDirection = said.getOrDefault(Direction.BOTH, 0)
+                + Math.min(said.getOrDefault(Direction.FORWARD, 0), said.getOrDefault(Direction.REVERSE, 0));
+        if (4 * lostInWeakerDirection > apart.pairs().size()) {
+            return Direction.BOTH;
+        }
         return said.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .orElseThrow()
