@@ -67,7 +67,7 @@ export function AlertsView({ chosen, query }) {
         : html`<p class="soft" style=${{ marginTop: "8px" }}>No alerts have been raised.</p>`}
     </section>
     <div class="stack">
-      ${chosen && (alert ? html`<${Detail} alert=${alert} ask=${setAsking} />` : html`<section class="card">This node knows no alert ${chosen}: it may have expired. <a href="#/alerts">All alerts</a></section>`)}
+      ${chosen && (alert ? html`<${Detail} alert=${alert} ask=${setAsking} />` : html`<section class="card">Cannot find alert ${chosen}: it may have expired. <a href="#/alerts">All alerts</a></section>`)}
       ${silences.value.length > 0 && html`<${SilenceList} list=${silences.value} />`}
     </div>
     ${asking === "acknowledge" && alert && html`<${AcknowledgeForm} alert=${alert} done=${() => setAsking(null)} />`}
@@ -142,7 +142,7 @@ function SilenceList({ list }) {
   const end = (id) => post("expire-silence", { id }).then(() => refresh(), setFailure);
   return html`<section class="card"><h2>Silences</h2><${Refusal} failure=${failure} />
     <ul class="list">${list.map((one) => html`<li key=${one.id}>
-      <div class="row apart"><span>${(one.expressions?.length ? one.expressions : Object.entries(one.matchers).map(([name, value]) => name + "=" + value)).join(", ")}</span><button onClick=${() => end(one.id)}>End it</button></div>
+      <div class="row apart"><span>${(one.expressions?.length ? one.expressions : Object.entries(one.matchers).map(([name, value]) => name + "=" + value)).join(", ")}</span><button onClick=${() => end(one.id)}>End silence</button></div>
       <div class="soft small">from ${clock(one.startsAt)} until ${clock(one.endsAt)}, by ${one.createdBy}${one.comment ? ": " + one.comment : ""}</div></li>`)}</ul></section>`;
 }
 

@@ -51,7 +51,7 @@ export function RecentEvents({ events, most }) {
   </section>`;
 }
 
-const KINDS = { "": "everything", alert: "alerts", member: "members", link: "links", raft: "Raft", node: "this node" };
+const KINDS = { "": "all", alert: "alerts", member: "members", link: "links", raft: "Raft", node: "this node" };
 
 export function EventsView({ events, query }) {
   const kind = query.kind || "";
@@ -62,7 +62,7 @@ export function EventsView({ events, query }) {
   const lines = runs(chosen);
   return html`<section class="card">
     <div class="bar">
-      <h1>Events <span class="soft small">as this node saw them</span></h1>
+      <h1>Events <span class="soft small">recorded by this node</span></h1>
       <select aria-label="kind" value=${kind} onChange=${(event) => setQuery({ kind: event.target.value })}>
         ${Object.entries(KINDS).map(([value, label]) => html`<option key=${value} value=${value}>${label}</option>`)}
       </select>

@@ -37,13 +37,13 @@ export function listen() {
 
 const KEYS = [
   [SHORTCUTS.map((view) => view.key).join(" "), SHORTCUTS.map((view) => view.label.toLowerCase()).join(", ")],
-  ["/", "filter what is shown"],
+  ["/", "filter the view"],
   ["j k", "next and previous alert or node"],
-  ["a", "acknowledge the chosen alert"],
-  ["s", "silence the chosen alert"],
-  ["← → ↑ ↓ Enter", "choose a square of the matrix, open its link"],
+  ["a", "acknowledge the selected alert"],
+  ["s", "silence the selected alert"],
+  ["← → ↑ ↓ Enter", "select a matrix cell, open its link"],
   ["[ ]", "one step back or forward in time, when not live"],
-  ["x", "on a link: the other direction first"],
+  ["x", "on a link: swap the direction"],
   ["?", "this list"],
 ];
 

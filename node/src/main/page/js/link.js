@@ -27,9 +27,9 @@ function rangeOf(query) {
 /** A name that nobody has is said here; the node is not asked for it again and again. */
 export function LinkView({ from, to, query }) {
   useSignals(memberIndex);
-  if (!from || !to) return html`<section class="card" role="alert">A link has two ends: #/link/n1/n2. <a href="#/">To the matrix</a></section>`;
+  if (!from || !to) return html`<section class="card" role="alert">A link address needs two nodes: #/link/n1/n2. <a href="#/">Go to the matrix</a></section>`;
   const nobody = memberIndex.value.size > 0 && [from, to].find((name) => !memberIndex.value.has(name));
-  if (nobody) return html`<section class="card" role="alert">No member is called “${nobody}”. <a href="#/">To the matrix</a></section>`;
+  if (nobody) return html`<section class="card" role="alert">No member is named “${nobody}”. <a href="#/">Go to the matrix</a></section>`;
   return html`<${OneLink} from=${from} to=${to} query=${query} />`;
 }
 
@@ -60,7 +60,7 @@ function OneLink({ from, to, query }) {
     ${both && !both.range.fixed && html`<${Outlook} from=${from} to=${to} windows=${both.answers[0].history.points} reply=${both.answers[0].outlook} />`}
     <section class="card">
       <div class="bar"><h2>History</h2>
-        <div class="metrics" role="group" aria-label="how far back">${Object.keys(RANGES).map((name) => html`<button key=${name}
+        <div class="metrics" role="group" aria-label="time range">${Object.keys(RANGES).map((name) => html`<button key=${name}
           aria-pressed=${!range.fixed && (query.range || "1h") === name} onClick=${() => setQuery({ range: name === "1h" ? "" : name, start: "", end: "" })}>${name}</button>`)}</div>
         ${range.fixed && html`<span class="small">${clock(range.start * 1000)} to ${clock(range.end * 1000)}</span>`}
         ${range.fixed && html`<button onClick=${() => setQuery({ start: "", end: "" })}>Live</button>`}
@@ -69,7 +69,7 @@ function OneLink({ from, to, query }) {
       ${both && html`<${Histories} both=${both} from=${from} to=${to} />`}
     </section>
     <${PathCard} from=${from} to=${to} />
-    ${own.length > 0 && html`<section class="card"><h2>Alerts about its ends or itself</h2><ul class="list">${own.slice(0, 6).map((one) => html`<li key=${one.id}><${AlertLine} alert=${one} /></li>`)}</ul></section>`}
+    ${own.length > 0 && html`<section class="card"><h2>Alerts for this link and its nodes</h2><ul class="list">${own.slice(0, 6).map((one) => html`<li key=${one.id}><${AlertLine} alert=${one} /></li>`)}</ul></section>`}
   </div>`;
 }
 
@@ -100,14 +100,14 @@ function Directions({ answers }) {
   const rows = [
     ["state", (l) => html`<${State} name=${l.state} /> ${l.stateAgeSeconds !== undefined && html`<span class="soft">for ${span(l.stateAgeSeconds)}</span>`}`],
     ["why", (l) => l.reason],
-    ["probes", (l, m) => m && !m.banded && m.received + " of " + m.sent + " came back"],
+    ["probes", (l, m) => m && !m.banded && m.received + " of " + m.sent + " replies"],
     ["loss", (l, m) => m && m.lossRatio !== undefined && percent(m.lossRatio) + (m.lossRatioHigh ? " (95 %: " + percent(m.lossRatioLow) + " to " + percent(m.lossRatioHigh) + ")" : "")],
-    ["lost there / back", (l, m) => m && m.lostForward !== undefined && m.lostForward + " / " + (m.lostReverse ?? "unknown")],
+    ["lost forward / reverse", (l, m) => m && m.lostForward !== undefined && m.lostForward + " / " + (m.lostReverse ?? "unknown")],
     ["RTT p50", (l, m) => m && m.rttP50Seconds !== undefined && duration(m.rttP50Seconds)],
     ["RTT p99", (l, m) => m && m.rttP99Seconds !== undefined && duration(m.rttP99Seconds)],
     ["RTT min, max", (l, m) => m && m.rttMaxSeconds !== undefined && duration(m.rttMinSeconds) + ", " + duration(m.rttMaxSeconds)],
     ["IPDV p50", (l, m) => m && m.ipdvP50Seconds !== undefined && duration(m.ipdvP50Seconds)],
-    ["known as", (l) => tier(l.tier) + (l.ageSeconds === undefined ? "" : ", " + span(l.ageSeconds) + " old")],
+    ["source", (l) => tier(l.tier) + (l.ageSeconds === undefined ? "" : ", " + span(l.ageSeconds) + " old")],
   ];
   return html`<div class="scroll" tabindex="0" role="region" aria-label="both directions now"><table>
     <thead><tr><th>now</th>${answers.map((one, n) => html`<th key=${n}><span class=${n ? "back" : "there"}>${n ? "╌" : "━"}</span> ${one.from} → ${one.to}</th>`)}</tr></thead>
@@ -132,16 +132,16 @@ function Histories({ both, from, to }) {
   const high = there.fullP99 ? "p99" : "max";
   return html`<div class="charts" id="history" data-points=${joined.times.length}>
     <${StateStrip} names=${names} answers=${both.answers} range=${range} />
-    <${Chart} ...${common} title=${"RTT: p50, and up to " + high + " as a band; loss of the first direction as colour behind it"} words=${duration} height=${220}
+    <${Chart} ...${common} title=${"RTT: p50, and up to " + high + " as a band; shading shows loss in the first direction"} words=${duration} height=${220}
       smoke=${there.loss} bands=${[[1, 0, "there"]]}
       series=${[{ label: names[0] + " p50", values: there.p50, colour: "there" }, { label: high, values: there.high, colour: "there", width: 0.6 },
         { label: names[1] + " p50", values: back.p50, colour: "back", dash: [6, 3] }]} />
-    <${Chart} ...${common} title="Loss of round trips" words=${percent} height=${130}
+    <${Chart} ...${common} title="Round-trip loss" words=${percent} height=${130}
       series=${[{ label: names[0], values: there.loss, colour: "there" }, { label: names[1], values: back.loss, colour: "back", dash: [6, 3] }]} />
     <${Chart} ...${common} title="IPDV p50 (RFC 3393)" words=${duration} height=${130}
       series=${[{ label: names[0], values: there.ipdv, colour: "there" }, { label: names[1], values: back.ipdv, colour: "back", dash: [6, 3] }]} />
-    <p class="small soft">${count(joined.times.length, "point")}, one each ${span(both.answers[0].history.stepSeconds || both.answers[1].history.stepSeconds)}; gaps have no data</p>
-    ${told.list.length > 0 && html`<div><h3>Events in this time</h3>${told.list.slice(0, 12).map((one) => html`<${EventLine} key=${one.sequence + one.at} event=${one} />`)}</div>`}
+    <p class="small soft">${count(joined.times.length, "point")}, one per ${span(both.answers[0].history.stepSeconds || both.answers[1].history.stepSeconds)}; gaps have no data</p>
+    ${told.list.length > 0 && html`<div><h3>Events in this period</h3>${told.list.slice(0, 12).map((one) => html`<${EventLine} key=${one.sequence + one.at} event=${one} />`)}</div>`}
   </div>`;
 }
 

@@ -20,8 +20,8 @@ export function MatrixCard({ matrix: measured, query }) {
   const rolled = useMemo(() => itemsOf(matrix, open, query.filter), [matrix, open, query.filter]);
   return html`<section class="card matrix" aria-labelledby="matrix-title">
     <div class="bar apart">
-      <h2 id="matrix-title">Every link <span class="soft">rows from, columns to</span></h2>
-      <div class="metrics" role="group" aria-label="what the squares show">
+      <h2 id="matrix-title">All links <span class="soft">rows: source, columns: destination</span></h2>
+      <div class="metrics" role="group" aria-label="matrix metric">
         ${Object.entries(METRICS).map(
           ([name, one]) => html`<button
             key=${name} aria-pressed=${name === metric} title=${METRIC_NOTES[name]}
@@ -32,7 +32,7 @@ export function MatrixCard({ matrix: measured, query }) {
     ${(matrix.nodes.length > 8 || query.filter) && html`<${Filter} query=${query} rolled=${rolled} matrix=${matrix} />`}
     <${Grid} matrix=${matrix} items=${rolled.items} metric=${metric} open=${open} />
     <${Legend} matrix=${matrix} metric=${metric} />
-    ${matrix.unreached.map(([name, reason]) => html`<p class="small warn" key=${name}>◐ ${name} was asked for better values and did not answer: ${reason}</p>`)}
+    ${matrix.unreached.map(([name, reason]) => html`<p class="small warn" key=${name}>◐ ${name} did not return its latest measurements: ${reason}</p>`)}
     ${matrix.leftOut > 0 && html`<p class="small warn">◐ ${count(matrix.leftOut, "link")} left out: too many for one page</p>`}
   </section>`;
 }
@@ -42,8 +42,8 @@ function Filter({ query, rolled, matrix }) {
     <input id="search" type="search" placeholder="node or zone  ( / )" aria-label="show only nodes or zones with"
       value=${query.filter || ""} onInput=${(event) => setQuery({ filter: event.target.value })} />
     ${rolled.hidden > 0 && html`<span>${rolled.shown} of ${count(matrix.nodes.length, "node")}; the filter hides ${rolled.hidden}</span>`}
-    ${rolled.rolled && html`<span class="soft">${count(rolled.zones, "zone")}: choose one to open it</span>`}
-    ${query.zones && html`<button onClick=${() => setQuery({ zones: "" })}>Close all zones</button>`}
+    ${rolled.rolled && html`<span class="soft">${count(rolled.zones, "zone")}: select one to expand it</span>`}
+    ${query.zones && html`<button onClick=${() => setQuery({ zones: "" })}>Collapse all zones</button>`}
   </div>`;
 }
 
@@ -164,13 +164,13 @@ function joined(sum, metric) {
 function single(m, at) {
   const shown = (value, words) => (value === null ? null : words(value));
   return [
-    line("probes", m.sent[at] === null ? null : m.received[at] + " of " + m.sent[at] + " came back"),
+    line("probes", m.sent[at] === null ? null : m.received[at] + " of " + m.sent[at] + " replies"),
     line("loss", shown(m.loss[at], percent)),
-    line("lost there / back", m.lostForward[at] === null || !m.sent[at] ? null : m.lostForward[at] + " / " + (m.lostReverse[at] ?? "unknown")),
+    line("lost forward / reverse", m.lostForward[at] === null || !m.sent[at] ? null : m.lostForward[at] + " / " + (m.lostReverse[at] ?? "unknown")),
     line("RTT p50", shown(m.p50[at], duration)),
     line(m.p99[at] === null ? "RTT max" : "RTT p99", shown(m.p99[at] ?? m.max[at], duration)),
     line("IPDV", shown(m.ipdv[at], duration)),
-    line("known as", tier(m.tier[at]) + (m.age[at] === null ? "" : ", " + span(m.age[at]) + " old")),
+    line("source", tier(m.tier[at]) + (m.age[at] === null ? "" : ", " + span(m.age[at]) + " old")),
     m.impaired[at] ? line("note", "the measuring node was overloaded") : null,
   ];
 }

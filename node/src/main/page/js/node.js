@@ -34,13 +34,13 @@ export function NodesView({ query }) {
   </section>`;
 }
 
-const roleOf = (one) => (one.leader ? "leader" : one.voter ? "voter" : "no vote");
+const roleOf = (one) => (one.leader ? "leader" : one.voter ? "voter" : "non-voter");
 
 export function NodeView({ name }) {
   useSignals(members, matrix, alerts, events, status);
   const node = memberIndex.value.get(name);
   if (!node) {
-    return html`<section class="card" role="alert">No member is called “${name}”. <a href="#/nodes">All nodes</a></section>`;
+    return html`<section class="card" role="alert">No member is named “${name}”. <a href="#/nodes">All nodes</a></section>`;
   }
   const own = alerts.value.filter((one) => one.labels.node === node.name || one.labels.from === node.name || one.labels.to === node.name);
   const told = events.value.filter((one) => one.subject.split(" → ").includes(node.name) && one.kind !== "member.changed").slice(0, 20);
@@ -52,8 +52,8 @@ export function NodeView({ name }) {
       ${matrix.value && html`<${OwnLinks} matrix=${matrix.value} node=${node} />`}
     </div>
     <div class="stack">
-      ${own.length > 0 && html`<section class="card"><h2>Alerts about it</h2><ul class="list">${own.slice(0, 8).map((one) => html`<li key=${one.id}><${AlertLine} alert=${one} /></li>`)}</ul></section>`}
-      ${told.length > 0 && html`<section class="card side"><h2>What happened to it</h2>${told.map((one) => html`<${EventLine} key=${one.sequence + one.at} event=${one} />`)}</section>`}
+      ${own.length > 0 && html`<section class="card"><h2>Alerts for this node</h2><ul class="list">${own.slice(0, 8).map((one) => html`<li key=${one.id}><${AlertLine} alert=${one} /></li>`)}</ul></section>`}
+      ${told.length > 0 && html`<section class="card side"><h2>Node events</h2>${told.map((one) => html`<${EventLine} key=${one.sequence + one.at} event=${one} />`)}</section>`}
     </div>
   </div>`;
 }
@@ -93,14 +93,14 @@ function Health({ node }) {
     ["tags", Object.entries(node.tags).map(([tag, value]) => tag + "=" + value).join(", ")],
     ["started", node.startedAt && html`<${When} time=${node.startedAt} />`],
     ["drained until", node.drainedUntil && clock(node.drainedUntil)],
-    ["accused by", node.accusers.length > 0 && node.accusers.map((one) => one.name).join(", ") + " (" + node.accusersNeeded + " needed)"],
+    ["reported by", node.accusers.length > 0 && node.accusers.map((one) => one.name).join(", ") + " (" + node.accusersNeeded + " needed)"],
     ["probe loop lag", self && duration(self.loopLagP99Seconds) + " p99 of the last minute" + (self.localHealth ? ", local health " + self.localHealth + " of 7" : "")],
     ["resident memory", self && Number(self.rssBytes) > 0 && bytes(self.rssBytes) + ", heap " + bytes(self.heapUsedBytes)],
     ["disk free", self && bytes(self.diskFreeBytes) + (self.diskWritable ? "" : ", not writable")],
     ["CPU since start", self && span(self.cpuSeconds)],
     ["id", html`<code>${node.id}</code>`],
     ["self-reported status", !own && !failure ? "loading…" : failure && html`<span class="warn" id="own-word">◐ ${failure.message}${own ? "; the values above are as of " + clock(at) : "; its loop lag and memory are unavailable"}</span>`],
-    ["direct view", !node.self && node.state === "ALIVE" && html`<a href=${page}>its own page</a>`],
+    ["direct view", !node.self && node.state === "ALIVE" && html`<a href=${page}>open its web UI</a>`],
   ]} />`;
 }
 
@@ -114,9 +114,9 @@ function OwnLinks({ matrix: m, node }) {
   if (n < 0 || !rows.length) return null;
   const bad = (row) => Math.max(row.out === undefined ? 0 : m.state[row.out], row.into === undefined ? 0 : m.state[row.into]);
   rows.sort((a, b) => bad(b) - bad(a));
-  return html`<section class="card"><h2>Its links <span class="soft">${rows.length} neighbours, worst first</span></h2>
+  return html`<section class="card"><h2>Links <span class="soft">${rows.length} neighbours, worst first</span></h2>
     <div class="scroll" tabindex="0" role="region" aria-label="links"><table>
-    <thead><tr><th>other end</th><th>zone</th><th>from ${node.name}</th><th class="number">loss</th><th class="number">RTT p50</th><th>to ${node.name}</th><th class="number">loss</th><th class="number">RTT p50</th></tr></thead>
+    <thead><tr><th>peer</th><th>zone</th><th>from ${node.name}</th><th class="number">loss</th><th class="number">RTT p50</th><th>to ${node.name}</th><th class="number">loss</th><th class="number">RTT p50</th></tr></thead>
     <tbody>${rows.slice(0, 200).map(({ other, out, into }) => html`<tr key=${other.id}>
       <td><a href=${nodeTo(other.name)}>${other.name}</a></td><td>${other.zone || "none"}</td>
       ${half(m, out, linkTo(node.name, other.name))}${half(m, into, linkTo(other.name, node.name))}</tr>`)}</tbody></table></div>

@@ -44,7 +44,7 @@ function Known({ path, from }) {
   const latest = path.latest;
   return html`${path.unreached.map((one) => html`<p class="small warn" key=${one.node.id}>◐ only ${one.node.name} can trace it, and it did not answer: ${one.reason}</p>`)}
     ${path.refused && !path.busy && html`<p class="small warn">◐ not traced: ${path.refused}</p>`}
-    ${!latest && !path.unreached.length && html`<p class="soft">${from} has not traced it yet; it does by itself, one link after the other.</p>`}
+    ${!latest && !path.unreached.length && html`<p class="soft">${from} has not traced it yet; links are traced automatically, one at a time.</p>`}
     ${latest && html`<p class="small soft">traced ${span(latest.ageSeconds)} ago from port ${latest.sourcePort}</p>
       <div class="scroll" tabindex="0" role="region" aria-label="path hops"><table>
         <thead><tr><th>hop</th><th>who</th><th>answered</th><th>RTT</th></tr></thead>

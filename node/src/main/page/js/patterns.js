@@ -65,9 +65,9 @@ function nodes(matrix, links, take, explained) {
     const out = sent.get(n) || [], into = received.get(n) || [];
     const outBad = share(out, explained) >= SHARE, intoBad = share(into, explained) >= SHARE;
     const target = { node: name };
-    if (outBad && intoBad) take([...out, ...into], "everything from and to " + name + ": ", target);
-    else if (outBad) take(out, leaves(matrix, out) ? "everything that " + name + " sends: " : "everything that " + name + " measures, while peers see it as healthy: ", target);
-    else if (intoBad) take(into, "everything towards " + name + ": ", target);
+    if (outBad && intoBad) take([...out, ...into], "all links of " + name + ": ", target);
+    else if (outBad) take(out, leaves(matrix, out) ? "all traffic that " + name + " sends: " : "all links that " + name + " measures, while peers see it as healthy: ", target);
+    else if (intoBad) take(into, "all links to " + name + ": ", target);
   }
 }
 

@@ -29,5 +29,5 @@ function Bar({ history, range, name }) {
     }
   });
   const words = [...new Set(history.points.map((point) => stateOf(point.state).word))].join(", ");
-  return html`<canvas ref=${canvas} role="img" aria-label=${"states of " + name + " in this time: " + (words || "none kept")}></canvas>`;
+  return html`<canvas ref=${canvas} role="img" aria-label=${"states of " + name + " in this period: " + (words || "none recorded")}></canvas>`;
 }

@@ -124,7 +124,7 @@ function TargetDetail({ target, query }) {
       <div class="bar"><h1 class="target-text"><a href=${href("targets")}>Targets</a> / ${target.name}</h1><${Status} name=${target.verdict} /></div>
       <${Facts} list=${[
         ["URL", target.url],
-        ["Probed from", `${target.from}, every ${span(target.everySeconds)}, timeout ${duration(target.timeoutSeconds)}`],
+        ["Probed from", `${target.from.replace(/^1 +any$/, "any node").replace(/^(\d+) +any$/, "any $1 nodes")}, every ${span(target.everySeconds)}, timeout ${duration(target.timeoutSeconds)}`],
         ["Certificate", certificate && html`${certificate.certificateSubject}${" "}<${Expiry} ends=${certificate.certificateEnds} />${target.anyCertificate && " (not verified)"}`],
         ["Expected status", target.expectStatus],
         ["Labels", labelsOf(target)],

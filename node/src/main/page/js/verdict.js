@@ -20,7 +20,7 @@ export function judge(status, alerts, matrix) {
   const grouped = (alert) => groups.some((one) => one.links.some((link) => isAbout(alert, link)));
   const lineOf = (alert) => ({
     level: alert.severity === "critical" ? "bad" : "warn",
-    text: alert.summary + (alert.rule === "latency_change" ? "; firing since " : " since ") + clock(alert.firingAt) + (alert.acknowledged ? "; acknowledged by " + alert.acknowledgedBy : ""),
+    text: alert.summary + "; firing since " + clock(alert.firingAt) + (alert.acknowledged ? "; acknowledged by " + alert.acknowledgedBy : ""),
     href: alertTo(alert.id),
   });
   const lines = [
@@ -65,7 +65,7 @@ function titleOf(level, status, firing, named) {
   if (firing.length > 1 && common) return count(firing.length, "alert") + " firing: " + common.text.split(": ")[0];
   if (firing.length) return count(firing.length, "alert") + " firing: " + subjects(firing);
   if (level === "ok") return "Mesh is healthy";
-  if (level === "unknown") return "Not everything is measured yet";
+  if (level === "unknown") return "Measurements are incomplete";
   const [first] = named.found;
   if (!first) return "Attention needed";
   const links = count(named.found.reduce((sum, one) => sum + one.links.length, named.more), "link");
@@ -75,7 +75,7 @@ function titleOf(level, status, firing, named) {
 
 const SHORT = {
   node_unreachable: "unreachable", node_stopped: "stopped", node_impaired: "is overloaded", node_storage: "cannot store data",
-  shared_down: "cut", shared_loss: "loses packets", shared_rtt: "slow", mtu_black_hole: "large packets are dropped", class_lost: "a class is lost", class_remarked: "a class is remarked", link_down: "down", link_loss: "loses packets",
+  shared_down: "cut", shared_loss: "loses packets", shared_rtt: "slow", mtu_black_hole: "large packets are dropped", class_lost: "a traffic class is dropped", class_remarked: "a traffic class is re-marked", link_down: "down", link_loss: "loses packets",
   link_rtt: "slow", latency_change: "slow", target_latency: "slow", partition: "partition", no_quorum: "no quorum", alone: "alone",
 };
 

@@ -81,11 +81,11 @@ export const ago = (time) => span((Date.now() - new Date(time).getTime()) / 1000
 
 const TIERS = {
   1: ["band from gossip", "an estimate: the middle of a band that gossip carries"],
-  2: ["summary", "a summary of ten seconds, sent to the voters"],
-  3: ["first-hand", "measured by the node that was asked"],
+  2: ["summary", "a 10-second summary, sent to the voters"],
+  3: ["direct", "measured by the queried node"],
   TIER_BAND: ["band from gossip", "an estimate: the middle of a band that gossip carries"],
-  TIER_SUMMARY: ["summary", "a summary of ten seconds, sent to the voters"],
-  TIER_RAW: ["first-hand", "measured by the node that was asked"],
+  TIER_SUMMARY: ["summary", "a 10-second summary, sent to the voters"],
+  TIER_RAW: ["direct", "measured by the queried node"],
 };
 
 export const tier = (name) => (TIERS[name] || ["no measurement"])[0];

@@ -148,10 +148,10 @@ public final class Bench {
             String name = arguments.get(i).replaceFirst("^--", "");
             if (!arguments.get(i).startsWith("--") || !OPTIONS.contains(name)) {
                 throw new IllegalArgumentException(
-                        "there is no option '" + arguments.get(i) + "'; there are " + OPTIONS);
+                        "unknown option '" + arguments.get(i) + "'; valid options: " + OPTIONS);
             }
             if (i + 1 == arguments.size()) {
-                throw new IllegalArgumentException("--" + name + " wants a value");
+                throw new IllegalArgumentException("--" + name + " requires a value");
             }
             options.put(name, arguments.get(i + 1));
         }

@@ -13,7 +13,7 @@ public final class Await {
     /** Seconds that it took. Throws IllegalStateException with {@code what} and the last reason when the time is over. */
     public static double until(String what, double timeoutSeconds, Callable<Boolean> condition) {
         long start = System.nanoTime();
-        String last = "it did not hold";
+        String last = "the condition was not met";
         while (true) {
             long asked = System.nanoTime();
             try {
@@ -26,7 +26,8 @@ public final class Await {
                 throw new IllegalStateException(what + ": " + failed.getMessage(), failed);
             }
             if ((System.nanoTime() - start) / 1e9 > timeoutSeconds) {
-                throw new IllegalStateException("not within " + timeoutSeconds + " s: " + what + " (" + last + ")");
+                throw new IllegalStateException(
+                        "timed out after " + timeoutSeconds + " s: " + what + " (" + last + ")");
             }
             try {
                 Thread.sleep(Math.max(100, (System.nanoTime() - asked) / 1_000_000 * PAUSE_SHARE));

@@ -88,7 +88,7 @@ public final class DaemonProcess implements AutoCloseable {
 
     public DaemonProcess start() throws IOException {
         if (isRunning()) {
-            throw new IllegalStateException(name + " runs already");
+            throw new IllegalStateException(name + " is already running");
         }
         Files.createDirectories(directory);
         List<String> command = new ArrayList<>(prefix);
@@ -154,7 +154,7 @@ public final class DaemonProcess implements AutoCloseable {
     /** As after a disk was swapped: the data directory is gone. Only while it does not run. */
     public void wipe() throws IOException {
         if (isRunning()) {
-            throw new IllegalStateException(name + " runs");
+            throw new IllegalStateException(name + " is running");
         }
         deleteTree(dataDir());
     }
@@ -178,7 +178,7 @@ public final class DaemonProcess implements AutoCloseable {
     public void checkRuns() {
         if (mustRun && !isRunning()) {
             throw new IllegalStateException(
-                    name + " ended by itself with code " + process.exitValue() + "; its log ends:\n" + logTail(15));
+                    name + " exited unexpectedly with code " + process.exitValue() + "; its log ends:\n" + logTail(15));
         }
     }
 
@@ -186,7 +186,7 @@ public final class DaemonProcess implements AutoCloseable {
     public int exitCode(long timeoutSeconds) throws InterruptedException {
         mustRun = false;
         if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(name + " still runs after " + timeoutSeconds + " s");
+            throw new IllegalStateException(name + " is still running after " + timeoutSeconds + " s");
         }
         return process.exitValue();
     }

@@ -33,7 +33,7 @@ public final class FreePorts {
                 return base;
             }
         }
-        throw new IllegalStateException("no five free ports between " + FIRST + " and " + LAST);
+        throw new IllegalStateException("cannot find five free ports between " + FIRST + " and " + LAST);
     }
 
     private static boolean areFree(int base) {

@@ -73,7 +73,7 @@ final class Faults {
         String[] ends = order.target().split("->");
         Layout layout = ground.layout();
         if (ends.length != 2) {
-            throw new IllegalArgumentException("load goes from one host to another: load n1->n2 20mbit");
+            throw new IllegalArgumentException("load requires a source and a destination host: load n1->n2 20mbit");
         }
         Traffic before = loads.put(
                 order.key(),
@@ -118,7 +118,7 @@ final class Faults {
                 host.corrupt(order.corrupted(), ++corruptions);
                 host.start();
             }
-            default -> throw new IllegalArgumentException("no order '" + order.verb() + "'");
+            default -> throw new IllegalArgumentException("unknown command '" + order.verb() + "'");
         }
         switch (order.verb()) {
             case "up", "start", "thaw" -> off(System.nanoTime(), host.name(), ended(order.verb()));
@@ -183,7 +183,7 @@ final class Faults {
         boolean known =
                 truth.standing().stream().anyMatch(fault -> fault.component().equals(target));
         if (!known) {
-            throw new IllegalArgumentException("nothing is wrong with '" + target + "'");
+            throw new IllegalArgumentException("no fault is active on '" + target + "'");
         }
         for (var fault : truth.standing()) {
             String key = fault.kind() + " " + target;

@@ -53,7 +53,7 @@ public final class Lab implements AutoCloseable {
         String obstacle = Ground.obstacle();
         return obstacle.isEmpty()
                 ? ""
-                : "the lab makes network namespaces and TUN devices, which needs root and /dev/net/tun: run it as root. ("
+                : "the lab creates network namespaces and TUN devices, which needs root and /dev/net/tun: run it as root. ("
                         + obstacle + ")";
     }
 

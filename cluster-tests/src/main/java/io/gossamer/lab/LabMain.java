@@ -9,13 +9,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "gossamer lab",
         description = {
-            "Real daemons on a network whose faults are known: namespaces on this machine, joined by a switch that does what it is told.",
+            "Run real daemons in network namespaces on this machine, connected by a switch that injects faults.",
             ""
         },
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "VERB",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {ListVerb.class, RunVerb.class, UpVerb.class, ScoreVerb.class},
-        footer = {"", "Exit codes: 0 all was right, 1 not, 2 wrong usage, 3 no lab can be made here."})
+        footer = {"", "Exit codes: 0 passed, 1 failed, 2 invalid usage, 3 the lab cannot run on this machine."})
 public final class LabMain implements Callable<Integer> {
     static final int RIGHT = 0;
     static final int WRONG = 1;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** {@code lab list}. */
-@Command(name = "list", description = "Show the scenarios of this checkout.", mixinStandardHelpOptions = true)
+@Command(name = "list", description = "List the available scenarios.", mixinStandardHelpOptions = true)
 final class ListVerb implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {

@@ -96,7 +96,7 @@ final class MeshView {
         if (own.isEmpty() && lacking == 0) {
             return "";
         }
-        return " (%s%s; lacks %d)"
+        return " (%s%s; missing %d)"
                 .formatted(
                         String.join(", ", own.subList(0, Math.min(LINES_SHOWN, own.size()))),
                         own.size() > LINES_SHOWN ? " and %d more".formatted(own.size() - LINES_SHOWN) : "",
@@ -114,7 +114,8 @@ final class MeshView {
                     .events(EventsRequest.newBuilder().setBacklog(EVENTS_MAX).build())
                     .forEachRemaining(event -> {
                         if (isFlap(event, calm, since)) {
-                            flaps.add("%s said %s of %s".formatted(daemon.name(), event.getKind(), event.getSubject()));
+                            flaps.add("%s reported %s for %s"
+                                    .formatted(daemon.name(), event.getKind(), event.getSubject()));
                         }
                     });
         }
@@ -136,7 +137,7 @@ final class MeshView {
                 .filter(DaemonProcess::isRunning)
                 .flatMap(daemon -> line(daemon).stream())
                 .findFirst()
-                .orElse("nobody answers");
+                .orElse("no node responds");
     }
 
     private static Optional<String> line(DaemonProcess daemon) {

@@ -42,7 +42,7 @@ final class Prompt {
         telling.start();
         hosts();
         narrator.note(page());
-        narrator.note("the mesh is whole; `help` says what can be done");
+        narrator.note("the mesh is complete; type `help` for commands");
         BufferedReader lines = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
         for (String line = ask(lines); line != null && !line.strip().matches("quit|exit"); line = ask(lines)) {
             obey(line.strip());
@@ -86,7 +86,7 @@ final class Prompt {
         } catch (RuntimeException silent) {
             narrator.said("not every daemon answers: " + silent.getMessage());
         }
-        narrator.note("packets " + lab.network().fates().toString().toLowerCase(Locale.ROOT) + "; switch late by "
+        narrator.note("packets " + lab.network().fates().toString().toLowerCase(Locale.ROOT) + "; switch lag "
                 + lab.network().lateness());
     }
 
@@ -105,14 +105,14 @@ final class Prompt {
     /** Asked from the console, so that it shows the mesh whatever is broken between the hosts. */
     private String page() {
         String first = lab.layout().name(0);
-        return "the page: http://" + lab.layout().addressOf(0) + ":"
-                + lab.hosts().host(first).daemon().port(4) + "/ from this machine, and of every other host the same";
+        return "web UI: http://" + lab.layout().addressOf(0) + ":"
+                + lab.hosts().host(first).daemon().port(4) + "/ from this machine; every other host also serves it";
     }
 
     private void inside(String line) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(Arrays.asList(line.split("\\s+")));
         if (words.size() < 3) {
-            throw new IllegalArgumentException("in which host, and what? in n3 ip addr");
+            throw new IllegalArgumentException("usage: in HOST COMMAND, such as: in n3 ip addr");
         }
         lab.layout().host(words.get(1));
         List<String> command = new ArrayList<>(Namespaces.enter(lab.namespace(words.get(1))));

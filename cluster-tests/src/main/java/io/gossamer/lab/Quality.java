@@ -9,8 +9,7 @@ final class Quality {
             names = "--late-max",
             paramLabel = "MS",
             defaultValue = "1",
-            description = "A run in which the switch was later than this at its 99th percentile is void."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Void a run if the switch's p99 forwarding lag exceeds this. Default: ${DEFAULT-VALUE}.")
     private double lateMillisMax;
 
     @Option(
@@ -18,8 +17,7 @@ final class Quality {
             paramLabel = "PERCENT",
             defaultValue = "50",
             description =
-                    "So is one in which daemons' threads that could run did not get a processor for more than this share of"
-                            + " five seconds. Default: ${DEFAULT-VALUE}.")
+                    "Void a run if daemon threads waited for a CPU for more than this share of five seconds. Default: ${DEFAULT-VALUE}.")
     private double starvedPercentMax;
 
     Result.Busy bounds() {

@@ -15,10 +15,10 @@ import picocli.CommandLine.Parameters;
 /** {@code lab run FILE…}: a lab a scenario. */
 @Command(
         name = "run",
-        description = "Run scenarios, each in a lab of its own, and judge what the mesh said.",
+        description = "Run each scenario in its own lab and compare the alerts with the injected faults.",
         mixinStandardHelpOptions = true)
 final class RunVerb implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A scenario file, or a name of `lab list`.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A scenario file, or a name from `lab list`.")
     private List<String> words = List.of();
 
     @Mixin

@@ -92,7 +92,7 @@ public final class Runner {
                 new Result.Busy(late.nanos(0.99), starvation.waits().worst()),
                 bounds,
                 (System.nanoTime() - start) / 1e9);
-        narrator.note("   switch late by %s; %s".formatted(late, starvation.waits()));
+        narrator.note("   switch lag %s; %s".formatted(late, starvation.waits()));
         report(result, start);
         keep(result, start);
         return result;
@@ -102,7 +102,7 @@ public final class Runner {
         String leader = lab.mesh()
                 .leader()
                 .map(DaemonProcess::name)
-                .orElseThrow(() -> new IllegalStateException(name + ": nobody leads"));
+                .orElseThrow(() -> new IllegalStateException(name + ": no leader"));
         List<String> names = lab.layout().names();
         int last = names.size() - 1;
         String follower = last > 0 && names.get(last).equals(leader) ? names.get(last - 1) : names.get(last);
@@ -128,7 +128,7 @@ public final class Runner {
     private void awaitAge(long nanos) throws InterruptedException {
         long missing = nanos - (System.nanoTime() - lab.wholeSinceNanos());
         if (missing > 0) {
-            narrator.note("   waiting %.0f s: the mesh is young".formatted(missing / 1e9));
+            narrator.note("   waiting %.0f s for the mesh to warm up".formatted(missing / 1e9));
             Thread.sleep(missing / 1_000_000);
         }
     }
@@ -193,7 +193,7 @@ public final class Runner {
         });
         double seconds = (System.nanoTime() - start) / 1e9;
         if (last.get(0).size() == 1) {
-            narrator.said("all nodes see the same, after %.1f s".formatted(seconds));
+            narrator.said("all nodes agree after %.1f s".formatted(seconds));
         } else {
             notes.add("nodes do not agree after %.0f s: %s".formatted(seconds, String.join(" and ", last.get(0))));
         }
@@ -261,7 +261,7 @@ public final class Runner {
                     .formatted(
                             finding.expected(),
                             finding.told()
-                                    .map(told -> "said %s after %.1f s"
+                                    .map(told -> "reported %s after %.1f s"
                                             .formatted(
                                                     told, finding.afterNanos().orElse(0) / 1e9))
                                     .orElse("MISSED")));

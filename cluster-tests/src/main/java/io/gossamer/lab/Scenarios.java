@@ -41,7 +41,7 @@ public final class Scenarios {
         Path file = Files.isRegularFile(Path.of(word)) ? Path.of(word) : named;
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(
-                    "no scenario '" + word + "': it is neither a file nor one of `gossamer lab list`");
+                    "unknown scenario '" + word + "': give a file or a name from `gossamer lab list`");
         }
         return read(file);
     }

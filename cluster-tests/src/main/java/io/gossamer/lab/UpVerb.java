@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 /** {@code lab up}: a lab with a prompt. */
 @Command(
         name = "up",
-        description = "Start a lab and do to it what you type: `loss n1->n2 20%%`, `down zone2`, `kill n3`, `heal`.",
+        description =
+                "Start a lab and inject faults interactively: `loss n1->n2 20%%`, `down zone2`, `kill n3`, `heal`.",
         mixinStandardHelpOptions = true)
 final class UpVerb implements Callable<Integer> {
     @Option(names = "--hosts", defaultValue = "6", description = "Default: ${DEFAULT-VALUE}.")
@@ -24,25 +25,25 @@ final class UpVerb implements Callable<Integer> {
     @Option(
             names = "--planes",
             defaultValue = "2",
-            description = "Paths of equal cost between zones. Default: ${DEFAULT-VALUE}.")
+            description = "Equal-cost paths between zones. Default: ${DEFAULT-VALUE}.")
     private int planes;
 
     @Option(
             names = "--seed",
             defaultValue = "1",
-            description = "Of all chance in the network. Default: ${DEFAULT-VALUE}.")
+            description = "Random seed for the network. Default: ${DEFAULT-VALUE}.")
     private int seed;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of every daemon. Repeatable.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting for every daemon. Repeatable.")
     private Map<String, String> settings = new TreeMap<>();
 
-    @Option(names = "--disks", description = "Each host has a small disk of its own, which `fill n3` fills.")
+    @Option(names = "--disks", description = "Give each host its own small disk, for `fill n3`.")
     private boolean disks;
 
-    @Option(names = "--nat", paramLabel = "HOST", description = "A NAT stands before that host. Repeatable.")
+    @Option(names = "--nat", paramLabel = "HOST", description = "Put this host behind a NAT. Repeatable.")
     private TreeSet<String> nat = new TreeSet<>();
 
-    @Option(names = "--clocks", description = "Each host has a wall clock of its own, which `clock n3 +2s` sets.")
+    @Option(names = "--clocks", description = "Give each host its own wall clock, for `clock n3 +2s`.")
     private boolean clocks;
 
     @Override

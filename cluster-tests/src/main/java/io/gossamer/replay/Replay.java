@@ -71,7 +71,7 @@ public final class Replay {
                             Object.class.getDeclaredConstructor());
             return ((Constructor<?>) made).newInstance();
         } catch (ReflectiveOperationException abstractOrWorse) {
-            throw new LinkageError("no " + type.getName() + " can be made", abstractOrWorse);
+            throw new LinkageError("cannot construct " + type.getName(), abstractOrWorse);
         }
     }
 

@@ -32,13 +32,13 @@ public record LinkConditions(
         checkRatio(duplicateRatio, "duplicate");
         checkRatio(reorderRatio, "reorder");
         if (delayNanos < 0 || jitterNanos < 0) {
-            throw new IllegalArgumentException("a delay is not negative");
+            throw new IllegalArgumentException("a delay must not be negative");
         }
     }
 
     private static void checkRatio(double ratio, String name) {
         if (!(ratio >= 0 && ratio <= 1)) {
-            throw new IllegalArgumentException(name + " is a ratio from 0 to 1, not " + ratio);
+            throw new IllegalArgumentException(name + " must be a ratio from 0 to 1, not " + ratio);
         }
     }
 

@@ -268,7 +268,7 @@ public final class SimNode {
             Gossip gossip = GossipCodec.decode(senderHash, body);
             swim.onGossip(nowNanos, source, shared(gossip));
         } catch (MalformedPacketException malformed) {
-            throw new IllegalStateException("a node sent what another one cannot read", malformed);
+            throw new IllegalStateException("a node sent a packet that another cannot decode", malformed);
         }
     }
 

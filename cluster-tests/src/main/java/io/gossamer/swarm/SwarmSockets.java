@@ -92,7 +92,7 @@ final class SwarmSockets implements AutoCloseable {
                     renewRow(inOrder.get((int) (rows.getAndIncrement() % inOrder.size())));
                 }
             } catch (IOException broken) {
-                throw new IllegalStateException("the swarm's sockets broke", broken);
+                throw new IllegalStateException("the swarm's sockets failed", broken);
             }
         }
     }
@@ -110,7 +110,7 @@ final class SwarmSockets implements AutoCloseable {
         } catch (IOException lost) {
             // an ICMP error of an earlier datagram
         } catch (MalformedPacketException unreadable) {
-            throw new IllegalStateException("the daemon sent what cannot be read", unreadable);
+            throw new IllegalStateException("the daemon sent a malformed packet", unreadable);
         }
     }
 

@@ -57,7 +57,7 @@ final class SyncServer implements AutoCloseable {
             try {
                 selector.select(key -> accept((ServerSocketChannel) key.channel(), (SwarmMember) key.attachment()));
             } catch (IOException broken) {
-                throw new IllegalStateException("the swarm's listening sockets broke", broken);
+                throw new IllegalStateException("the swarm's listening sockets failed", broken);
             }
         }
     }

@@ -53,7 +53,7 @@ final class SyncStream implements AutoCloseable {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] frame = in.readNBytes(in.readInt());
         if (!(member.envelope().openFrame(peer, frame) instanceof Opened.Ok opened)) {
-            throw new IOException("the daemon's frame does not open");
+            throw new IOException("the daemon's frame cannot be decrypted");
         }
         try {
             SyncReply reply = SyncCodec.decodeReply(opened.senderHash(), opened.body());

@@ -170,18 +170,18 @@ class LifecycleIT extends ClusterTest {
         Await.until(
                 "both say it",
                 60,
-                () -> n1.logText().contains("another cluster")
-                        && stranger.logText().contains("another cluster"));
+                () -> n1.logText().contains("different cluster")
+                        && stranger.logText().contains("different cluster"));
         Thread.sleep(5_000); // several more tries
         assertThat(stranger.api().status(StatusRequest.getDefaultInstance()).getProblemsList())
-                .anyMatch(problem -> problem.contains("refuses this node: it is of another cluster"));
+                .anyMatch(problem -> problem.contains("rejects this node: it has a different cluster"));
         assertThat(n1.api()
                         .status(StatusRequest.getDefaultInstance())
                         .getMembers()
                         .getAlive())
                 .isEqualTo(1);
         for (DaemonProcess side : List.of(n1, stranger)) {
-            assertThat(side.logText().lines().filter(line -> line.contains("another cluster")))
+            assertThat(side.logText().lines().filter(line -> line.contains("different cluster")))
                     .as("said once by " + side.name())
                     .hasSize(1);
         }

@@ -103,7 +103,7 @@ class ProbeIT extends ClusterTest {
         assertThat(overHttp(third, "/api/v1/probe?from=n1&to=nobody"))
                 .first()
                 .asString()
-                .contains("no member is called 'nobody'");
+                .contains("no member is named 'nobody'");
 
         double before = metric(first, "gossamer_probe_live_replies_total");
         try (Context.CancellableContext caller = Context.current().withCancellation()) {
@@ -130,6 +130,6 @@ class ProbeIT extends ClusterTest {
                                 .setTo("nobody")
                                 .build())
                         .next())
-                .hasMessageContaining("no member is called 'nobody'");
+                .hasMessageContaining("no member is named 'nobody'");
     }
 }

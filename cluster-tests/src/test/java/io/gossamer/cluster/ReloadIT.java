@@ -52,7 +52,8 @@ class ReloadIT extends ClusterTest {
 
         configure("node: {tasg: {role: none}}");
         hangUp();
-        Await.until("the refusal is in the log", 60, () -> daemon.logText().contains("the old one stays in force"));
+        Await.until(
+                "the refusal is in the log", 60, () -> daemon.logText().contains("the previous one stays in effect"));
         assertThat(daemon.logText()).contains("tasg").doesNotContain("\tat ");
 
         configure("node: {tags: {role: cache}}");

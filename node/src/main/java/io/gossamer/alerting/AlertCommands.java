@@ -71,7 +71,8 @@ final class AlertCommands {
             SilenceRecord silence = view.silences().get(id);
             if (silence == null) {
                 throw Decisions.full(
-                        view.silences().size() + " silences are in force", "`gossamer alerts unsilence ID` ends one");
+                        view.silences().size() + " silences are already active",
+                        "`gossamer alerts unsilence ID` ends one");
             }
             return AddSilenceReply.newBuilder()
                     .setSilence(AlertViews.silence(silence))
@@ -87,7 +88,7 @@ final class AlertCommands {
         if (silence.getSerializedSize() > ControlLimits.WORD_BYTES_MAX) {
             throw CallFailure.invalid(
                     "the silence takes " + silence.getSerializedSize() + " bytes",
-                    "matchers, name and comment may take " + ControlLimits.WORD_BYTES_MAX + " together");
+                    "matchers, name and comment are limited to " + ControlLimits.WORD_BYTES_MAX + " bytes in total");
         }
     }
 

@@ -49,7 +49,7 @@ final class AlertEvents {
         if (isOld && alert.getPhase() != AlertPhase.PHASE_FIRING) {
             return;
         }
-        String fires = isOld ? "fires since " + Instant.ofEpochSecond(since.getWallUnixMillis() / 1_000) + ": " : "";
+        String fires = isOld ? "firing since " + Instant.ofEpochSecond(since.getWallUnixMillis() / 1_000) + ": " : "";
         String phase = alert.getPhase().name().replace("PHASE_", "").toLowerCase(Locale.ROOT);
         events.add(
                 "alert." + phase,
@@ -64,6 +64,6 @@ final class AlertEvents {
             return alert.getSummary();
         }
         String reason = alert.getResolveReason();
-        return "over" + (reason.isEmpty() ? "" : " (" + reason + ")") + ": " + alert.getSummary();
+        return "resolved" + (reason.isEmpty() ? "" : " (" + reason + ")") + ": " + alert.getSummary();
     }
 }

@@ -151,7 +151,7 @@ public final class AlertService {
             throw new CallFailure(
                     CallFailure.Kind.CONFLICT,
                     "this alert was raised without a quorum and cannot be acknowledged",
-                    "it resolves by itself");
+                    "it resolves automatically");
         }
         if (replication.control().view().alert(request.getAlertId()).isEmpty()) {
             throw new CallFailure(

@@ -10,7 +10,7 @@ public final class BindFailure extends IOException {
     public BindFailure(String face, InetSocketAddress address, String key, Throwable cause) {
         super(
                 "cannot listen for " + face + " on " + worded(address) + ": " + reason(cause)
-                        + "; end the program that holds the port, or set " + key + " (address: network.bind)",
+                        + "; stop the process that uses the port, or set " + key + " (address: network.bind)",
                 cause);
     }
 

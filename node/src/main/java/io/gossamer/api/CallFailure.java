@@ -60,7 +60,7 @@ public final class CallFailure extends RuntimeException {
     public static CallFailure noMember(String name) {
         return new CallFailure(
                 Kind.NOT_FOUND,
-                "no member is called '" + clipped(name) + "'",
+                "no member is named '" + clipped(name) + "'",
                 "`gossamer members` lists names and ids; a unique id prefix is accepted");
     }
 
@@ -101,7 +101,7 @@ public final class CallFailure extends RuntimeException {
         }
         if (cause instanceof TimeoutException) {
             return new CallFailure(
-                    Kind.TIMEOUT, "no answer in time", "try again; `gossamer status` lists problems", cause);
+                    Kind.TIMEOUT, "the request timed out", "try again; `gossamer status` lists problems", cause);
         }
         Status status = statusOf(cause);
         if (status != null) {
@@ -113,7 +113,7 @@ public final class CallFailure extends RuntimeException {
             return new CallFailure(
                     Kind.UNAVAILABLE,
                     worded(cause),
-                    "`gossamer raft` shows leader and quorum; if there are both, try again",
+                    "`gossamer raft` shows leader and quorum; if both are present, try again",
                     cause);
         }
         return new CallFailure(Kind.INTERNAL, worded(cause), "the node's log has the details", cause);
@@ -141,7 +141,7 @@ public final class CallFailure extends RuntimeException {
      */
     private static String wordsOf(Status status, Throwable thrown) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer in time";
+            return "the request timed out";
         }
         Throwable why = thrown.getCause();
         if (status.getCode() == Status.Code.UNAVAILABLE && why != null) {
@@ -149,7 +149,7 @@ public final class CallFailure extends RuntimeException {
                 return "the TLS handshake failed: " + worded(why);
             }
             boolean refused = why instanceof java.net.ConnectException;
-            return refused ? "its gRPC port is closed or unreachable" : "the connection to it broke";
+            return refused ? "its gRPC port is closed or unreachable" : "the connection was lost";
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return "it runs an older version that does not support this request";

@@ -86,7 +86,7 @@ public final class Fanout {
             CompletableFuture<A> reply = System.nanoTime() - deadlineNanos < 0
                     ? one(member, calls.apply(member))
                     : CompletableFuture.failedFuture(new CallFailure(
-                            CallFailure.Kind.UNAVAILABLE, "not asked: too many others did not answer in time", ""));
+                            CallFailure.Kind.UNAVAILABLE, "skipped: too many other nodes timed out", ""));
             return reply.thenAccept(answer -> {
                         synchronized (replyLock) {
                             onReply.accept(member, answer);
@@ -124,7 +124,7 @@ public final class Fanout {
         Optional<Channel> channel = peers.channel(NodeId.parse(peer.getId()));
         if (channel.isEmpty()) {
             future.completeExceptionally(
-                    new CallFailure(CallFailure.Kind.UNAVAILABLE, "no gRPC address of it is known here", ""));
+                    new CallFailure(CallFailure.Kind.UNAVAILABLE, "its gRPC address is unknown", ""));
             return future;
         }
         tally.count("peer_calls");
@@ -190,7 +190,7 @@ public final class Fanout {
         CallFailure failure = CallFailure.of(thrown);
         return new CallFailure(
                 failure.kind(),
-                peer.getName() + " was asked: " + reason(failure),
+                peer.getName() + " could not be queried: " + reason(failure),
                 "`gossamer members` shows whether it is alive",
                 failure);
     }
@@ -216,7 +216,7 @@ public final class Fanout {
         @Override
         public void onCompleted() {
             // does nothing after onNext; a unary call without an answer is a failure
-            future.completeExceptionally(new CallFailure(CallFailure.Kind.INTERNAL, "ended without an answer", ""));
+            future.completeExceptionally(new CallFailure(CallFailure.Kind.INTERNAL, "ended without a response", ""));
         }
     }
 }

@@ -46,7 +46,7 @@ public final class Allowance {
         Peer known = peer(peer, nowNanos);
         long leftNanos = known.capacityNanos + capacityPauseNanos - nowNanos;
         if (known.hasCapacity && leftNanos > 0) {
-            return "the capacity of this link was measured a moment ago: again in " + seconds(leftNanos);
+            return "the capacity of this link was measured recently: try again in " + seconds(leftNanos);
         }
         known.hasCapacity = true;
         known.capacityNanos = nowNanos;

@@ -82,7 +82,7 @@ public final class CapacityEstimate {
             return refused(
                     String.format(
                             Locale.ROOT,
-                            "the trains disagree: their quartiles are %.0f %% of the median apart, more than %.0f %%",
+                            "the trains are inconsistent: their interquartile range is %.0f %% of the median; the limit is %.0f %%",
                             apart * 100,
                             QUARTILES_APART_MAX * 100),
                     sorted);

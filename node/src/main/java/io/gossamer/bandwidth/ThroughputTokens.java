@@ -29,14 +29,14 @@ public final class ThroughputTokens {
         for (Lease lease : leases) {
             long leftSeconds = 1 + (lease.endNanos() - nowNanos) / 1_000_000_000L;
             if (touches(lease, from) || touches(lease, to)) {
-                return "a throughput test with one of these nodes is under way: again in " + leftSeconds + " s";
+                return "a throughput test with one of these nodes is running: try again in " + leftSeconds + " s";
             }
             if (lease.zones().equals(zones)) {
-                return "a throughput test between these zones is under way: again in " + leftSeconds + " s";
+                return "a throughput test between these zones is running: try again in " + leftSeconds + " s";
             }
         }
         if (leases.size() >= LEASES_MAX) {
-            return LEASES_MAX + " throughput tests are under way";
+            return LEASES_MAX + " throughput tests are already running";
         }
         leases.add(new Lease(from, to, zones, nowNanos + nanos + MARGIN_NANOS));
         return "";

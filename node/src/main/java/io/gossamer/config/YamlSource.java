@@ -224,7 +224,7 @@ final class YamlSource {
                 problems.add(
                         keyPlace,
                         key.getValue(),
-                        "given twice; first at " + first.place().where());
+                        "duplicate key; first defined at " + first.place().where());
             }
         }
         return new Mapping(fields, place);

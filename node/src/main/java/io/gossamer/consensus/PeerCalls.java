@@ -105,7 +105,7 @@ public final class PeerCalls {
 
         @Override
         public void onCompleted() {
-            result.completeExceptionally(new IOException("closed without a reply"));
+            result.completeExceptionally(new IOException("closed without a response"));
         }
     }
 
@@ -142,7 +142,7 @@ public final class PeerCalls {
 
         @Override
         public void onCompleted() {
-            result.completeExceptionally(new IOException("closed without a reply")); // no-op after a reply
+            result.completeExceptionally(new IOException("closed without a response")); // no-op after a reply
         }
     }
 }

@@ -155,7 +155,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
         try {
             snapshot.writeTo(out);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("an array of the right size was too small", impossible);
+            throw new UncheckedIOException("serialization buffer is too small", impossible);
         }
         return bytes;
     }

@@ -90,7 +90,7 @@ public final class Daemon {
         }
         LOG.info("stopping: notifying peers of a temporary shutdown");
         membership.node().change((machine, now) -> machine.stop(now));
-        await("leadership is handed over", consensus.handOver("stopping", node -> true), HAND_OVER_SECONDS);
+        await("the leadership transfer", consensus.handOver("stopping", node -> true), HAND_OVER_SECONDS);
         pause();
         close();
     }
@@ -98,15 +98,15 @@ public final class Daemon {
     /** Leaves for good: gives up its vote, says so, forgets the mesh, then ends this process's work. */
     private CompletableFuture<ChangeReply> leave() {
         if (!ending.compareAndSet(false, true)) {
-            return CompletableFuture.failedFuture(new IllegalStateException("this node is stopping already"));
+            return CompletableFuture.failedFuture(new IllegalStateException("this node is already stopping"));
         }
         Thread leaving = new Thread(
                 () -> {
-                    LOG.info("leaving for good");
+                    LOG.info("leaving the mesh permanently");
                     // First the word: the leader drops a voter only once gossip says that it left.
                     membership.node().change((machine, now) -> machine.leave(now));
-                    await("its vote is given up", consensus.resign(), RESIGN_SECONDS);
-                    await("its Raft log is archived", consensus.leaveGroup(), RESIGN_SECONDS);
+                    await("removal from the voters", consensus.resign(), RESIGN_SECONDS);
+                    await("archiving of the Raft log", consensus.leaveGroup(), RESIGN_SECONDS);
                     pause();
                     membership.forgetMesh();
                     close();
@@ -127,9 +127,10 @@ public final class Daemon {
         try {
             return modules.reload(reread.call());
         } catch (Exception refused) {
-            LOG.warn("the configuration was not reloaded, the old one stays in force: {}", refused.getMessage());
+            LOG.warn("the configuration was not reloaded; the previous one stays in effect: {}", refused.getMessage());
             throw new IllegalArgumentException(
-                    "the configuration was not reloaded, the old one stays in force: " + refused.getMessage(), refused);
+                    "the configuration was not reloaded; the previous one stays in effect: " + refused.getMessage(),
+                    refused);
         }
     }
 
@@ -137,7 +138,7 @@ public final class Daemon {
         try {
             future.get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException notDone) {
-            LOG.warn("stopping although it is not certain that {}: {}", what, notDone.toString());
+            LOG.warn("Stopping without confirming {}: {}", what, notDone.toString());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -33,8 +33,8 @@ final class Listeners {
             throw new StartupException(
                     "cannot listen on gossip port " + network.ports().gossip() + ": " + taken.getMessage()
                             + (isForeign(taken)
-                                    ? "; network.bind names no address of this host"
-                                    : "; another daemon on this host? Choose another with network.ports.gossip"),
+                                    ? "; network.bind is not an address of this host"
+                                    : "; another daemon may be using it. Choose another port with network.ports.gossip"),
                     taken);
         }
         try {

@@ -163,7 +163,7 @@ final class Modules implements AutoCloseable {
             module.start();
         }
         LOG.info(
-                "{} ({}) runs as {} over {}, data in {}",
+                "Started node {} at {}: id {}, transport {}, data directory {}",
                 config.node().name(),
                 membership.profile().gossip(),
                 context.self(),

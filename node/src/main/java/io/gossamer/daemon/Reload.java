@@ -24,7 +24,7 @@ final class Reload {
         preparation.prepare(wanted).run();
         // Since the start, not since the last reload: what waits would else be named only once.
         List<String> restart = Restart.neededFor(wanted, started);
-        return "log levels, rules, receivers, seeds, zone, tags, probe.authentication, bandwidth and api.allow_remote_changes are as configured now"
-                + (restart.isEmpty() ? "" : "; changed, but only used after a restart: " + String.join(", ", restart));
+        return "reloaded log levels, rules, receivers, seeds, zone, tags, probe.authentication, bandwidth and api.allow_remote_changes"
+                + (restart.isEmpty() ? "" : "; these changes require a restart: " + String.join(", ", restart));
     }
 }

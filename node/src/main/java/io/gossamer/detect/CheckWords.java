@@ -110,13 +110,13 @@ public final class CheckWords {
     /** How far a witness got, furthest first. */
     private enum Reach {
         SERVES("its daemon answers over TCP but not over UDP: UDP is blocked"),
-        REFUSES_AND_ECHOES("its host answers ICMP but its API port refuses: the daemon is gone, not the host"),
-        REFUSES("its host answers but its API port refuses: the daemon is gone, not the host"),
+        REFUSES_AND_ECHOES("its host answers ICMP but its API port refuses connections: the daemon is not running"),
+        REFUSES("its host answers but its API port refuses connections: the daemon is not running"),
         HANGS("its host accepts connections but the daemon does not respond: it hangs or is stopped"),
         CONNECTS("TCP connects but UDP is not answered: UDP is blocked, or the daemon hangs"),
         ECHOES("its host answers ICMP, but neither TCP nor UDP: the host is up, its ports are blocked or it hangs"),
-        NOTHING("nothing answers, neither TCP nor ICMP: host or network"),
-        NO_TCP("TCP is not answered either, ICMP could not be tried: host or network"),
+        NOTHING("no response to TCP or ICMP: host or network failure"),
+        NO_TCP("no response to TCP, and ICMP is not permitted: host or network failure"),
         NOT_KNOWN("");
 
         final String words;

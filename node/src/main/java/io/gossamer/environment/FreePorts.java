@@ -59,9 +59,9 @@ public final class FreePorts {
         for (Refused first : refused(config.network())) {
             String where = config.network().bind().map(host -> " of " + host).orElse("");
             String hint = first.isForeign()
-                    ? "network.bind names no address of this host"
+                    ? "network.bind is not an address of this host"
                     : first.isTaken()
-                            ? "`ss -lntup` shows who holds it; choose another with " + first.key()
+                            ? "find the process with `ss -lntup`, or change this port with " + first.key()
                                     + ", or all with --port-base"
                             : "network.bind or " + first.key() + " is wrong";
             throw new StartupException(

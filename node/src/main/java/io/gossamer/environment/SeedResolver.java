@@ -56,7 +56,7 @@ public final class SeedResolver {
             return new Resolved(seed, addresses, "");
         } catch (UnknownHostException noSuchName) {
             tally.count("unresolved");
-            return new Resolved(seed, List.of(), "the name '" + seed.host() + "' has no address; retrying");
+            return new Resolved(seed, List.of(), "the name '" + seed.host() + "' does not resolve; retrying");
         }
     }
 

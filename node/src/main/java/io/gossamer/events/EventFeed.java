@@ -47,7 +47,7 @@ public final class EventFeed implements AutoCloseable {
     public EventSubscription subscribe(EventsRequest request, Runnable wake) {
         if (request.getBacklog() < 0 || request.getBacklog() > BACKLOG_MAX) {
             throw CallFailure.invalid(
-                    "backlog is " + Integer.toUnsignedString(request.getBacklog()),
+                    "invalid backlog: " + Integer.toUnsignedString(request.getBacklog()),
                     "at most " + BACKLOG_MAX + " events are kept");
         }
         EventSubscription subscription = new EventSubscription(request, wake, tally, followers::remove);
@@ -69,7 +69,7 @@ public final class EventFeed implements AutoCloseable {
             tally.count("followers_refused", "too_many");
             throw new CallFailure(
                     CallFailure.Kind.BUSY,
-                    SUBSCRIBERS_MAX + " clients follow this node's events already",
+                    SUBSCRIBERS_MAX + " clients are already following this node's events",
                     "ask another node");
         }
         followers.add(subscription);

@@ -191,7 +191,7 @@ public final class DatagramTransport {
 
     private void failed(Throwable cause) {
         tally.count("failed");
-        LOG.error("a datagram could not be handled; it is dropped", cause);
+        LOG.error("Failed to handle a datagram; dropped it", cause);
     }
 
     private void restOnceEmpty() {

@@ -153,8 +153,8 @@ public final class HistoryService {
     private static void checkRange(HistoryRequest request) {
         if (request.getLimit() < 0 || request.getLimit() > HISTORY_POINTS_MAX) {
             throw CallFailure.invalid(
-                    "limit is " + Integer.toUnsignedString(request.getLimit()),
-                    "at most " + HISTORY_POINTS_MAX + " points a call; ask again from the last point's end");
+                    "invalid limit: " + Integer.toUnsignedString(request.getLimit()),
+                    "at most " + HISTORY_POINTS_MAX + " points per call; continue from the last point's end");
         }
         if ((request.hasStart() && !Timestamps.isValid(request.getStart()))
                 || (request.hasEnd() && !Timestamps.isValid(request.getEnd()))) {
@@ -174,7 +174,8 @@ public final class HistoryService {
                 && !(request.getStepSeconds() >= HISTORY_STEP_SECONDS_MIN
                         && request.getStepSeconds() <= HISTORY_STEP_DAYS_MAX * 86_400.0)) {
             throw CallFailure.invalid(
-                    "step_seconds is " + request.getStepSeconds(), "10 seconds to " + HISTORY_STEP_DAYS_MAX + " days");
+                    "invalid step_seconds: " + request.getStepSeconds(),
+                    "use 10 seconds to " + HISTORY_STEP_DAYS_MAX + " days");
         }
     }
 

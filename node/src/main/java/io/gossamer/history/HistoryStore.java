@@ -121,7 +121,7 @@ public final class HistoryStore implements AutoCloseable {
                 kept.add(Event.parseFrom(bytes));
             }
         } catch (StorageException | InvalidProtocolBufferException unreadable) {
-            LOG.warn("events of earlier runs cannot be read: {}", unreadable.getMessage());
+            LOG.warn("Failed to read stored events: {}", unreadable.getMessage());
         }
         events.remember(kept);
         disk.execute(() -> kept.forEach(this::archiveEvent)); // those recorded before there was an archive
@@ -203,7 +203,7 @@ public final class HistoryStore implements AutoCloseable {
         disk.shutdown();
         try {
             if (!disk.awaitTermination(5, TimeUnit.SECONDS)) {
-                LOG.warn("the last windows did not reach the disk in time");
+                LOG.warn("Timed out writing the last measurement windows to disk");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -144,7 +144,7 @@ final class LocalHistory {
         double wanted = request.hasStepSeconds() ? request.getStepSeconds() * 1e3 : (double) rangeMillis / POINTS_AIM;
         if (wanted > STEP_MILLIS_MAX) {
             throw new IllegalArgumentException(
-                    "step is from 10 s to " + HistoryService.HISTORY_STEP_DAYS_MAX + " days");
+                    "step must be from 10 s to " + HistoryService.HISTORY_STEP_DAYS_MAX + " days");
         }
         int unit = resolutionMillis;
         if (!request.hasStepSeconds() && wanted > TieredHistory.MINUTE_MILLIS) {

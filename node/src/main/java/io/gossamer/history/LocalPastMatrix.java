@@ -109,14 +109,14 @@ public final class LocalPastMatrix {
         double seconds = request.hasStepSeconds() ? request.getStepSeconds() : STEP_SECONDS_MIN;
         // written so that NaN is refused too
         if (!(seconds >= STEP_SECONDS_MIN && seconds <= STEP_SECONDS_MAX)) {
-            throw new IllegalArgumentException("step_seconds is " + seconds + ": 10 s, which is a window, to 7200 s");
+            throw new IllegalArgumentException("invalid step_seconds: " + seconds + "; use 10 s to 7200 s");
         }
         return (int) Math.ceil(seconds / STEP_SECONDS_MIN) * 10_000;
     }
 
     private long startMillis(MatrixRequest request, int step) {
         if (!com.google.protobuf.util.Timestamps.isValid(request.getAtTime())) {
-            throw new IllegalArgumentException("at_time is not a time: RFC 3339, e.g. 2030-01-31T23:59:00Z");
+            throw new IllegalArgumentException("at_time is not a time: use RFC 3339, e.g. 2030-01-31T23:59:00Z");
         }
         long at = com.google.protobuf.util.Timestamps.toMillis(request.getAtTime());
         long now = clock.wallMillis() + Math.max(0, namesAheadMillis.getAsLong());

@@ -35,21 +35,19 @@ final class HostCheck {
     /** Empty when the request may go on, else the refusal. */
     Optional<HttpReply> refusal(HttpCall call, boolean anyHost) {
         if (call.host().isEmpty() && !anyHost) {
-            return Optional.of(HttpReply.error(400, "the request has no Host header", "RFC 9112 §3.2 wants one"));
+            return Optional.of(HttpReply.error(400, "the request has no Host header", "RFC 9112 §3.2 requires one"));
         }
         String host = lower(call.host().orElse("").trim());
         if (!isAllowedHost(hostOf(host)) && !anyHost) {
             return Optional.of(HttpReply.error(
                     403,
-                    "this node is not called '" + hostOf(host) + "'",
-                    "use its address or its name, or list the name's origin in api.allowed_origins"));
+                    "unrecognized Host header '" + hostOf(host) + "'",
+                    "use the node's address or name, or list the name's origin in api.allowed_origins"));
         }
         if (call.origin().isPresent()
                 && !isAllowedOrigin(lower(call.origin().get().trim()), host)) {
             return Optional.of(HttpReply.error(
-                    403,
-                    "pages of " + call.origin().get() + " may not use this node",
-                    "list it in api.allowed_origins"));
+                    403, "origin " + call.origin().get() + " is not allowed", "list it in api.allowed_origins"));
         }
         return Optional.empty();
     }

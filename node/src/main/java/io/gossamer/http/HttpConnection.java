@@ -206,7 +206,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     static HttpReply busy() {
         return HttpReply.error(
                 503,
-                "this node has too many requests to answer",
+                "this node has too many requests in progress",
                 "try again, or ask another node",
                 Map.of("retry-after", "1"));
     }

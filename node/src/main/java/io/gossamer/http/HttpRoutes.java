@@ -131,11 +131,14 @@ public final class HttpRoutes {
 
     private static HttpReply wrongMethod(String allowed) {
         return HttpReply.error(
-                405, "this path takes only " + allowed, "GET reads, POST changes", Map.of("allow", allowed));
+                405,
+                "this path accepts only " + allowed,
+                "use GET to read and POST to make changes",
+                Map.of("allow", allowed));
     }
 
     static HttpReply notFound(String path) {
         String shown = path.length() > 100 ? path.substring(0, 100) + "…" : path;
-        return HttpReply.error(404, "nothing is at " + shown, "GET " + JsonApi.PREFIX + " lists the routes");
+        return HttpReply.error(404, "no route matches " + shown, "GET " + JsonApi.PREFIX + " lists the routes");
     }
 }

@@ -99,8 +99,8 @@ public final class JsonApi {
     private static HttpReply tooLarge(HttpCall call, String kilobytes) {
         return call.failed(
                 CallFailure.invalid(
-                        "the answer is too large for one JSON text (%s kB, the limit is %d)"
+                        "the response is too large for JSON (%s kB, the limit is %d)"
                                 .formatted(kilobytes, JSON_FROM_BYTES_MAX / 1024),
-                        "narrow it (links: from, to, bad_only; alerts: brief, id), or ask over gRPC, as the command line does with -o json"));
+                        "narrow it (links: from, to, bad_only; alerts: brief, id), or use gRPC, as the command line does with -o json"));
     }
 }

@@ -43,7 +43,7 @@ public final class AtomicFile {
     public Optional<byte[]> read() throws DataDirectoryException {
         try {
             if (Files.size(path) > BYTES_MAX) {
-                throw new DataDirectoryException(path + " is larger than any file of this kind: move it away");
+                throw new DataDirectoryException(path + " is unexpectedly large: move it away");
             }
             return Optional.of(Files.readAllBytes(path));
         } catch (NoSuchFileException absent) {
@@ -98,7 +98,7 @@ public final class AtomicFile {
             return "permission denied: run as the directory's owner, or set node.data_dir";
         }
         if (wrong instanceof NoSuchFileException) { // which has no words of its own, only the path once more
-            return "no such file or directory, nor can it be made there: set node.data_dir";
+            return "no such file or directory, and it cannot be created: set node.data_dir";
         }
         String reason = wrong instanceof FileSystemException fault && fault.getReason() != null
                 ? fault.getReason()

@@ -24,7 +24,8 @@ public final class BootEpoch {
         long epoch = Math.max(last + 1, nowSeconds);
         if (epoch > EPOCH_MAX) {
             throw new DataDirectoryException(
-                    file.path() + " is used up (a clock in the far future?): run 'gossamer identity reset'");
+                    file.path()
+                            + " has reached its maximum (the clock may have been far in the future): run 'gossamer identity reset'");
         }
         file.write((epoch + "\n").getBytes(StandardCharsets.US_ASCII));
         return epoch;

@@ -86,7 +86,7 @@ public final class DataDirectory implements AutoCloseable {
         } catch (FileAlreadyExistsException file) {
             throw new DataDirectoryException(directory + " is a file, not a directory: set node.data_dir", file);
         } catch (IOException wrong) {
-            throw AtomicFile.failure("make", directory, wrong);
+            throw AtomicFile.failure("create", directory, wrong);
         }
     }
 

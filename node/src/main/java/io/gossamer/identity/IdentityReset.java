@@ -28,7 +28,7 @@ public final class IdentityReset {
     public static Path reset(Path dataDir, Instant now) throws DataDirectoryException {
         Path directory = dataDir.toAbsolutePath().normalize();
         if (!Files.isDirectory(directory.resolve(DataDirectory.IDENTITY))) {
-            throw new DataDirectoryException(directory + " holds no identity: is it the right --data-dir?");
+            throw new DataDirectoryException(directory + " contains no identity: check --data-dir");
         }
         try (DataDirectory held = DataDirectory.open(directory)) {
             return moveAside(held, now);

@@ -38,8 +38,8 @@ public final class MeshFile {
         }
         Matcher matcher = CONTENT.matcher(new String(content.get(), StandardCharsets.US_ASCII));
         if (!matcher.matches()) {
-            throw new DataDirectoryException(file.path()
-                    + " is damaged: delete it and start with --join, and this node takes its mesh from there");
+            throw new DataDirectoryException(
+                    file.path() + " is damaged: delete it and start with --join to rejoin the mesh");
         }
         return Optional.of(new Mesh(NodeId.parse(matcher.group(1)), Boolean.parseBoolean(matcher.group(2))));
     }

@@ -89,7 +89,7 @@ public final class NodeKeys {
         try {
             file.write(fresh.encode().getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a fresh key has no encoding", impossible);
+            throw new IllegalStateException("cannot encode the generated key", impossible);
         }
         return fresh;
     }
@@ -194,7 +194,7 @@ public final class NodeKeys {
         Path dataDir = path.toAbsolutePath().getParent().getParent();
         return new DataDirectoryException(
                 path + " is damaged: restore it from a backup, or run 'gossamer identity reset --data-dir " + dataDir
-                        + "' to begin as a new node",
+                        + "' to start as a new node",
                 cause);
     }
 

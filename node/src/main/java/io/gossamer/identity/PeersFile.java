@@ -83,7 +83,7 @@ public final class PeersFile {
         } catch (IOException wrong) {
             throw AtomicFile.failure("move aside", file.path(), wrong);
         }
-        LOG.warn("{} was damaged and is now {}; the mesh is found through network.join alone", file.path(), aside);
+        LOG.warn("{} was damaged and was moved to {}; using only network.join to find the mesh", file.path(), aside);
     }
 
     private static String crc(String text) {

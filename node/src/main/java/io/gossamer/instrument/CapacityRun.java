@@ -53,7 +53,7 @@ final class CapacityRun {
         } catch (IOException | NoKernelStampsException impossible) {
             throw new CallFailure(
                     CallFailure.Kind.UNAVAILABLE,
-                    "no train can be sent from here: " + impossible.getMessage(),
+                    "cannot send packet trains: " + impossible.getMessage(),
                     "",
                     impossible);
         } catch (InterruptedException stopping) {

@@ -33,7 +33,7 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
             NodeId from = node(order.getFrom().toByteArray());
             NodeId to = node(order.getTo().toByteArray());
             if (!from.equals(with.members().self()) || to.equals(from)) {
-                throw CallFailure.invalid("the order is about another node", "");
+                throw CallFailure.invalid("the request is for another node", "");
             }
             with.member(to);
             calls.own(order.getKind(), to, order.getSeconds()).whenComplete((reply, failure) -> {
@@ -78,11 +78,11 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
     GrantReply grant(MeasureOrder order) {
         if (!with.raft().get().getSummary().getRole().equals("leader")) {
             throw new CallFailure(
-                    CallFailure.Kind.CONFLICT, "this node is not the leader", "ask again: the leader changed");
+                    CallFailure.Kind.CONFLICT, "this node is not the leader", "try again: the leader changed");
         }
         double seconds = order.getSeconds();
         if (!(seconds > 0) || seconds > ThroughputRun.SECONDS_MAX) {
-            throw CallFailure.invalid("seconds is " + seconds, "up to " + ThroughputRun.SECONDS_MAX);
+            throw CallFailure.invalid("invalid seconds: " + seconds, "up to " + ThroughputRun.SECONDS_MAX);
         }
         Member from = with.member(node(order.getFrom().toByteArray()));
         Member to = with.member(node(order.getTo().toByteArray()));
@@ -104,7 +104,7 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
     private ChangeOrders.Measure checked(SignedChange change, MeasureOrder.Step step) {
         ChangeOrders.Measure checked = with.orders().measure(change);
         if (checked.order().getStep() != step) {
-            throw CallFailure.invalid("the order is for another step", "");
+            throw CallFailure.invalid("the request is for another step", "");
         }
         return checked;
     }
@@ -112,13 +112,13 @@ public final class InstrumentPeerService extends InstrumentPeerGrpc.InstrumentPe
     /** A node sends, and asks the leader, for itself only. */
     private static void isItsOwn(ChangeOrders.Measure checked) {
         if (!checked.signer().equals(node(checked.order().getFrom().toByteArray()))) {
-            throw new CallFailure(CallFailure.Kind.FORBIDDEN, "the order is not its sender's own", "");
+            throw new CallFailure(CallFailure.Kind.FORBIDDEN, "the request was not signed by its sender", "");
         }
     }
 
     private static NodeId node(byte[] bytes) {
         if (bytes.length != NodeId.BYTES) {
-            throw CallFailure.invalid("the order names no node", "");
+            throw CallFailure.invalid("the request names no node", "");
         }
         return NodeId.of(bytes);
     }

@@ -90,7 +90,7 @@ public final class InstrumentService {
         Ends ends = with.ends(request.getFrom(), request.getTo());
         double seconds = request.getSeconds() == 0 ? ThroughputRun.SECONDS_DEFAULT : request.getSeconds();
         if (!(seconds >= 1) || seconds > ThroughputRun.SECONDS_MAX) { // true for NaN
-            throw CallFailure.invalid("seconds is " + seconds, "1 to 10");
+            throw CallFailure.invalid("invalid seconds: " + seconds, "use 1 to 10");
         }
         return measure(ends, MeasureOrder.Kind.BULK, seconds).thenApply(reply -> ThroughputReply.newBuilder()
                 .setFrom(ends.from())
@@ -127,7 +127,7 @@ public final class InstrumentService {
                         Instruments.OWN_THREAD);
             case BULK -> {
                 if (!(seconds >= 1) || seconds > ThroughputRun.SECONDS_MAX) {
-                    throw CallFailure.invalid("seconds is " + seconds, "1 to 10");
+                    throw CallFailure.invalid("invalid seconds: " + seconds, "use 1 to 10");
                 }
                 yield CompletableFuture.supplyAsync(
                         () -> MeasureReply.newBuilder()
@@ -136,7 +136,7 @@ public final class InstrumentService {
                         Instruments.OWN_THREAD);
             }
             case KIND_UNSPECIFIED, UNRECOGNIZED ->
-                throw CallFailure.invalid("it asks for a measurement that this version does not know", "");
+                throw CallFailure.invalid("this version does not support the requested measurement", "");
         };
     }
 
@@ -166,14 +166,14 @@ public final class InstrumentService {
                 String text = why.kind() == CallFailure.Kind.TIMEOUT
                         ? "no answer within " + withinMillis + " ms"
                         : why.getMessage();
-                future.completeExceptionally(
-                        new CallFailure(why.kind(), node.getName() + " was asked: " + text, why.hint(), thrown));
+                future.completeExceptionally(new CallFailure(
+                        why.kind(), node.getName() + " could not be queried: " + text, why.hint(), thrown));
             }
 
             @Override
             public void onCompleted() {
                 future.completeExceptionally(
-                        new CallFailure(CallFailure.Kind.INTERNAL, node.getName() + " ended without an answer", ""));
+                        new CallFailure(CallFailure.Kind.INTERNAL, node.getName() + " ended without a response", ""));
             }
         });
         return future;

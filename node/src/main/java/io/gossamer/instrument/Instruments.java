@@ -103,7 +103,7 @@ public record Instruments(
     Ends ends(String from, String to) {
         if (to.isEmpty()) {
             throw CallFailure.invalid(
-                    "a measurement requires one link", "give `to`, and `from` unless it is the node asked");
+                    "a measurement requires one link", "give `to`, and `from` unless it is the queried node");
         }
         Ends ends = new Ends(resolve(from), resolve(to));
         if (ends.fromId().equals(ends.toId())) {
@@ -134,7 +134,7 @@ public record Instruments(
         if (address == null) {
             throw new CallFailure(
                     CallFailure.Kind.UNAVAILABLE,
-                    "the address '" + literal + "' is a name",
+                    "the address '" + literal + "' is a host name",
                     "set network.advertise of that node to an address");
         }
         return address;
@@ -151,7 +151,7 @@ public record Instruments(
         return channels.channel(node)
                 .orElseThrow(() -> new CallFailure(
                         CallFailure.Kind.UNAVAILABLE,
-                        "no gRPC address of " + member(node).name() + " is known here",
+                        "the gRPC address of " + member(node).name() + " is unknown",
                         ""));
     }
 

@@ -42,13 +42,14 @@ public final class LiveProbes {
         double interval = request.getIntervalSeconds() == 0 ? INTERVAL_SECONDS_DEFAULT : request.getIntervalSeconds();
         double forSeconds = request.getForSeconds() == 0 ? FOR_SECONDS_MAX : request.getForSeconds();
         if (!(interval >= INTERVAL_SECONDS_MIN) || interval > INTERVAL_SECONDS_MAX) { // true for NaN
-            throw CallFailure.invalid("interval_seconds is " + interval, "0.1 to 60");
+            throw CallFailure.invalid("invalid interval_seconds: " + interval, "use 0.1 to 60");
         }
         if (!(forSeconds > 0) || forSeconds > FOR_SECONDS_MAX) {
-            throw CallFailure.invalid("for_seconds is " + forSeconds, "more than 0, at most 900");
+            throw CallFailure.invalid("invalid for_seconds: " + forSeconds, "use more than 0 and at most 900");
         }
         if (request.getCount() < 0) {
-            throw CallFailure.invalid("count is " + Integer.toUnsignedString(request.getCount()), "at most 2147483647");
+            throw CallFailure.invalid(
+                    "invalid count: " + Integer.toUnsignedString(request.getCount()), "at most 2147483647");
         }
         return request.toBuilder()
                 .setFrom(ends.from().getId())
@@ -102,7 +103,7 @@ public final class LiveProbes {
         public void onError(Throwable thrown) {
             CallFailure why = CallFailure.of(thrown);
             feed.fail(new CallFailure(
-                    why.kind(), from.getName() + " was asked: " + why.getMessage(), why.hint(), thrown));
+                    why.kind(), from.getName() + " could not be queried: " + why.getMessage(), why.hint(), thrown));
         }
 
         @Override

@@ -36,7 +36,7 @@ final class Reception {
         boolean train = order.getKind() == MeasureOrder.Kind.TRAIN;
         double seconds = order.getSeconds();
         if (!train && (!(seconds > 0) || seconds > ThroughputRun.SECONDS_MAX)) {
-            throw CallFailure.invalid("seconds is " + seconds, "up to " + ThroughputRun.SECONDS_MAX);
+            throw CallFailure.invalid("invalid seconds: " + seconds, "up to " + ThroughputRun.SECONDS_MAX);
         }
         if (!train && !with.config().get().bandwidth().throughput()) {
             throw ThroughputRun.off("at the receiving node");
@@ -70,7 +70,10 @@ final class Reception {
     private static void fail(ServerCallStreamObserver<Receipt> sender, Exception failed) {
         if (!sender.isCancelled()) {
             sender.onError(new CallFailure(
-                            CallFailure.Kind.UNAVAILABLE, "nothing can be received: " + failed.getMessage(), "", failed)
+                            CallFailure.Kind.UNAVAILABLE,
+                            "cannot receive test traffic: " + failed.getMessage(),
+                            "",
+                            failed)
                     .toStatus()
                     .asRuntimeException());
         }

@@ -85,7 +85,7 @@ final class ThroughputRun {
         return new CallFailure(
                 CallFailure.Kind.CONFLICT,
                 "throughput tests are off " + where,
-                "they fill the path while they run; bandwidth.throughput: true at both ends allows them");
+                "they saturate the path; set bandwidth.throughput: true at both ends to allow them");
     }
 
     private MeasureOrder order(NodeId to, double seconds) {
@@ -119,7 +119,7 @@ final class ThroughputRun {
             CallFailure why = CallFailure.of(failed);
             throw new CallFailure(
                     why.kind(),
-                    "the leader " + leader.getName() + " was asked: " + why.getMessage(),
+                    "the leader " + leader.getName() + " could not be queried: " + why.getMessage(),
                     why.hint(),
                     failed);
         }

@@ -126,7 +126,7 @@ public final class LinkPicture {
                 Tier.TIER_BAND,
                 OptionalDouble.of(age),
                 () -> Optional.of(LinkMeasuresWords.of(bands)),
-                stale ? "nothing new from its node for %.0f s".formatted(age) : "");
+                stale ? "no update from its node for %.0f s".formatted(age) : "");
     }
 
     /** The summary's figures; its state too, unless a band is newer: a state change travels faster than a window. */

@@ -34,7 +34,7 @@ final class LinkSeries {
                 .description("1 while the link is up, else 0.")
                 .register(registry);
         loss = MultiGauge.builder("gossamer_link_loss_ratio")
-                .description("Lost of sent probes, in the last window that had any.")
+                .description("Ratio of lost to sent probes, in the last window that had any.")
                 .register(registry);
         rtt = MultiGauge.builder("gossamer_link_rtt_p50_seconds")
                 .description("Median round trip, last window.")

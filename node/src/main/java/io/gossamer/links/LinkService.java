@@ -182,11 +182,12 @@ public final class LinkService {
         double within = request.getWithinSeconds();
         if (!(within >= 0 && within <= NEAR_SECONDS_MAX)) {
             throw CallFailure.invalid(
-                    "within_seconds is " + within, "a round trip of 0 (no limit) to " + NEAR_SECONDS_MAX + " s");
+                    "invalid within_seconds: " + within, "use an RTT of 0 (no limit) to " + NEAR_SECONDS_MAX + " s");
         }
         if (request.getLimit() < 0 || request.getLimit() > NEAR_NODES_MAX) {
             throw CallFailure.invalid(
-                    "limit is " + Integer.toUnsignedString(request.getLimit()), "at most " + NEAR_NODES_MAX + " nodes");
+                    "invalid limit: " + Integer.toUnsignedString(request.getLimit()),
+                    "at most " + NEAR_NODES_MAX + " nodes");
         }
         String node = request.getNode().isEmpty()
                 ? members.self().toString()

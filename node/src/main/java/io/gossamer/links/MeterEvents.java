@@ -61,7 +61,7 @@ public final class MeterEvents implements LinkMeterListener {
                 MemberMapper.ref(now, now.self()).getName(),
                 health.isImpaired()
                         ? health.words() + ": its measurements are not used as network evidence until it recovers"
-                        : "its last window was measured in time");
+                        : "measuring on schedule again");
     }
 
     @Override

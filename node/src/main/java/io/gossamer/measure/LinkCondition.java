@@ -252,7 +252,7 @@ public final class LinkCondition {
 
     private Optional<Change> fromUnknown(long nowNanos) {
         if ((probes >= 3 && lostOf(3) == 0) || isAnsweringAgain()) {
-            return change(nowNanos, LinkState.UP, "answers");
+            return change(nowNanos, LinkState.UP, "responding");
         }
         if (probes >= HEAVY_PROBES_MIN) {
             lossBad = true;
@@ -286,13 +286,13 @@ public final class LinkCondition {
             boolean mixed = lostInRow == 1 && probes >= 2 && lostOf(2) == 1;
             if (mixed) {
                 forgetAllBut(2);
-                return change(nowNanos, LinkState.DEGRADED, "some probes get through, some do not");
+                return change(nowNanos, LinkState.DEGRADED, "intermittent packet loss");
             }
             return Optional.empty();
         }
         int answered = 5 - lostOf(5);
         forgetAllBut(5);
-        return change(nowNanos, LinkState.UP, "answers again: " + answered + " of the last 5 probes");
+        return change(nowNanos, LinkState.UP, "responding again: " + answered + " of the last 5 probes answered");
     }
 
     private void forgetAllBut(int kept) {

@@ -32,7 +32,7 @@ interface LinkReason {
             // by hand: all members say it of a dead one at the same moment, and to format their first number takes each
             // of them 15 ms
             long tenths = (nanos + TENTH_NANOS / 2) / TENTH_NANOS;
-            return lost + " probes in a row lost, nothing heard for " + tenths / 10 + "." + tenths % 10 + " s";
+            return lost + " consecutive probes lost, no reply for " + tenths / 10 + "." + tenths % 10 + " s";
         }
     }
 
@@ -40,7 +40,7 @@ interface LinkReason {
     record Nothing(long nanos) implements LinkReason {
         @Override
         public String text() {
-            return "no probe settled for " + nanos / 1_000_000_000 + " s";
+            return "no probe completed for " + nanos / 1_000_000_000 + " s";
         }
     }
 }

@@ -67,7 +67,7 @@ final class AddressKeeper {
                         own.get().name(),
                         isLocal
                                 ? "network is available: its address is " + found
-                                : "its address " + own.get().host() + " is gone; it is " + found + " now");
+                                : "its address changed from " + own.get().host() + " to " + found);
                 publish.accept(own.atHost(found));
             }
         } catch (IOException noAddress) {

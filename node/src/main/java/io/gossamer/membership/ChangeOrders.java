@@ -121,8 +121,7 @@ public final class ChangeOrders {
             return switch (order.getCallCase()) {
                 case LEAVE -> leave.get();
                 case DRAIN_FOR_SECONDS -> drain.apply(order.getDrainForSeconds());
-                case MEASURE, CALL_NOT_SET ->
-                    throw refused("call_unknown", "it asks for something that this version does not know");
+                case MEASURE, CALL_NOT_SET -> throw refused("call_unknown", "this version does not support it");
             };
         } catch (CallFailure refused) {
             return CompletableFuture.failedFuture(refused);
@@ -136,7 +135,7 @@ public final class ChangeOrders {
     public Measure measure(SignedChange change) {
         ChangeOrder order = checked(change);
         if (order.getCallCase() != ChangeOrder.CallCase.MEASURE) {
-            throw refused("call_unknown", "it does not ask to measure");
+            throw refused("call_unknown", "it is not a measurement request");
         }
         tally.count("orders_obeyed");
         return new Measure(NodeId.of(order.getSigner().toByteArray()), order.getMeasure());
@@ -159,7 +158,7 @@ public final class ChangeOrders {
                 change.getPublicKey().toByteArray(),
                 payload,
                 change.getSignature().toByteArray())) {
-            throw refused("signature", "its signature is not that of " + signer.shortText());
+            throw refused("signature", "its signature does not match " + signer.shortText());
         }
         if (find(signer).isEmpty()) {
             throw refused("not_member", signer.shortText() + " is not a member");
@@ -170,7 +169,7 @@ public final class ChangeOrders {
             throw refused("not_for_this", "it is meant for another node, or for an earlier start of this one");
         }
         if (!isNew(signer, order)) {
-            throw refused("replayed", "it was carried out before");
+            throw refused("replayed", "it was already executed");
         }
         return order;
     }
@@ -194,7 +193,7 @@ public final class ChangeOrders {
         tally.count("orders_refused", reason);
         return new CallFailure(
                 CallFailure.Kind.FORBIDDEN,
-                "the order from another node was refused: " + because,
+                "the request from another node was refused: " + because,
                 "run it on the node itself");
     }
 

@@ -134,7 +134,7 @@ public final class MemberMemory {
                         .map(MemberRecord.class::cast)
                         .ifPresent(records::add);
             } catch (MalformedPacketException damaged) {
-                LOG.debug("a remembered member cannot be read: {}", damaged.reason());
+                LOG.debug("Failed to read a saved member record: {}", damaged.reason());
             }
         }
         return records;

@@ -25,14 +25,15 @@ public final class MembershipWords {
         if (event instanceof MembershipEvent.Joined joined) {
             return member("joined", joined.member(), "joined the mesh", view);
         } else if (event instanceof MembershipEvent.Suspected suspected) {
-            return member("suspect", suspected.member(), "does not answer " + name(suspected.accuser(), view), view);
+            return member(
+                    "suspect", suspected.member(), "is not responding to " + name(suspected.accuser(), view), view);
         } else if (event instanceof MembershipEvent.Refuted refuted) {
             return member("refuted", refuted.member(), "refuted a suspicion", view);
         } else if (event instanceof MembershipEvent.Unreachable unreachable) {
             return member(
                     "unreachable",
                     unreachable.member(),
-                    "does not answer " + names(unreachable.accusers(), view),
+                    "is not responding to " + names(unreachable.accusers(), view),
                     view);
         } else if (event instanceof MembershipEvent.Died died) {
             return member(
@@ -43,9 +44,10 @@ public final class MembershipWords {
         } else if (event instanceof MembershipEvent.Stopped stopped) {
             return member("stopped", stopped.member(), "stopped and is expected to return", view);
         } else if (event instanceof MembershipEvent.Left left) {
-            return member("left", left.member(), "left for good", view);
+            return member("left", left.member(), "left permanently", view);
         } else if (event instanceof MembershipEvent.Returned returned) {
-            return member("returned", returned.member(), returned.restarted() ? "is back, restarted" : "is back", view);
+            return member(
+                    "returned", returned.member(), returned.restarted() ? "is back after a restart" : "is back", view);
         } else if (event instanceof MembershipEvent.Restarted restarted) {
             return member("restarted", restarted.member(), "restarted", view);
         } else if (event instanceof MembershipEvent.Forgotten forgotten) {
@@ -67,15 +69,15 @@ public final class MembershipWords {
             return member(
                     "replaced",
                     replaced.member(),
-                    "was replaced by a new identity of its name ("
+                    "was replaced by a new identity with the same name ("
                             + replaced.successor().shortText() + ")",
                     view);
         } else if (event instanceof MembershipEvent.DoubleHeard doubled) {
             return member(
                     "identity_clash",
                     doubled.member(),
-                    "two processes run under this one identity, at " + doubled.held() + " and at " + doubled.other()
-                            + ": a copied data directory? Stop the copy and run `gossamer identity reset` on it",
+                    "two processes use this identity, at " + doubled.held() + " and at " + doubled.other()
+                            + ": the data directory may have been copied. Stop the copy and run `gossamer identity reset` on it",
                     view);
         } else if (event instanceof MembershipEvent.DoubleEnded ended) {
             return member("identity_clash_ended", ended.member(), "is no longer used by more than one process", view);
@@ -96,9 +98,9 @@ public final class MembershipWords {
             return new Words(
                     "node.identity_clash",
                     self,
-                    "another process runs under this node's own identity"
+                    "another process uses this node's identity"
                             + clash.other().map(other -> " at " + other).orElse("")
-                            + ": a copied data directory? Stop the copy and run `gossamer identity reset` on it");
+                            + ": the data directory may have been copied. Stop the copy and run `gossamer identity reset` on it");
         } else if (event instanceof MembershipEvent.IdentityClashEnded) {
             return new Words("node.identity_clash_ended", self, "no other process uses this node's identity any more");
         } else if (event instanceof MembershipEvent.MeshAdopted adopted) {
@@ -123,8 +125,8 @@ public final class MembershipWords {
                     "node.wrong_cluster",
                     wrong.source().toString(),
                     wrong.toldByOther()
-                            ? "refuses this node: it is of another cluster or version (compare network.cluster, and `gossamer version` on both hosts)"
-                            : "is of another cluster or version and is refused (compare network.cluster, and `gossamer version` on both hosts)");
+                            ? "rejects this node: it has a different cluster or version (compare network.cluster, and `gossamer version` on both hosts)"
+                            : "has a different cluster or version and is rejected (compare network.cluster, and `gossamer version` on both hosts)");
         } else if (event instanceof MembershipEvent.Isolated) {
             return new Words("node.isolated", self, "is isolated: either all peers are down or this node is cut off");
         } else if (event instanceof MembershipEvent.IsolationEnded) {

@@ -41,7 +41,7 @@ final class ProcessFigures {
                 .register(registry);
         if (system instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
             FunctionCounter.builder("gossamer_process_cpu_seconds", unix, u -> u.getProcessCpuTime() / 1e9)
-                    .description("Processor time used.")
+                    .description("CPU time used.")
                     .register(registry);
             Gauge.builder("gossamer_process_open_fds", unix, u -> u.getOpenFileDescriptorCount())
                     .description("Open file descriptors.")

@@ -194,13 +194,13 @@ public final class NotifyDriver implements AutoCloseable {
             return;
         }
         if (firing.isPresent() && firing.get() == NotificationState.NOTIFICATION_FAILED) {
-            settle(duty, mine, NotificationState.NOTIFICATION_FAILED, "its firing was never delivered");
+            settle(duty, mine, NotificationState.NOTIFICATION_FAILED, "its firing notification was never delivered");
         } else if (stateNanos - duty.record().getQueuedAt().getStateNanos() > GIVE_UP_NANOS) {
             settle(
                     duty,
                     mine,
                     NotificationState.NOTIFICATION_FAILED,
-                    "given up: " + duty.record().getError());
+                    "gave up: " + duty.record().getError());
         } else {
             send(duty, mine);
         }

@@ -80,7 +80,7 @@ public final class WebhookNotifier implements Notifier {
         try {
             return JsonFormat.printer().print(notification);
         } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("a message without Any fields always prints", impossible);
+            throw new IllegalStateException("cannot serialize the notification", impossible);
         }
     }
 

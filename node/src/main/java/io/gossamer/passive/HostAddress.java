@@ -30,7 +30,7 @@ public record HostAddress(long high, long low) {
         try {
             return InetAddress.getByAddress(mapped ? Arrays.copyOfRange(bytes, 12, 16) : bytes);
         } catch (UnknownHostException impossible) {
-            throw new AssertionError("4 or 16 bytes are an address", impossible);
+            throw new AssertionError("an address must have 4 or 16 bytes", impossible);
         }
     }
 }

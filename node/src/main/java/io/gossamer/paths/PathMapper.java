@@ -61,7 +61,10 @@ final class PathMapper {
         String loss = (losing.isEmpty() ? "" : losing + ", ")
                 + latest.suspect()
                         .map(segment -> "the loss begins " + segment.words())
-                        .orElse(latest.isReached() ? "a trace lost nothing" : "a trace did not arrive");
+                        .orElse(
+                                latest.isReached()
+                                        ? "traceroute found no loss"
+                                        : "traceroute did not reach the destination");
         Optional<PathBook.Dated> before =
                 good.filter(known -> !known.path().equals(latest) && latest.isOfFlow(known.path()));
         if (before.isEmpty()) {

@@ -34,15 +34,15 @@ final class PathService {
     /** Asked of the node that sends: only its own sockets have the ports of its probes. */
     CompletableFuture<PathReply> path(PathRequest request) {
         if (request.getFrom().isEmpty() || request.getTo().isEmpty()) {
-            throw CallFailure.invalid("a path leads from one node to another", "give both `from` and `to`");
+            throw CallFailure.invalid("a path requires two nodes", "give both `from` and `to`");
         }
         if (Integer.compareUnsigned(request.getFlow(), PATH_FLOWS) >= 0) {
             throw CallFailure.invalid(
-                    "flow is " + Integer.toUnsignedString(request.getFlow()), "0 to " + (PATH_FLOWS - 1));
+                    "invalid flow: " + Integer.toUnsignedString(request.getFlow()), "use 0 to " + (PATH_FLOWS - 1));
         }
         if (Integer.compareUnsigned(request.getProbes(), PATH_PROBES_MAX) > 0) {
             throw CallFailure.invalid(
-                    "probes is " + Integer.toUnsignedString(request.getProbes()), "at most " + PATH_PROBES_MAX);
+                    "invalid probes: " + Integer.toUnsignedString(request.getProbes()), "at most " + PATH_PROBES_MAX);
         }
         NodeRef from = members.resolve(request.getFrom());
         NodeRef to = members.resolve(request.getTo());

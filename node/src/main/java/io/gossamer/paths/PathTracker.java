@@ -99,7 +99,7 @@ public final class PathTracker {
         long nowNanos = clock.monotonicNanos();
         if (tracing.isPresent()) {
             if (nowNanos - begunNanos > TRACE_NANOS_MAX) {
-                failed(tracing.get(), "the trace never ended");
+                failed(tracing.get(), "the trace did not finish");
             }
             return;
         }
@@ -227,7 +227,7 @@ public final class PathTracker {
         if (tracing.isPresent()) {
             return tracing.get().equals(to) ? "" : "the path to " + nameOf(tracing.get()) + " is being traced";
         }
-        return clock.monotonicNanos() - begunNanos < ASKED_AGAIN_NANOS ? "one trace a second at most" : "";
+        return clock.monotonicNanos() - begunNanos < ASKED_AGAIN_NANOS ? "limited to one trace per second" : "";
     }
 
     private static boolean isMember(Optional<Member> member) {

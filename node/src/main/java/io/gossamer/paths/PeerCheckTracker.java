@@ -165,7 +165,7 @@ public final class PeerCheckTracker implements PeerChecks.Listener, AutoCloseabl
             return Optional.of(new InetSocketAddress(
                     InetAddress.getByAddress(literal), member.profile().grpc().port()));
         } catch (UnknownHostException impossible) {
-            throw new AssertionError("4 or 16 bytes are an address", impossible);
+            throw new AssertionError("an address must have 4 or 16 bytes", impossible);
         }
     }
 

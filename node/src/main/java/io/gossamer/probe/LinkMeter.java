@@ -122,7 +122,7 @@ public final class LinkMeter implements AutoCloseable {
     public void start() throws IOException {
         ProbeLoop made = newLoop();
         made.bind();
-        LOG.info("receive stamps of probes: {}", made.stamps().word());
+        LOG.info("Probe receive timestamps: {}", made.stamps().word());
         made.use(trust);
         publishDueNanos = clock.monotonicNanos();
         trials = PathTrials.of(made, config, prober, tally);
@@ -298,9 +298,7 @@ public final class LinkMeter implements AutoCloseable {
                 .periodNanos();
         prober.pace(periodNanos);
         if (periodNanos > config.period().toNanos() && periodNanos != before) {
-            LOG.info(
-                    "each link is probed every {} ms, so that probing keeps within its budget",
-                    periodNanos / 1_000_000);
+            LOG.info("Probing each link every {} ms to stay within the probe budget", periodNanos / 1_000_000);
         }
     }
 

@@ -71,7 +71,7 @@ final class LiveProbes {
     void add(LiveProbe probe, long timeoutNanos) {
         if (running.size() >= SESSIONS_MAX) {
             tally.count("live_refused", "too_many");
-            probe.end(SESSIONS_MAX + " live probes run at this node already");
+            probe.end(SESSIONS_MAX + " live probes are already running on this node");
             return;
         }
         tally.count("live_started");

@@ -19,7 +19,7 @@ public record ProbeTarget(NodeId node, Endpoint stamp) {
         try {
             return Optional.of(new InetSocketAddress(InetAddress.getByAddress(literal), stamp.port()));
         } catch (UnknownHostException impossible) {
-            throw new AssertionError("4 or 16 bytes are an address", impossible);
+            throw new AssertionError("an address must have 4 or 16 bytes", impossible);
         }
     }
 }

@@ -140,7 +140,7 @@ final class SummaryPush {
         Optional<Channel> channel = peers.channel(peer);
         if (channel.isEmpty()) {
             answer.completeExceptionally(
-                    new IllegalStateException("no gRPC address of " + peer.shortText() + " is known"));
+                    new IllegalStateException("the gRPC address of " + peer.shortText() + " is unknown"));
             return answer;
         }
         tally.add("pushed_bytes", "", batch.getSerializedSize());
@@ -159,7 +159,7 @@ final class SummaryPush {
 
                     @Override
                     public void onCompleted() {
-                        answer.completeExceptionally(new IllegalStateException("ended without an answer"));
+                        answer.completeExceptionally(new IllegalStateException("ended without a response"));
                     }
                 });
         return answer;

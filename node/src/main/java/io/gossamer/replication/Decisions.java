@@ -82,13 +82,13 @@ public final class Decisions {
             }
             return Replies.changed(
                     nanos == 0
-                            ? name + " is alerted on again"
-                            : name + " is watched but not alerted on for " + spoken(nanos));
+                            ? name + " is out of maintenance; its alerts are enabled"
+                            : name + " is in maintenance; its alerts are suppressed for " + spoken(nanos));
         });
     }
 
     public static CallFailure full(String what, String hint) {
-        return new CallFailure(CallFailure.Kind.BUSY, what + ", and there is no room for more", hint);
+        return new CallFailure(CallFailure.Kind.BUSY, what + ", which is the limit", hint);
     }
 
     /** 600 s as 10m, 5400 s as 1h30m. */
@@ -108,7 +108,7 @@ public final class Decisions {
     public static void checkSeconds(double seconds, boolean zeroAllowed) {
         boolean enough = zeroAllowed ? seconds >= 0 : seconds > 0; // false for NaN
         if (!enough || seconds > SECONDS_MAX) {
-            throw CallFailure.invalid("for_seconds is " + seconds, "a time up to 366 days, in seconds");
+            throw CallFailure.invalid("invalid for_seconds: " + seconds, "use up to 366 days, in seconds");
         }
     }
 }

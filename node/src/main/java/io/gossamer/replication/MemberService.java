@@ -196,6 +196,6 @@ final class MemberService {
         return Optional.of(
                 member.state() == MemberState.SUSPECT
                         ? name + " is only suspected so far: try again in a few seconds"
-                        : name + " still answers: stop it or let it leave first (`gossamer leave` on it)");
+                        : name + " is still responding: stop it first, or run `gossamer leave` on it");
     }
 }

@@ -27,14 +27,17 @@ final class RaftEvents {
             leader = raft.leader();
             MembershipView view = membership.view();
             String name = leader.map(id -> MemberMapper.ref(view, id).getName()).orElse("none");
-            events.add("raft.leader", name, leader.isPresent() ? "leads in term " + raft.term() : "no leader is known");
+            events.add(
+                    "raft.leader",
+                    name,
+                    leader.isPresent() ? "is the leader in term " + raft.term() : "no leader is known");
         }
         voterChanges
                 .since(raft)
                 .forEach((node, votes) -> events.add(
                         "raft.voter",
                         MemberMapper.ref(membership.view(), node).getName(),
-                        votes ? "is a voter now" : "is no longer a voter"));
+                        votes ? "became a voter" : "is no longer a voter"));
         if (!raft.problem().equals(raftProblem)) {
             raftProblem = raft.problem();
             if (!raftProblem.isEmpty()) {

@@ -106,7 +106,7 @@ final class NodeMetrics {
     private void addSelf() {
         gauge(
                 "gossamer_loop_lag_p99_seconds",
-                "Lateness of the probing thread, 99th percentile of the last minute.",
+                "Scheduling delay of the probing thread, 99th percentile of the last minute.",
                 s -> s.getSelf().getLoopLagP99Seconds());
         gauge(
                 "gossamer_probe_period_seconds",
@@ -122,7 +122,7 @@ final class NodeMetrics {
                 "gossamer_self_impaired",
                 "1 while this node's last window is unreliable because of local overload.",
                 s -> s.getSelf().getImpairment().isEmpty() ? 0 : 1);
-        gauge("gossamer_disk_free_bytes", "Free space where the data directory is.", s -> s.getSelf()
+        gauge("gossamer_disk_free_bytes", "Free space on the data directory's file system.", s -> s.getSelf()
                 .getDiskFreeBytes());
         gauge(
                 "gossamer_disk_writable",

@@ -124,14 +124,15 @@ public final class StatusFormatter {
                 problems.add(member.name() + " is " + member.state().name().toLowerCase(Locale.ROOT)
                         + ": check its daemon and its host" + forgetHint(facts.raft(), member));
             } else if (member.state() == MemberState.SUSPECT) {
-                problems.add(member.name() + " does not answer " + accusers(facts.view(), member)
+                problems.add(member.name() + " is not responding to " + accusers(facts.view(), member)
                         + ": it will recover or be declared unreachable within seconds");
             }
         }
         if (facts.alerts().firing() > 0) {
             problems.add((facts.alerts().firing() == 1
-                            ? "1 alert fires"
-                            : facts.alerts().firing() + " alerts fire") + ": see `gossamer alerts` for details");
+                            ? "1 alert is firing"
+                            : facts.alerts().firing() + " alerts are firing")
+                    + ": see `gossamer alerts` for details");
         }
         problems.addAll(namesakes(facts.view()));
         isolated(facts.view()).ifPresent(problems::add);

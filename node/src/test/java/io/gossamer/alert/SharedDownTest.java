@@ -51,8 +51,8 @@ final class SharedDownTest {
         assertThat(book.firingWords()).containsExactly("shared_down eu/site1 ↔ eu/site2");
         assertThat(book.firing().get(0).getSummary())
                 .isEqualTo(
-                        "no connectivity between eu/site1 and eu/site2 in either direction; both reach others: 9 pairs of"
-                                + " nodes are cut");
+                        "no connectivity between eu/site1 and eu/site2 in either direction; both reach other nodes: 9 node"
+                                + " pairs are affected");
         all(LinkState.UP);
         book.run(60);
         assertThat(book.open()).isEmpty();

@@ -13,8 +13,8 @@ class AlertEventsTest {
                 AlertRecord.newBuilder().setSummary("n5 is unreachable").setPhase(AlertPhase.PHASE_FIRING);
         assertThat(AlertEvents.words(alert.build())).isEqualTo("n5 is unreachable");
         alert.setPhase(AlertPhase.PHASE_RESOLVED);
-        assertThat(AlertEvents.words(alert.build())).isEqualTo("over: n5 is unreachable");
+        assertThat(AlertEvents.words(alert.build())).isEqualTo("resolved: n5 is unreachable");
         alert.setResolveReason("returned");
-        assertThat(AlertEvents.words(alert.build())).isEqualTo("over (returned): n5 is unreachable");
+        assertThat(AlertEvents.words(alert.build())).isEqualTo("resolved (returned): n5 is unreachable");
     }
 }

@@ -116,7 +116,7 @@ class DecisionsTest {
         assertRefused(
                 commands.addSilence(silence().build()),
                 CallFailure.Kind.BUSY,
-                "1 silences are in force, and there is no room for more; `gossamer alerts unsilence ID` ends one");
+                "1 silences are already active, which is the limit; `gossamer alerts unsilence ID` ends one");
         assertThat(tally.value("refused", "silences_full")).isEqualTo(1);
     }
 
@@ -151,12 +151,13 @@ class DecisionsTest {
     @Test
     void aDrainThatFoundNoRoomIsNotSaidToBeInForce() {
         assertThat(decisions.drain(N3, "n3", 60_000_000_000L, "n1").join().getText())
-                .isEqualTo("n3 is watched but not alerted on for 1m");
+                .isEqualTo("n3 is in maintenance; its alerts are suppressed for 1m");
         assertRefused(
                 decisions.drain(N4, "n4", 60_000_000_000L, "n1"),
                 CallFailure.Kind.BUSY,
-                "1 nodes are in maintenance, and there is no room for more; `gossamer drain NODE --end` ends a node's maintenance");
-        assertThat(decisions.drain(N3, "n3", 0, "n1").join().getText()).isEqualTo("n3 is alerted on again");
+                "1 nodes are in maintenance, which is the limit; `gossamer drain NODE --end` ends a node's maintenance");
+        assertThat(decisions.drain(N3, "n3", 0, "n1").join().getText())
+                .isEqualTo("n3 is out of maintenance; its alerts are enabled");
     }
 
     @Test

@@ -18,7 +18,7 @@ class CallFailureTest {
                                         "CallOptions deadline exceeded after 1.99s. Name resolution delay 0 s.")
                                 .asRuntimeException())
                         .getMessage())
-                .isEqualTo("no answer in time");
+                .isEqualTo("the request timed out");
         CallFailure refused = CallFailure.of(Status.UNAVAILABLE
                 .withDescription("io exception")
                 .withCause(new ConnectException("finishConnect(..) failed: Connection refused"))
@@ -38,7 +38,8 @@ class CallFailureTest {
     void whoFindsNoLeaderIsSentToWhereItIsSeenWhy() {
         assertThat(CallFailure.of(new CommandLog.NotAppliedException("no leader is known", Optional.empty()))
                         .sentence())
-                .isEqualTo("no leader is known; `gossamer raft` shows leader and quorum; if there are both, try again");
+                .isEqualTo(
+                        "no leader is known; `gossamer raft` shows leader and quorum; if both are present, try again");
     }
 
     @Test

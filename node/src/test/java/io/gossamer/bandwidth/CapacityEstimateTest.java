@@ -88,7 +88,7 @@ class CapacityEstimateTest {
         }
         CapacityResult result = estimate.result();
         assertThat(result.bitsPerSecond()).isEmpty();
-        assertThat(result.refused()).contains("the trains disagree");
+        assertThat(result.refused()).contains("the trains are inconsistent");
         assertThat(result.quartileLow().getAsDouble())
                 .isLessThan(result.quartileHigh().getAsDouble());
     }

@@ -176,12 +176,12 @@ class MainTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "near --limit -3|--limit: from 1 to 12000, not -3",
-                "near --limit 0|--limit: from 1 to 12000, not 0",
-                "history a b --step 1s|--step: from 10s to 20d",
-                "throughput a b --for 99s|--for: from 1s to 10s",
-                "members --watch=0s|--watch: from 200ms to 1d",
-                "drain n1 --for 0s|--for: from 1s to 366d"
+                "near --limit -3|--limit: must be from 1 to 12000, not -3",
+                "near --limit 0|--limit: must be from 1 to 12000, not 0",
+                "history a b --step 1s|--step: must be from 10s to 20d",
+                "throughput a b --for 99s|--for: must be from 1s to 10s",
+                "members --watch=0s|--watch: must be from 200ms to 1d",
+                "drain n1 --for 0s|--for: must be from 1s to 366d"
             })
     void whatAnOptionMayBeIsSaidInItsOwnWords(String words, String said) {
         terminal.run((words + " --at 127.0.0.1:1").split(" "));
@@ -193,7 +193,7 @@ class MainTest {
     void aKindOfEventThatThereIsNotIsRefusedWithTheNearest() {
         terminal.run("events", "--kind=membr.dead", "--at", server.at());
         assertThat(terminal.code()).isEqualTo(2);
-        assertThat(terminal.err()).contains("'membr.dead' (did you mean 'member'?); there are member, link, alert");
+        assertThat(terminal.err()).contains("'membr.dead' (did you mean 'member'?); valid kinds: member, link, alert");
         server.answer("Events", new Event[0]);
         assertThat(new RecordingTerminal()
                         .run("events", "--kind=link.d", "--at", server.at())
@@ -250,13 +250,13 @@ class MainTest {
                         .setTo(ExampleMesh.ref("n2"))
                         .addUnreached(Unreached.newBuilder()
                                 .setNode(ExampleMesh.ref("n1"))
-                                .setReason("no answer in time"))
+                                .setReason("the request timed out"))
                         .build());
         terminal.run("history", "n1", "n2", "--since", "2026-02-28", "--at", server.at());
         assertThat(terminal.code()).isEqualTo(5);
         assertThat(terminal.out()).isEqualTo("""
                         n1 → n2 is not known: n1 did not answer, and no voter has a copy
-                        not reached: n1 (no answer in time)
+                        not reached: n1 (the request timed out)
                         """);
     }
 

@@ -135,13 +135,13 @@ class ConfigLoaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "probe:%n  period: 1s%n  period: 2s|3|given twice; first at",
+                "probe:%n  period: 1s%n  period: 2s|3|duplicate key; first defined at",
                 "probe:%n%tperiod: 1s|2|tab",
                 "probe: 3|1|is a section",
                 "node: [a]|1|is a section",
                 "network:%n  join: {a: b}|2|expected a list",
                 "network:%n  bind: 'a:80'|2|has a port",
-                "network:%n  join: ['a:0']|2|a port is a number from 1 to 65535",
+                "network:%n  join: ['a:0']|2|the port must be a number from 1 to 65535",
                 "node:%n  name: 'a b'|2|expected a name",
                 "node:%n  name: ''|0|",
                 "node:%n  zone: a/b/c/d|2|expected region/site/rack",

@@ -252,7 +252,7 @@ final class MeshApiTest {
                     .getUnreachedList());
             assertThat(refusal(() -> survivor.mesh()
                             .status(StatusRequest.newBuilder().setNode("n1").build())))
-                    .hasMessageContaining("n1 was asked");
+                    .hasMessageContaining("n1 could not be queried");
             assertThat(refusal(() -> survivor.mesh()
                             .leave(LeaveRequest.newBuilder().setNode("n1").build())))
                     .hasMessageContainingAll("n1 did not answer", "gossamer forget n1");
@@ -313,13 +313,13 @@ final class MeshApiTest {
         ChangeOrders.Measure taken = there.measure(order);
         assertThat(taken.signer()).isEqualTo(n1.id());
         assertThat(taken.order()).isEqualTo(wanted);
-        assertThatThrownBy(() -> there.measure(order)).hasMessageContaining("carried out before");
+        assertThatThrownBy(() -> there.measure(order)).hasMessageContaining("already executed");
         assertThatThrownBy(() -> here.measure(here.measure(n2.id(), wanted))).hasMessageContaining("another node");
-        assertThatThrownBy(() -> there.measure(here.leave(n2.id()))).hasMessageContaining("not ask to measure");
+        assertThatThrownBy(() -> there.measure(here.leave(n2.id()))).hasMessageContaining("not a measurement request");
         assertThatThrownBy(() -> n2.module(ReplicationModule.class)
                         .applyForwarded(here.measure(n2.id(), wanted))
                         .join())
-                .hasMessageContaining("does not know");
+                .hasMessageContaining("does not support");
         SignedChange forged = here.measure(n2.id(), wanted).toBuilder()
                 .setSignature(com.google.protobuf.ByteString.copyFrom(new byte[64]))
                 .build();
@@ -328,8 +328,8 @@ final class MeshApiTest {
 
     @Test
     void nonsenseIsRefusedWithCauseAndNextStep() {
-        assertInvalid(HistoryRequest.newBuilder().setFrom("n1").setTo("n2").setLimit(30_000), "limit is 30000");
-        assertInvalid(HistoryRequest.newBuilder().setFrom("n1").setTo("n2").setLimit(-1), "limit is 4294967295");
+        assertInvalid(HistoryRequest.newBuilder().setFrom("n1").setTo("n2").setLimit(30_000), "invalid limit: 30000");
+        assertInvalid(HistoryRequest.newBuilder().setFrom("n1").setTo("n2").setLimit(-1), "invalid limit: 4294967295");
         assertInvalid(HistoryRequest.newBuilder().setFrom("n1").setTo("n2").setStepSeconds(1), "step_seconds");
         assertInvalid(HistoryRequest.newBuilder().setFrom("n1").setTo("n2").setStepSeconds(Double.NaN), "step_seconds");
         assertInvalid(HistoryRequest.newBuilder().setFrom("n1"), "one link");

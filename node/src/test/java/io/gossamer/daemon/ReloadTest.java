@@ -21,9 +21,9 @@ class ReloadTest {
         List<GossamerConfig> used = new ArrayList<>();
         Reload reload = new Reload(with(Map.of()), wanted -> () -> used.add(wanted));
         GossamerConfig wanted = with(Map.of("probe.period", "2s", "probe.timeout", "2s"));
-        assertThat(reload.use(wanted)).endsWith("only used after a restart: probe.period, probe.timeout");
-        assertThat(reload.use(wanted)).endsWith("only used after a restart: probe.period, probe.timeout");
-        assertThat(reload.use(with(Map.of()))).endsWith("as configured now");
+        assertThat(reload.use(wanted)).endsWith("these changes require a restart: probe.period, probe.timeout");
+        assertThat(reload.use(wanted)).endsWith("these changes require a restart: probe.period, probe.timeout");
+        assertThat(reload.use(with(Map.of()))).endsWith("and api.allow_remote_changes");
         assertThat(used).hasSize(3);
     }
 

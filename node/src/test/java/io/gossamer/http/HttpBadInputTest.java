@@ -57,11 +57,11 @@ final class HttpBadInputTest {
 
     @Test
     void unknownNodesAndPathsAre404() throws Exception {
-        assertError(RawHttp.get(port, "/api/v1/links?from=n9"), 404, "no member is called 'n9'");
+        assertError(RawHttp.get(port, "/api/v1/links?from=n9"), 404, "no member is named 'n9'");
         assertError(RawHttp.get(port, "/api/v1/history?from=n1&to=nobody"), 404, "nobody");
-        assertError(RawHttp.get(port, "/api/v1/nothing"), 404, "nothing is at");
-        assertError(RawHttp.get(port, "/api/v1/status?node=n9"), 404, "no member is called 'n9'");
-        assertError(RawHttp.get(port, "/api/v9/status"), 404, "nothing is at");
+        assertError(RawHttp.get(port, "/api/v1/nothing"), 404, "no route matches");
+        assertError(RawHttp.get(port, "/api/v1/status?node=n9"), 404, "no member is named 'n9'");
+        assertError(RawHttp.get(port, "/api/v9/status"), 404, "no route matches");
         assertError(RawHttp.get(port, "/api/v1/history?from=n1&to=n1"), 404, "itself");
     }
 
@@ -157,7 +157,7 @@ final class HttpBadInputTest {
                         "POST /api/v1/leave HTTP/1.1\r\nHost: evil.example:" + port + "\r\nOrigin: http://evil.example:"
                                 + port + "\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}"),
                 403,
-                "not called 'evil.example'");
+                "unrecognized Host header 'evil.example'");
         assertUnchanged();
     }
 
@@ -171,7 +171,7 @@ final class HttpBadInputTest {
         assertError(
                 RawHttp.ask(port, "GET /api/v1/status HTTP/1.1\r\nHost: n1.dc.example.org\r\n\r\n"),
                 403,
-                "not called 'n1.dc.example.org'");
+                "unrecognized Host header 'n1.dc.example.org'");
         assertError(
                 RawHttp.ask(
                         port, "GET /metrics HTTP/1.1\r\nHost: evil.example\r\nOrigin: http://other.example\r\n\r\n"),

@@ -81,7 +81,7 @@ class DataDirectoryTest {
                 .isInstanceOf(DataDirectoryException.class)
                 .satisfies(wrong -> assertThat(wrong.getMessage().lines()).hasSize(1))
                 .hasMessage(
-                        "cannot make /proc/gossamer: no such file or directory, nor can it be made there: set node.data_dir");
+                        "cannot create /proc/gossamer: no such file or directory, and it cannot be created: set node.data_dir");
     }
 
     @Test

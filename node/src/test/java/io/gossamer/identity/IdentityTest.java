@@ -136,7 +136,7 @@ class IdentityTest {
             assertThatThrownBy(() -> epochAt(NOW_SECONDS)).hasMessageContaining("is damaged");
         }
         Files.writeString(file, BootEpoch.EPOCH_MAX + "\n");
-        assertThatThrownBy(() -> epochAt(NOW_SECONDS)).hasMessageContaining("used up");
+        assertThatThrownBy(() -> epochAt(NOW_SECONDS)).hasMessageContaining("reached its maximum");
     }
 
     @Test
@@ -210,7 +210,7 @@ class IdentityTest {
 
     @Test
     void resetOfAnythingElseIsRefused() {
-        assertThatThrownBy(() -> IdentityReset.reset(dir, Instant.EPOCH)).hasMessageContaining("holds no identity");
+        assertThatThrownBy(() -> IdentityReset.reset(dir, Instant.EPOCH)).hasMessageContaining("contains no identity");
         assertThat(dir.resolve("lock")).doesNotExist();
     }
 

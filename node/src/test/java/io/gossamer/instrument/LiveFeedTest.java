@@ -90,9 +90,10 @@ class LiveFeedTest {
     @Test
     void aFailureComesAfterWhatHadComeBefore() {
         feed.put(report(1));
-        feed.fail(new CallFailure(CallFailure.Kind.UNAVAILABLE, "n1 was asked: the connection to it broke", ""));
+        feed.fail(
+                new CallFailure(CallFailure.Kind.UNAVAILABLE, "n1 could not be queried: the connection was lost", ""));
         assertThat(client.taken).hasSize(1);
-        assertThat(client.failure.orElseThrow()).hasMessageContaining("the connection to it broke");
+        assertThat(client.failure.orElseThrow()).hasMessageContaining("the connection was lost");
         assertThat(client.completed).isFalse();
     }
 

@@ -95,7 +95,7 @@ class LinkConditionTest {
     void downSaysHowLongNothingWasHeard() {
         play("rrrxxxx");
 
-        assertThat(condition.reason()).isEqualTo("4 probes in a row lost, nothing heard for 4.0 s");
+        assertThat(condition.reason()).isEqualTo("4 consecutive probes lost, no reply for 4.0 s");
         assertThat(condition.sinceNanos()).isEqualTo(nowNanos);
     }
 
@@ -111,7 +111,7 @@ class LinkConditionTest {
         condition.tick(nowNanos);
 
         assertThat(condition.state()).isEqualTo(LinkState.DOWN);
-        assertThat(condition.reason()).isEqualTo("9 probes in a row lost, nothing heard for 4.4 s");
+        assertThat(condition.reason()).isEqualTo("9 consecutive probes lost, no reply for 4.4 s");
     }
 
     @Test
@@ -203,7 +203,7 @@ class LinkConditionTest {
         play("rrr");
         assertThat(play(".".repeat(29))).isEqualTo(LinkState.UP);
         assertThat(play(".")).isEqualTo(LinkState.UNKNOWN);
-        assertThat(condition.reason()).isEqualTo("no probe settled for 30 s");
+        assertThat(condition.reason()).isEqualTo("no probe completed for 30 s");
 
         assertThat(play("rr")).isEqualTo(LinkState.UNKNOWN);
         assertThat(play("r")).isEqualTo(LinkState.UP);

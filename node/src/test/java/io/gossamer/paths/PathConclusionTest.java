@@ -52,6 +52,6 @@ class PathConclusionTest {
     @Test
     void withoutAGoodPathNothingIsSaidOfChange() {
         assertThat(PathMapper.conclusion(path(1, "r2", 10), Optional.empty(), ""))
-                .isEqualTo("a trace lost nothing");
+                .isEqualTo("traceroute found no loss");
     }
 }

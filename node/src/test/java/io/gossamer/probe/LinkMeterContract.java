@@ -111,7 +111,7 @@ abstract class LinkMeterContract extends LiveMeters {
         b.close();
 
         await().until(() -> recording.changes.stream().anyMatch(change -> change.endsWith(">DOWN")));
-        assertThat(a.ownLinks().get(0).reason()).contains("nothing heard for");
+        assertThat(a.ownLinks().get(0).reason()).contains("no reply for");
     }
 
     @Test

@@ -77,7 +77,7 @@ class LostVoterTest {
                 .startsWith("this node is isolated")
                 .endsWith("gossamer forget n3 --yes");
         assertThat(MemberService.whyNotForgotten(well, alive, false).orElseThrow())
-                .startsWith("n3 still answers");
+                .startsWith("n3 is still responding");
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class Coordinate {
      */
     public Coordinate(double[] vector, double height, double adjustment, double error) {
         if (!isValid(vector, height, adjustment, error)) {
-            throw new IllegalArgumentException("not a place: " + Arrays.toString(vector) + ", height " + height
+            throw new IllegalArgumentException("invalid coordinate: " + Arrays.toString(vector) + ", height " + height
                     + ", adjustment " + adjustment + ", error " + error);
         }
         this.vector = vector.clone();

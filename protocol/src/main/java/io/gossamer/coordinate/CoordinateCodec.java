@@ -29,7 +29,7 @@ public final class CoordinateCodec {
     /** Throws IllegalArgumentException for a place of other than eight dimensions. */
     public static void encode(Coordinate coordinate, ByteBuffer into) {
         if (coordinate.dimensions() != DIMENSIONS) {
-            throw new IllegalArgumentException(coordinate.dimensions() + " dimensions do not go on the wire");
+            throw new IllegalArgumentException(coordinate.dimensions() + " dimensions cannot be encoded");
         }
         double largest = Math.max(coordinate.height() / 2, Math.abs(coordinate.adjustment()));
         for (int i = 0; i < DIMENSIONS; i++) {

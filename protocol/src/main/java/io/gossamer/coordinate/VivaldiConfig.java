@@ -40,7 +40,7 @@ public record VivaldiConfig(
                 && gravityRho > 0
                 && rehearsals >= 0;
         if (!works) {
-            throw new IllegalArgumentException("coordinates cannot be found with these constants");
+            throw new IllegalArgumentException("invalid Vivaldi parameters");
         }
     }
 

@@ -32,7 +32,7 @@ final class ByteSource {
                 return value;
             }
         }
-        throw new FlightFormatException("a number does not end");
+        throw new FlightFormatException("unterminated varint");
     }
 
     long getZigZag() {
@@ -52,7 +52,7 @@ final class ByteSource {
     int getSize() {
         long size = getVar();
         if (size < 0 || size > bytes.length - at) {
-            throw new FlightFormatException("a length exceeds what is left");
+            throw new FlightFormatException("a length exceeds the remaining data");
         }
         return (int) size;
     }

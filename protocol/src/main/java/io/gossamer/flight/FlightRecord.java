@@ -123,7 +123,7 @@ public final class FlightRecord {
         }
         if (file[MAGIC.length - 1] != VERSION) {
             throw new FlightFormatException(
-                    "the recording is of format " + file[MAGIC.length - 1] + "; this build reads format " + VERSION);
+                    "the recording has format " + file[MAGIC.length - 1] + "; this build reads format " + VERSION);
         }
         ByteSource body = new ByteSource(unpacked(file));
         if (!(new ValueCodec().read(body) instanceof Head head)) {

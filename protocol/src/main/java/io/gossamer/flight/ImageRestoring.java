@@ -62,14 +62,14 @@ public final class ImageRestoring {
         Object root = reference(machine);
         if (root != machine) {
             throw new FlightFormatException(
-                    "its machine is a " + root.getClass().getName());
+                    "its state machine has type " + root.getClass().getName());
         }
         while (!waiting.isEmpty()) {
             Object part = waiting.poll();
             fill(part, described.get(part));
         }
         if (!source.isAtEnd()) {
-            throw new FlightFormatException("more follows its machine");
+            throw new FlightFormatException("unexpected data after the state machine");
         }
     }
 
@@ -111,7 +111,7 @@ public final class ImageRestoring {
 
     private Object reference(Object before) {
         if (source.get() != MachineImage.PART) {
-            throw new FlightFormatException("it does not begin with a machine");
+            throw new FlightFormatException("it does not begin with a state machine");
         }
         return part(before);
     }
@@ -123,14 +123,14 @@ public final class ImageRestoring {
             return known;
         }
         if (place != parts.size()) {
-            throw new FlightFormatException("it refers to a part that it does not have");
+            throw new FlightFormatException("it refers to an undefined object");
         }
         int number = (int) source.getVar();
         if (number == descriptions.size()) {
             descriptions.add(description());
         }
         if (number < 0 || number >= descriptions.size()) {
-            throw new FlightFormatException("it has a part of an unknown class");
+            throw new FlightFormatException("it has an object of an unknown class");
         }
         Description description = descriptions.get(number);
         boolean isThere = before != null && before.getClass() == description.type() && !described.containsKey(before);
@@ -144,7 +144,7 @@ public final class ImageRestoring {
     private Description description() {
         Class<?> type = ValueCodec.ourClass(source.getText());
         if (!Shape.isPart(type)) {
-            throw new FlightFormatException(type + " is no part of a machine");
+            throw new FlightFormatException(type + " is not part of a state machine");
         }
         int count = source.getSize();
         List<String> fields = new ArrayList<>(count);
@@ -245,7 +245,7 @@ public final class ImageRestoring {
         return switch (kind) {
             case MachineImage.ARRAY -> array(type);
             case MachineImage.VALUE -> image.values().get(nextValue++);
-            default -> throw new FlightFormatException("an array holds something else");
+            default -> throw new FlightFormatException("an array element has the wrong type");
         };
     }
 

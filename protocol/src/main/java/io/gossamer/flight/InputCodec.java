@@ -160,7 +160,7 @@ final class InputCodec {
         if (codec.readRepeated(source) instanceof Endpoint endpoint) {
             return endpoint;
         }
-        throw new FlightFormatException("it has no address where one belongs");
+        throw new FlightFormatException("an expected address is missing");
     }
 
     private static List<Endpoint> seeds(ByteSource source, ValueCodec codec) {
@@ -174,7 +174,7 @@ final class InputCodec {
     private static <T> T value(Class<T> type, ByteSource source, ValueCodec codec) {
         Object value = codec.read(source);
         if (!type.isInstance(value)) {
-            throw new FlightFormatException("it has no " + type.getSimpleName() + " where one belongs");
+            throw new FlightFormatException("an expected " + type.getSimpleName() + " is missing");
         }
         return type.cast(value);
     }

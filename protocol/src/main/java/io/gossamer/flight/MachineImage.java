@@ -144,8 +144,8 @@ public final class MachineImage {
                 if (type.isPrimitive()) {
                     primitive(type, field.get(of));
                 } else if (!value(field.get(of), world.contains(type))) {
-                    throw new IllegalStateException("no image can be taken of " + field + ": "
-                            + field.get(of).getClass().getName() + " is not known");
+                    throw new IllegalStateException("cannot snapshot " + field + ": "
+                            + field.get(of).getClass().getName() + " is not supported");
                 }
             } catch (IllegalAccessException impossible) {
                 throw new IllegalStateException(impossible);

@@ -338,7 +338,7 @@ final class ValueCodec {
 
     static Class<?> ourClass(String name) {
         if (!name.startsWith(OURS)) {
-            throw new FlightFormatException(name + " is not one of our classes");
+            throw new FlightFormatException(name + " is not a Gossamer class");
         }
         try {
             return Class.forName(name, false, ValueCodec.class.getClassLoader());

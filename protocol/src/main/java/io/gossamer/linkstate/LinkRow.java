@@ -44,7 +44,7 @@ public record LinkRow(
         outbound = List.copyOf(outbound);
         inbound = List.copyOf(inbound);
         if (outbound.size() > LINKS_MAX || inbound.size() > LINKS_MAX) {
-            throw new IllegalArgumentException("at most " + LINKS_MAX + " links a row");
+            throw new IllegalArgumentException("at most " + LINKS_MAX + " links per row");
         }
     }
 

@@ -35,7 +35,7 @@ final class RowsAsAsked extends AbstractList<LinkStateTable.Received> implements
                     LinkRowCodec.decode(row.origin(), row.version(), row.body()).resolve(member);
             return new LinkStateTable.Received(resolved, receivedAtNanos);
         } catch (MalformedPacketException bug) {
-            throw new IllegalStateException("a row that was checked does not read back", bug);
+            throw new IllegalStateException("cannot decode a validated row", bug);
         }
     }
 

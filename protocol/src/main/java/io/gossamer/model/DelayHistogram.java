@@ -135,7 +135,7 @@ public final class DelayHistogram {
                 return middle(buckets[at]);
             }
         }
-        throw new IllegalStateException("counts sum to their sum");
+        throw new IllegalStateException("inconsistent histogram counts");
     }
 
     /** Absent under {@value #P999_SAMPLES_MIN} delays. */

@@ -26,11 +26,11 @@ public record Endpoint(String host, int port) {
         if (trimmed.startsWith("[")) {
             int close = trimmed.indexOf(']');
             if (close < 0) {
-                throw new IllegalArgumentException("'" + text + "' opens a bracket and does not close it");
+                throw new IllegalArgumentException("'" + text + "' has no closing bracket");
             }
             String rest = trimmed.substring(close + 1);
             if (!rest.isEmpty() && !rest.startsWith(":")) {
-                throw new IllegalArgumentException("'" + text + "': after the bracket comes nothing or :PORT");
+                throw new IllegalArgumentException("'" + text + "': only :PORT may follow the bracket");
             }
             return new Endpoint(
                     ipv6(trimmed.substring(1, close), text),
@@ -77,7 +77,7 @@ public record Endpoint(String host, int port) {
         } catch (NumberFormatException notANumber) {
             // said below, with the whole text
         }
-        throw new IllegalArgumentException("'" + whole + "': a port is a number from 1 to 65535");
+        throw new IllegalArgumentException("'" + whole + "': the port must be a number from 1 to 65535");
     }
 
     public Endpoint withPort(int otherPort) {

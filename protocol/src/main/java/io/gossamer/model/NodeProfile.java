@@ -40,7 +40,7 @@ public record NodeProfile(
 
     public NodeProfile {
         if (name.isBlank() || name.length() > TEXT_MAX) {
-            throw new IllegalArgumentException("a node's name has 1 to " + TEXT_MAX + " characters");
+            throw new IllegalArgumentException("a node's name must have 1 to " + TEXT_MAX + " characters");
         }
         if (tags.size() > TAGS_MAX) {
             throw new IllegalArgumentException("at most " + TAGS_MAX + " tags");

@@ -19,7 +19,7 @@ package io.gossamer.swim;
 public record Slots(long phaseNanos, long lengthNanos) {
     public Slots {
         if (lengthNanos <= 0) {
-            throw new IllegalArgumentException("a slot has a length");
+            throw new IllegalArgumentException("slot length must be positive");
         }
         // at any pace the nodes of one host keep apart
         phaseNanos = Math.floorMod(phaseNanos, Pace.CALM.slots() * lengthNanos);

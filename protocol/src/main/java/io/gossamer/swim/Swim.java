@@ -257,7 +257,7 @@ public final class Swim implements SwimInputs {
                 state.table.rowChanged(self, before);
             }
         } catch (MalformedPacketException bug) {
-            throw new IllegalStateException("this node's own row does not read back", bug);
+            throw new IllegalStateException("cannot decode this node's own row", bug);
         }
         if (signed.encodedBytes() > GossipCodec.BODY_MAX - 200) {
             state.tally.count("rows_not_gossiped", "size");

@@ -55,27 +55,29 @@ public record SwimConfig(
     private static final long SECOND = 1_000 * MILLI;
 
     public SwimConfig {
-        check(probePeriodNanos >= 50 * MILLI, "probe_period is at least 50 ms");
+        check(probePeriodNanos >= 50 * MILLI, "probe_period must be at least 50 ms");
         check(
                 burstStepNanos > 0 && 4 * burstStepNanos <= probePeriodNanos,
-                "a probe's repetitions fit the first half of probe_period");
-        check(gossipPeriodNanos > 0 && gossipPeriodNanos <= probePeriodNanos, "gossip_period is at most probe_period");
+                "probe retries must fit in the first half of probe_period");
+        check(
+                gossipPeriodNanos > 0 && gossipPeriodNanos <= probePeriodNanos,
+                "gossip_period must be at most probe_period");
         check(
                 suspicionMinNanos >= probePeriodNanos,
-                "suspicion_min is at least probe_period: a suspect needs that long to refute");
-        check(suspicionMaxNanos >= suspicionMinNanos, "suspicion_max is at least suspicion_min");
-        check(deadAfterNanos >= suspicionMinNanos, "unreachable_to_dead is at least suspicion_min");
-        check(keepDeadNanos > deadAfterNanos, "forget_dead_after is longer than unreachable_to_dead");
+                "suspicion_min must be at least probe_period: a suspect needs that long to refute");
+        check(suspicionMaxNanos >= suspicionMinNanos, "suspicion_max must be at least suspicion_min");
+        check(deadAfterNanos >= suspicionMinNanos, "unreachable_to_dead must be at least suspicion_min");
+        check(keepDeadNanos > deadAfterNanos, "forget_dead_after must be longer than unreachable_to_dead");
         check(
                 silenceNanos <= probePeriodNanos && silenceNanos >= 3 * gossipPeriodNanos,
-                "the isolation gate's silence is between three gossip periods and one probe_period");
+                "the isolation gate's silence must be between three gossip periods and one probe_period");
         check(isolatedAfterNanos > silenceNanos, "isolation cannot be reported before it is detected");
-        check(antiEntropyPeriodNanos >= probePeriodNanos, "anti_entropy_period is at least probe_period");
-        check(observers >= 3 && observers <= 32, "each member has 3 to 32 observers");
-        check(indirectProbes >= 1 && indirectProbes <= 8, "1 to 8 indirect probes");
-        check(fanout >= 1 && fanout <= 8, "fanout is 1 to 8");
+        check(antiEntropyPeriodNanos >= probePeriodNanos, "anti_entropy_period must be at least probe_period");
+        check(observers >= 3 && observers <= 32, "each member must have 3 to 32 observers");
+        check(indirectProbes >= 1 && indirectProbes <= 8, "there must be 1 to 8 indirect probes");
+        check(fanout >= 1 && fanout <= 8, "fanout must be 1 to 8");
         // Rings and names refer to members by two bytes.
-        check(membersMax >= 2 && membersMax < Character.MAX_VALUE, "a mesh has room for 2 to 65,534 members");
+        check(membersMax >= 2 && membersMax < Character.MAX_VALUE, "the member limit must be 2 to 65,534");
         guards = Collections.unmodifiableSet(guards.isEmpty() ? EnumSet.noneOf(Guard.class) : EnumSet.copyOf(guards));
     }
 

@@ -18,7 +18,7 @@ public final class ManualClock implements Clock {
     /** Both clocks move on. */
     public synchronized void advance(long nanos) {
         if (nanos < 0) {
-            throw new IllegalArgumentException("time does not run back: " + nanos);
+            throw new IllegalArgumentException("time cannot go backwards: " + nanos);
         }
         monotonicNanos += nanos;
         wallNanos += nanos;

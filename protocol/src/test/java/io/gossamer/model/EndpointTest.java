@@ -38,6 +38,7 @@ class EndpointTest {
     @ParameterizedTest
     @ValueSource(strings = {"host:99999", "host:0", "host:", "[::1]:x"})
     void aPortThatIsNoneIsRefused(String text) {
-        assertThatThrownBy(() -> Endpoint.parse(text, 7401)).hasMessageEndingWith("a port is a number from 1 to 65535");
+        assertThatThrownBy(() -> Endpoint.parse(text, 7401))
+                .hasMessageEndingWith("the port must be a number from 1 to 65535");
     }
 }

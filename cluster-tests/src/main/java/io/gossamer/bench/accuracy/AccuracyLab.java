@@ -85,7 +85,7 @@ final class AccuracyLab implements AutoCloseable {
         words.addAll(Processors.second());
         daemon.behind(words);
         SteppableClock clock = SteppableClock.in(Files.createDirectories(directory.resolve(name + ".clock")))
-                .orElseThrow(() -> new IOException("a clock of its own takes a C compiler"));
+                .orElseThrow(() -> new IOException("per-host clocks require a C compiler"));
         // the first host's own, the second's ahead and fast, the third's behind and slow
         int sign = host == 0 ? 0 : host == 1 ? 1 : -1;
         clock.set(AHEAD.multipliedBy(sign), sign * PARTS_PER_MILLION);

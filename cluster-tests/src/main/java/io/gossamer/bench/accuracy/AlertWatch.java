@@ -72,7 +72,6 @@ final class AlertWatch {
     }
 
     String words() {
-        return "asked %,d times, not answered in time %,d; links seen in another state than up: %,d"
-                .formatted(asked, refused, linksNotUp);
+        return "%,d queries, %,d timed out; links not up: %,d".formatted(asked, refused, linksNotUp);
     }
 }

@@ -38,7 +38,7 @@ final class BusyLoops implements AutoCloseable {
     /** Throws IllegalStateException where one has ended too soon: there was less stress than it seems. */
     void checkRun() {
         if (!loops.stream().allMatch(Process::isAlive)) {
-            throw new IllegalStateException("a busy loop has ended before its time");
+            throw new IllegalStateException("a busy loop exited early");
         }
     }
 

@@ -113,7 +113,8 @@ public final class LabAccuracyBench {
         live.nanosByNumber().forEach((number, nanos) -> {
             StampTraffic.RoundTrip passed = truth.get(number);
             if (passed == null) {
-                throw new IllegalStateException("probe " + number + " of " + pair + " was answered and never passed");
+                throw new IllegalStateException(
+                        "probe " + number + " of " + pair + " was answered but not seen by the switch");
             }
             if (passed.unsureNanos() <= UNSURE_NANOS_MAX) {
                 measured.add(nanos);
@@ -138,7 +139,7 @@ public final class LabAccuracyBench {
         System.out.printf("medians of %d rounds, µs; switch %s%n", rounds.size(), lateness);
         System.out.printf(
                 "%-10s %-10s %-5s %8s %10s %9s %9s %9s %9s%n",
-                "link", "each way", "", "judged", "true p50", "p50 off", "off p50", "|off| p99", "largest");
+                "link", "each way", "", "judged", "true p50", "p50 error", "error p50", "|err| p99", "largest");
         boolean well = true;
         StringBuilder json = new StringBuilder();
         for (AccuracyLab.Pair pair : AccuracyLab.PAIRS) {
@@ -160,14 +161,12 @@ public final class LabAccuracyBench {
                 .allMatch(stretch -> judgedShare(List.copyOf(stretch.values())) >= JUDGED_SHARE_MIN);
         boolean valid = lateness.nanos(0.99) <= LATE_NANOS_MAX && isKnown;
         if (!valid) {
-            System.out.println("VOID: the switch itself was late, or did not see when packets came");
+            System.out.println("VOID: the switch was late, or did not record arrival times");
         }
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         System.out.printf(
                 Locale.ROOT,
-                "lost %d, not by the kernel's stamps %d, load average %.1f%n"
-                        + "{\"id\":\"lab-accuracy\",\"rounds\":%d,%s\"oneWayWindows\":%d,\"oneWayWithin\":%b,\"lateP99Seconds\":%.6f,"
-                        + "\"loadAverage\":%.1f}%n",
+                "lost %d, without kernel timestamps %d, load average %.1f%n{\"id\":\"lab-accuracy\",\"rounds\":%d,%s\"oneWayWindows\":%d,\"oneWayWithin\":%b,\"lateP99Seconds\":%.6f,\"loadAverage\":%.1f}%n",
                 lost,
                 otherwiseStamped,
                 load,
@@ -187,7 +186,7 @@ public final class LabAccuracyBench {
         long within = all.stream().filter(Measured::isWithin).count();
         System.out.printf(
                 Locale.ROOT,
-                "%-10s %-10s %-5s %6.1f %% %10.1f %9.1f %9.1f %9.1f %9.1f   %d of %d rounds within the bars%n",
+                "%-10s %-10s %-5s %6.1f %% %10.1f %9.1f %9.1f %9.1f %9.1f   %d of %d rounds within the targets%n",
                 pair,
                 pair.words(),
                 how,
@@ -222,7 +221,7 @@ public final class LabAccuracyBench {
             if (!of.isEmpty()) {
                 System.out.printf(
                         Locale.ROOT,
-                        "one way %s: %d windows, %d within their bound; off by p50 %.2f ms there, %.2f ms back; bound p50 %.2f ms%n",
+                        "one way %s: %d windows, %d within their bound; error p50 %.2f ms forward, %.2f ms reverse; bound p50 %.2f ms%n",
                         pair,
                         of.size(),
                         of.stream().filter(OneWayWatch.Judged::isWithin).count(),

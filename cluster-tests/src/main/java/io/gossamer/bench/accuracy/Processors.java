@@ -16,7 +16,7 @@ final class Processors {
     /** This process with all its threads, and what it starts from now on, leaves the first one; throws IOException where it cannot. */
     static void leaveFirst() throws IOException {
         if (Runtime.getRuntime().availableProcessors() < 2) {
-            throw new IOException("it takes two processors: one for the network, one for the daemons");
+            throw new IOException("two CPUs are required: one for the network, one for the daemons");
         }
         Command.Outcome outcome = Command.run(
                 Map.of("PATH", System.getenv().getOrDefault("PATH", "")),

@@ -38,7 +38,7 @@ public final class StampAccuracyBench {
     private enum Instrument {
         DAEMONS("daemon to daemon"),
         C("C to C, kernel stamps"),
-        C_WHOLE("C to C, whole time"),
+        C_WHOLE("C to C, total time"),
         C_BOTH("C to daemon, T1 and T4"),
         C_ARRIVAL("C to daemon, T4"),
         C_PROCESS("C to daemon, none");
@@ -125,8 +125,7 @@ public final class StampAccuracyBench {
     private static boolean report(List<Round> rounds) {
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         System.out.printf("medians of %d rounds, µs, load average %.1f at the end%n", rounds.size(), load);
-        System.out.printf(
-                "%-22s %18s %18s %14s%n", "round trip by", "idle p50 / p99", "busy p50 / p99", "p99 busy/idle");
+        System.out.printf("%-22s %18s %18s %14s%n", "RTT method", "idle p50 / p99", "busy p50 / p99", "p99 busy/idle");
         for (Instrument one : Instrument.values()) {
             System.out.printf(
                     Locale.ROOT,
@@ -151,7 +150,7 @@ public final class StampAccuracyBench {
                 .sum();
         System.out.printf(
                 Locale.ROOT,
-                "idle p50 by that of C to C: %.2f (bar %.1f); by that of C to daemon: %.2f (bar %.1f); by the whole time of C to C: %.2f%n",
+                "idle p50 relative to C to C: %.2f (target %.1f); to C to daemon: %.2f (target %.1f); to the total time of C to C: %.2f%n",
                 ratio,
                 IDLE_RATIO_MAX,
                 toClient,
@@ -159,7 +158,7 @@ public final class StampAccuracyBench {
                 toWhole);
         System.out.printf(
                 Locale.ROOT,
-                "busy p99 by idle p99: %.2f (bar %.0f); lost %d; not by the kernel's stamps %d%n",
+                "busy p99 / idle p99: %.2f (target %.0f); lost %d; without kernel timestamps %d%n",
                 busy,
                 BUSY_RATIO_MAX,
                 lost,

@@ -107,8 +107,7 @@ public final class StressBench {
         System.out.println("control group: " + group.throttled());
         System.out.printf(
                 Locale.ROOT,
-                "%.1f minutes; hosts said to be impaired: %d (bar: 1 at least); of the network: fired %d, only pending %d, notifications %d"
-                        + " (bar: 0); that nothing could be decided: %d; alerts before the stress: %d%n",
+                "%.1f minutes; hosts reported impaired: %d (target: at least 1); network alerts: fired %d, only pending %d, notifications %d (target: 0); no_quorum alerts: %d; alerts before the stress: %d%n",
                 minutes,
                 hosts,
                 fired,

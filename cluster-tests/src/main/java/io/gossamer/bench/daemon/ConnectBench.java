@@ -39,11 +39,12 @@ public final class ConnectBench {
             List<Double> micros = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
                 micros.add(microsEach(daemon, connects));
-                System.out.printf("round %d  %s of the daemon's time a connect%n", round + 1, words(micros.get(round)));
+                System.out.printf(
+                        "round %d  %s of daemon CPU time per connection%n", round + 1, words(micros.get(round)));
             }
             Collections.sort(micros);
             double median = micros.get(micros.size() / 2);
-            System.out.printf("median   %s (bar: %.0f µs)%n", words(median), MICROS_MAX);
+            System.out.printf("median   %s (target: %.0f µs)%n", words(median), MICROS_MAX);
             System.out.printf(
                     "{\"id\":\"connects\",\"n\":%d,\"rounds\":%d,\"p50Seconds\":%.7f}%n",
                     connects, rounds, Math.max(0, median) / 1e6);
@@ -53,7 +54,7 @@ public final class ConnectBench {
 
     /** What idling takes is subtracted, and varies by more than a connect costs. */
     private static String words(double micros) {
-        return micros <= 0 ? "nothing that shows beside idling" : String.format(Locale.ROOT, "%.1f µs", micros);
+        return micros <= 0 ? "indistinguishable from idle" : String.format(Locale.ROOT, "%.1f µs", micros);
     }
 
     private static double microsEach(DaemonProcess daemon, int connects) throws Exception {

@@ -107,11 +107,11 @@ public final class FootprintBench {
         double voterShare = medianShare(costs.stream().filter(Cost::voter));
         double otherShare = medianShare(costs.stream().filter(cost -> !cost.voter()));
         double medianShare = medianShare(costs.stream());
-        System.out.printf("complete after the last start  %.1f s (bar %.0f s)%n", complete, COMPLETE_SECONDS_MAX);
-        System.out.printf("voter RSS, largest             %d MB (bar 200)%n", voterRss >> 20);
-        System.out.printf("other RSS, largest             %d MB (bar 200)%n", otherRss >> 20);
+        System.out.printf("complete after the last start  %.1f s (target %.0f s)%n", complete, COMPLETE_SECONDS_MAX);
+        System.out.printf("voter RSS, largest             %d MB (target 200)%n", voterRss >> 20);
+        System.out.printf("other RSS, largest             %d MB (target 200)%n", otherRss >> 20);
         System.out.printf(
-                "share of a core, p50           %.2f %% (bar 2 %%); voters %.2f %%, others %.2f %%%n",
+                "share of a core, p50           %.2f %% (target 2 %%); voters %.2f %%, others %.2f %%%n",
                 medianShare * 100, voterShare * 100, otherShare * 100);
         System.out.printf(
                 "{\"id\":\"footprint\",\"n\":%d,\"completeSeconds\":%.2f,\"voterRssBytes\":%d,\"otherRssBytes\":%d,"

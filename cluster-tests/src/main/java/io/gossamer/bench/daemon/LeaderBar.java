@@ -22,7 +22,7 @@ public final class LeaderBar {
         long links = seen.status().getLinks().getTotal();
         check(misses, links >= (size - 1) * LINKS_EACH, "only " + links + " links are known");
         long batches = seen.swarm().acknowledged();
-        check(misses, batches >= size, "only " + batches + " batches of summaries were taken");
+        check(misses, batches >= size, "only " + batches + " batches of summaries were accepted");
         int live = seen.gc().liveMegabytesMax();
         check(misses, live <= LIVE_MEGABYTES_MAX, live + " MB of the heap are live");
         return misses;
@@ -32,8 +32,8 @@ public final class LeaderBar {
     static List<String> misses(LeaderOf500.Seen seen, int size) {
         List<String> misses = heapMisses(seen, size);
         check(misses, seen.failures().isEmpty(), seen.failures().size() + " calls failed, e.g. " + seen.failures());
-        check(misses, seen.status().getRaft().getRole().equals("leader"), "it does not lead any more");
-        check(misses, seen.gcShare() < GC_SHARE_MAX, "collecting takes %.0f %%".formatted(seen.gcShare() * 100));
+        check(misses, seen.status().getRaft().getRole().equals("leader"), "it is no longer the leader");
+        check(misses, seen.gcShare() < GC_SHARE_MAX, "GC takes %.0f %%".formatted(seen.gcShare() * 100));
         check(
                 misses,
                 seen.swarm().refused() == 0,

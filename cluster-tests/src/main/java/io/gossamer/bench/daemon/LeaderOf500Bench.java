@@ -39,9 +39,9 @@ public final class LeaderOf500Bench {
                 "heap live (full collections)   %d MB at most (%d of them)%n",
                 seen.gc().liveMegabytesMax(), seen.gc().full());
         System.out.printf(
-                "collecting                     %.1f %% of the time, longest pause %.0f ms%n",
+                "GC                             %.1f %% of the time, longest pause %.0f ms%n",
                 seen.gcShare() * 100, seen.gc().pauseMillisMax());
-        System.out.printf("processor                      %.2f cores%n", seen.cores());
+        System.out.printf("CPU                            %.2f cores%n", seen.cores());
         System.out.printf(
                 "resident                       %d MB%n",
                 seen.status().getSelf().getRssBytes() >> 20);

@@ -72,9 +72,9 @@ public final class MembersLatencyBench {
         double p90 = seconds[Math.min(seconds.length - 1, (int) (0.9 * seconds.length))];
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         System.out.printf(
-                "members, median of %-3d runs  %.3f s (bar %.1f s)%n", seconds.length, median, MEDIAN_SECONDS_MAX);
+                "members, median of %-3d runs  %.3f s (target %.1f s)%n", seconds.length, median, MEDIAN_SECONDS_MAX);
         System.out.printf("fastest, 90th percentile     %.3f s, %.3f s%n", seconds[0], p90);
-        System.out.printf("processor time a run         %.3f s%n", cpuSeconds);
+        System.out.printf("CPU time per run             %.3f s%n", cpuSeconds);
         System.out.printf("load average                 %.1f%n", load);
         System.out.printf(
                 "{\"id\":\"members-latency\",\"runs\":%d,\"medianSeconds\":%.3f,\"minSeconds\":%.3f,\"p90Seconds\":%.3f,"

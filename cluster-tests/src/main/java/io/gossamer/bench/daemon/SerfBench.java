@@ -146,7 +146,8 @@ public final class SerfBench {
         int count = call.number("n", CROWD);
         int kills = call.number("kills", 5);
         if (count < 6 || count > MEMBERS_MAX || kills < 1 || kills > count - 4) {
-            throw new IllegalArgumentException("--n is 6 to " + MEMBERS_MAX + ", and four at least must live on");
+            throw new IllegalArgumentException(
+                    "--n must be 6 to " + MEMBERS_MAX + ", and at least four nodes must survive");
         }
         if (!Files.isExecutable(SERF)) {
             throw new IllegalArgumentException("no " + SERF + ": apt-get install serf");
@@ -171,11 +172,10 @@ public final class SerfBench {
                 members.add(new HeardProcess(member(i), command, contender.words()));
                 Thread.sleep(i == 0 ? 3_000 : contender.gapMillis(call)); // as people do, host by host
             }
-            double complete =
-                    Await.until(contender.name() + ": everybody knows everybody", COMPLETE_SECONDS_MAX, () -> {
-                        members.forEach(SerfBench::checkRuns);
-                        return members.stream().allMatch(member -> member.knows() == count - 1);
-                    });
+            double complete = Await.until(contender.name() + ": all members discovered", COMPLETE_SECONDS_MAX, () -> {
+                members.forEach(SerfBench::checkRuns);
+                return members.stream().allMatch(member -> member.knows() == count - 1);
+            });
             long whole = System.nanoTime();
             Thread.sleep(call.number("settle", 30) * 1_000L);
             double[] idle = idle(space, members, call.number("seconds", 20));
@@ -183,7 +183,7 @@ public final class SerfBench {
             Known known = ofKills(members, kills, killed);
             List<HeardProcess.Lost> falseOnes = falseOnes(members, killed);
             falseOnes.forEach(said -> SimReport.say(
-                    "%s: false, %.1f s after the first start: %s of %s",
+                    "%s: false positive, %.1f s after the first start: %s of %s",
                     contender.name(), (said.nanos() - start) / 1e9, said.by(), said.other()));
             long early = falseOnes.stream().filter(said -> said.nanos() < whole).count();
             return new Outcome(
@@ -203,7 +203,7 @@ public final class SerfBench {
 
     private static void checkRuns(HeardProcess member) {
         if (!member.isRunning()) {
-            throw new IllegalStateException(member.name() + " has ended by itself");
+            throw new IllegalStateException(member.name() + " exited unexpectedly");
         }
     }
 
@@ -271,18 +271,18 @@ public final class SerfBench {
         SimReport report = new SimReport("serf-head-to-head").put("n", count).put("kills", kills);
         SimReport.say("%-44s %10s %10s", "", "serf", "gossamer");
         line("complete after the last start, s", serf.complete, ours.complete);
-        line("killed → first says so, median, s", median(serf.first), median(ours.first));
-        line("killed → all have said so, median, s", median(serf.all), median(ours.all));
-        line("killed → all have said so, worst, s", worst(serf.all), worst(ours.all));
-        line("living ones said to be lost", serf.falseOnes, ours.falseOnes);
-        line("of them before all knew each other", serf.falseAtStart, ours.falseAtStart);
-        line("sent, all kinds, bytes/s a member", serf.bytesPerSecond, ours.bytesPerSecond);
-        line("share of a core, % a member", serf.coreShare * 100, ours.coreShare * 100);
-        line("resident, MB a member", serf.rssBytes / 1e6, ours.rssBytes / 1e6);
+        line("kill → first detection, median, s", median(serf.first), median(ours.first));
+        line("kill → detected by all, median, s", median(serf.all), median(ours.all));
+        line("kill → detected by all, worst, s", worst(serf.all), worst(ours.all));
+        line("false positives", serf.falseOnes, ours.falseOnes);
+        line("of those, before convergence", serf.falseAtStart, ours.falseAtStart);
+        line("total sent, bytes/s per member", serf.bytesPerSecond, ours.bytesPerSecond);
+        line("share of a core, % per member", serf.coreShare * 100, ours.coreShare * 100);
+        line("resident, MB per member", serf.rssBytes / 1e6, ours.rssBytes / 1e6);
         put(report, "serf", serf);
         put(report, "gossamer", ours);
-        report.bar(worst(ours.all) <= ALL_KNOW_SECONDS_MAX, "all knew after %.2f s".formatted(worst(ours.all)));
-        report.bar(ours.falseOnes == 0, ours.falseOnes + " verdicts about the living");
+        report.bar(worst(ours.all) <= ALL_KNOW_SECONDS_MAX, "detected by all after %.2f s".formatted(worst(ours.all)));
+        report.bar(ours.falseOnes == 0, ours.falseOnes + " false positives");
         return report.end(0);
     }
 

@@ -84,8 +84,8 @@ public final class StartOrders {
     /** The same list on all, itself in it: nobody founds a group, each says so, and one command mends it. */
     private static void fiveJoiningEachOther(MeshProcesses mesh) throws IOException {
         List<DaemonProcess> five = fiveListed(mesh, Map.of());
-        Await.until(
-                "each says that no group was founded", 45, () -> five.stream().allMatch(daemon -> daemon.api()
+        Await.until("every node reports that no Raft group exists", 45, () -> five.stream()
+                .allMatch(daemon -> daemon.api()
                         .status(io.gossamer.proto.StatusRequest.getDefaultInstance())
                         .getRaft()
                         .getProblem()
@@ -130,7 +130,7 @@ public final class StartOrders {
     private static void twoSolosMeet(MeshProcesses mesh) throws IOException {
         DaemonProcess one = mesh.add("n1", List.of(), Map.of()).start();
         DaemonProcess other = mesh.add("n2", List.of(), Map.of()).start();
-        Await.until("both lead a mesh of one", 30, () -> isLeader(one) && isLeader(other));
+        Await.until("both lead a single-node mesh", 30, () -> isLeader(one) && isLeader(other));
         one.api()
                 .join(io.gossamer.proto.JoinRequest.newBuilder()
                         .addSeeds(other.gossipAddress())

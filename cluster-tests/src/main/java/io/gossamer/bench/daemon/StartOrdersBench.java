@@ -45,7 +45,7 @@ public final class StartOrdersBench {
                 .filter(order -> name == null || order.name().equals(name))
                 .toList();
         if (named.isEmpty()) {
-            throw new IllegalArgumentException("no start order " + name + "; there are " + all);
+            throw new IllegalArgumentException("unknown start order " + name + "; valid orders: " + all);
         }
         return named;
     }
@@ -53,7 +53,7 @@ public final class StartOrdersBench {
     private static String row(StartOrders.Order order, int rounds, List<Double> seconds) {
         return seconds.isEmpty()
                 ? "%-34s 0/%d".formatted(order, rounds)
-                : "%-34s %d/%d whole, p50 %.1f s, max %.1f s"
+                : "%-34s %d/%d complete, p50 %.1f s, max %.1f s"
                         .formatted(
                                 order,
                                 seconds.size(),

@@ -90,7 +90,7 @@ public final class HistoryBench {
                                                 .toEpochMilli()
                                         >= endMillis));
         if (!http.json(query).get("points").equals(expected)) {
-            throw new IllegalStateException("the rollups give another answer than the release");
+            throw new IllegalStateException("the rollups differ from the release's result");
         }
         double now = measure("rollups", node.pid(), http, List.of(query), 20, 50);
         node.terminate();

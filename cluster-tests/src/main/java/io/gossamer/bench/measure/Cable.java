@@ -46,7 +46,7 @@ final class Cable implements AutoCloseable {
         String line = said.readLine();
         if (!"ready".equals(line)) {
             holder.destroyForcibly();
-            throw new IllegalStateException("no namespace could be made (it takes root): " + line);
+            throw new IllegalStateException("cannot create a network namespace (requires root): " + line);
         }
         return holder;
     }

@@ -100,7 +100,7 @@ public final class DirectionBench {
         try (Lab lab = new Lab(call.launcher(), shape)) {
             lab.start();
             System.out.printf(
-                    Locale.ROOT, "%d daemons, whole after %.0f s%n", hosts, (System.nanoTime() - start) / 1e9);
+                    Locale.ROOT, "%d daemons, mesh complete after %.0f s%n", hosts, (System.nanoTime() - start) / 1e9);
             Thread.sleep(2L * WINDOW_MILLIS);
             Rounds rounds = new Rounds(lab, new Random(seed), hosts);
             while (rounds.trials < trials) {
@@ -121,7 +121,7 @@ public final class DirectionBench {
                     .append("\"%s\":[%d,%d]".formatted(kind.name().toLowerCase(Locale.ROOT), counts[0], counts[1]));
         }
         double share = (double) right / rounds.trials;
-        System.out.printf(Locale.ROOT, "direction right %.1f %% (bar: %.0f %%)%n", 100 * share, 100 * RIGHT_MIN);
+        System.out.printf(Locale.ROOT, "direction right %.1f %% (target: %.0f %%)%n", 100 * share, 100 * RIGHT_MIN);
         System.out.printf(
                 Locale.ROOT,
                 "{\"id\":\"direction\",\"n\":%d,\"seed\":%d,\"trials\":%d,\"right\":%d,\"share\":%.4f,\"byKind\":{%s},"
@@ -183,7 +183,7 @@ public final class DirectionBench {
             trials++;
             down += fault.kind() == Kind.PAIR_CUT ? told.down : 0;
             System.out.printf(
-                    "%3d %-20s lost on the broken way %3d, on the other %3d: %s%n",
+                    "%3d %-20s lost in the faulty direction %3d, in the other %3d: %s%n",
                     trials, fault.order(), told.broken, told.sound, told.isRight() ? "right" : "WRONG");
         }
 

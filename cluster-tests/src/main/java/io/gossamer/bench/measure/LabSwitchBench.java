@@ -50,8 +50,8 @@ public final class LabSwitchBench {
             System.out.printf(
                     "sent %.0f/s, arrived %.0f/s of %d hosts%n", outcome.sent() / outcome.seconds(), arrived, hosts);
             System.out.printf("share of a core    %.2f%n", share);
-            System.out.printf("lateness           %s (bar: p99 %.0f ms)%n", lateness, LATE_MS_MAX);
-            System.out.printf("2 x 10 ms, least   %.3f ms (bar: %.1f ms from 20)%n", rtt, RTT_MS_OFF_MAX);
+            System.out.printf("lateness           %s (target: p99 %.0f ms)%n", lateness, LATE_MS_MAX);
+            System.out.printf("2 x 10 ms, min     %.3f ms (target: %.1f ms from 20)%n", rtt, RTT_MS_OFF_MAX);
             System.out.printf(
                     "{\"id\":\"lab-switch\",\"n\":%d,\"sentPerSecond\":%.0f,\"arrivedPerSecond\":%.0f,\"coreShare\":%.3f,"
                             + "\"lateP99Seconds\":%.6f,\"rttMinSeconds\":%.6f}%n",

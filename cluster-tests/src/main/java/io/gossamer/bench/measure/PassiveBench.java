@@ -50,8 +50,8 @@ public final class PassiveBench {
             double alone = micros(first, rounds);
             extra.open(more);
             double loaded = micros(first, rounds);
-            System.out.printf(Locale.ROOT, "a look with the mesh's own connections   %8.0f µs%n", alone);
-            System.out.printf(Locale.ROOT, "a look with %,6d sockets more            %8.0f µs%n", 2 * more, loaded);
+            System.out.printf(Locale.ROOT, "a scan with the mesh's own connections   %8.0f µs%n", alone);
+            System.out.printf(Locale.ROOT, "a scan with %,6d more sockets            %8.0f µs%n", 2 * more, loaded);
             System.out.printf(Locale.ROOT, "share of a core                          %8.4f %%%n", alone / 1e5);
             System.out.printf(
                     Locale.ROOT,
@@ -73,7 +73,7 @@ public final class PassiveBench {
     }
 
     private static void await(DaemonProcess daemon, double count) {
-        Await.until(count + " looks", 600, () -> looks(daemon).count() >= count);
+        Await.until(count + " scans", 600, () -> looks(daemon).count() >= count);
     }
 
     private static Looks looks(DaemonProcess daemon) throws IOException, InterruptedException {

@@ -53,7 +53,7 @@ public final class TargetsBench {
             DaemonProcess probing = mesh.add("n1", List.of(), alone).start();
             DaemonProcess idle = mesh.add("n2", List.of(), apart).start();
             for (DaemonProcess daemon : mesh.running()) {
-                Await.until(daemon + " leads", 60, () -> daemon.api()
+                Await.until(daemon + " is the leader", 60, () -> daemon.api()
                         .raft(RaftRequest.getDefaultInstance())
                         .getSummary()
                         .getQuorum());
@@ -177,9 +177,9 @@ public final class TargetsBench {
                 .toArray());
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         System.out.printf("targets, each once a second  %d, %d rounds, load average %.1f%n", size, rounds.size(), load);
-        System.out.printf("processor time a probe       %.1f µs, fping %.1f µs%n", daemon, fping);
-        System.out.printf("median of the rounds' ratios %.2f (bar %.0f)%n", ratio, FPING_RATIO_MAX);
-        System.out.printf("answered, failed             %.0f, %.0f (bar 0)%n", answered, failed);
+        System.out.printf("CPU time per probe           %.1f µs, fping %.1f µs%n", daemon, fping);
+        System.out.printf("median of the rounds' ratios %.2f (target %.0f)%n", ratio, FPING_RATIO_MAX);
+        System.out.printf("answered, failed             %.0f, %.0f (target 0)%n", answered, failed);
         double[] against = rounds.stream()
                 .filter(each -> each.smokeping().isPresent())
                 .mapToDouble(
@@ -190,10 +190,10 @@ public final class TargetsBench {
         if (against.length > 0) {
             double median = median(against);
             smokeping = String.format(Locale.ROOT, "%.4f", median);
-            System.out.printf("against smokeping_prober     %.3f (bar %.1f)%n", median, SMOKEPING_RATIO_MAX);
+            System.out.printf("against smokeping_prober     %.3f (target %.1f)%n", median, SMOKEPING_RATIO_MAX);
             double micros = median(smokeping(rounds, SmokepingProber.Outcome::probeMicros));
             double lost = median(smokeping(rounds, SmokepingProber.Outcome::lostShare));
-            System.out.printf("smokeping_prober             %.1f µs, called unanswered %.2f %%%n", micros, lost * 100);
+            System.out.printf("smokeping_prober             %.1f µs, reported lost %.2f %%%n", micros, lost * 100);
             well &= median <= SMOKEPING_RATIO_MAX;
         } else {
             System.out.println("against smokeping_prober     not installed, not compared");

@@ -124,7 +124,7 @@ public final class FlightBench {
             pings.add(datagram(record, false));
         }
         if (machine.view().members().size() != members) {
-            throw new IllegalStateException("only " + machine.view().members().size() + " members were taken in");
+            throw new IllegalStateException("only " + machine.view().members().size() + " members were added");
         }
         RecordedSwim plain = new RecordedSwim(machine, random, fault -> {
             throw fault;
@@ -173,20 +173,20 @@ public final class FlightBench {
         double allocated = with.allocatedBytes() - without.allocatedBytes();
         double bytesPerInput = (double) log.inputBytes() / log.inputs();
         double imagePerMember = (double) fresh.imageBytes() / members;
-        System.out.printf("%d members; the best of %d rounds, processor time%n", members, ROUNDS);
+        System.out.printf("%d members; the best of %d rounds, CPU time%n", members, ROUNDS);
         System.out.printf(
                 "a datagram without a recorder     %8.0f ns %8.0f B allocated%n",
                 without.nanos(), without.allocatedBytes());
-        System.out.printf("what the recorder adds            %8.0f ns %8.0f B allocated%n", nanos, allocated);
+        System.out.printf("recorder overhead                 %8.0f ns %8.0f B allocated%n", nanos, allocated);
         System.out.printf(
                 "at %.0f inputs a second             %8.5f %% of a core%n",
                 INPUTS_PER_SECOND, INPUTS_PER_SECOND * nanos / 1e7);
-        System.out.printf("kept a datagram                   %8.1f B%n", bytesPerInput);
+        System.out.printf("stored per datagram               %8.1f B%n", bytesPerInput);
         System.out.printf(
-                "1 MiB reaches back                %8.0f to %.0f s%n",
+                "1 MiB covers                      %8.0f to %.0f s%n",
                 (1 << 19) / bytesPerInput / INPUTS_PER_SECOND, (1 << 20) / bytesPerInput / INPUTS_PER_SECOND);
         System.out.printf(
-                "an image                          %8.1f B a member, %.2f ms, once in half of the bytes%n",
+                "a snapshot                        %8.1f B per member, %.2f ms, once per half buffer%n",
                 imagePerMember, imageMillis);
         System.out.printf(
                 Locale.ROOT,

@@ -38,7 +38,7 @@ public final class FlightReplayBench {
         System.out.println(record.head().profile().name() + " " + record.head().software() + " on Java "
                 + record.head().java() + "; times are before the dump");
         replay.events().forEach(System.out::println);
-        System.out.println("in the end:");
+        System.out.println("final state:");
         for (Member member : replay.flight().machine().view().members()) {
             System.out.println("  " + member.name() + "  " + member.state());
         }

@@ -77,8 +77,7 @@ public final class SealBench {
         double ratio = aes[rounds / 2] / shipped[rounds / 2];
         System.out.printf(
                 Locale.ROOT,
-                "sealed and opened, median of %d rounds  shipped %.1f µs, AES-128-GCM %.1f µs, ratio %.2f (bar %.1f); "
-                        + "without a secret %.1f µs%n",
+                "encrypt and decrypt, median of %d rounds  shipped %.1f µs, AES-128-GCM %.1f µs, ratio %.2f (target %.1f); without a secret %.1f µs%n",
                 rounds,
                 shipped[rounds / 2],
                 aes[rounds / 2],
@@ -99,7 +98,7 @@ public final class SealBench {
         long start = System.nanoTime();
         for (int i = 0; i < EACH * SENDERS; i++) {
             if (!seal.roundTrip(i % SENDERS)) {
-                throw new IllegalStateException("what was sealed did not open");
+                throw new IllegalStateException("decryption failed");
             }
         }
         return (System.nanoTime() - start) / 1e3 / (EACH * SENDERS);

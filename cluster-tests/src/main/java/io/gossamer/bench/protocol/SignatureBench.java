@@ -38,7 +38,7 @@ public final class SignatureBench {
         double ratio = jdk[rounds / 2] / shipped[rounds / 2];
         System.out.printf(
                 Locale.ROOT,
-                "one check, median of %d rounds  shipped %.0f µs, JDK %.0f µs, ratio %.1f (bar %.0f)%n",
+                "one check, median of %d rounds  shipped %.0f µs, JDK %.0f µs, ratio %.1f (target %.0f)%n",
                 rounds,
                 shipped[rounds / 2],
                 jdk[rounds / 2],
@@ -57,7 +57,7 @@ public final class SignatureBench {
         long start = System.nanoTime();
         for (int i = 0; i < CHECKS; i++) {
             if (!check.getAsBoolean()) {
-                throw new IllegalStateException("a good signature was refused");
+                throw new IllegalStateException("a valid signature was rejected");
             }
         }
         return (System.nanoTime() - start) / 1e3 / CHECKS;

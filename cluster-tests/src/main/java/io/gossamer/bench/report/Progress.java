@@ -69,8 +69,8 @@ final class Progress implements SimPace {
                     seconds(runNanos));
         }
         if (seconds(runNanos) >= runSecondsMax || isOver()) {
-            throw new Overdue("given up at %.0f virtual seconds, after %.0f s"
-                    .formatted(simulation.seconds(), seconds(runNanos)));
+            throw new Overdue(
+                    "aborted at %.0f virtual seconds, after %.0f s".formatted(simulation.seconds(), seconds(runNanos)));
         }
     }
 

@@ -152,9 +152,9 @@ public final class SimReport {
         put("eventsPerSecond", eventsPerSecond);
         bar(
                 eventsPerSecond >= eventsPerSecondMin,
-                "the simulator handled %,d events a second".formatted(eventsPerSecond));
+                "the simulator handled %,d events per second".formatted(eventsPerSecond));
         put("wallSeconds", wall);
-        bar(notBegun == 0, notBegun + " runs were not begun: the time was over");
+        bar(notBegun == 0, notBegun + " runs were skipped: the time limit was reached");
         put("missed", misses.size());
         misses.forEach(miss -> System.out.println("MISSED: " + miss));
         StringBuilder line = new StringBuilder("{");

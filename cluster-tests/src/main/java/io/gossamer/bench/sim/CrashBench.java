@@ -88,13 +88,13 @@ public final class CrashBench {
             trial.verdicts().falseOnes().stream().limit(5).forEach(System.out::println);
         }
         if (all.isEmpty()) {
-            report.bar(false, "no crash was seen to its end");
+            report.bar(false, "no crash was detected by all nodes");
             return report.end(events);
         }
         List<Double> sorted = SimReport.sorted(all);
         report.put("crashes", all.size()).putSpread(all).put("falseDead", falseDead);
-        report.bar(never == 0, never + " crashes were not concluded by all within a minute");
-        report.bar(falseDead == 0, falseDead + " verdicts about healthy nodes");
+        report.bar(never == 0, never + " crashes were not detected by all nodes within a minute");
+        report.bar(falseDead == 0, falseDead + " false verdicts about healthy nodes");
         if (count == 2) {
             report.bar(SimReport.quantile(sorted, 1) <= ALONE_MAX, "'alone' took over " + ALONE_MAX + " s");
             return report.end(events);
@@ -110,9 +110,10 @@ public final class CrashBench {
         if (!again.isEmpty()) {
             double slowest = SimReport.quantile(SimReport.sorted(again), 1);
             SimReport.say(
-                    "%d crashed again within 3 s of their return: known after %.3f s at most", again.size(), slowest);
+                    "%d crashed again within 3 s of their return: detected after %.3f s at most",
+                    again.size(), slowest);
             report.put("againMax", slowest);
-            report.bar(slowest <= AGAIN_MAX, "of those that had just returned one took over " + AGAIN_MAX + " s");
+            report.bar(slowest <= AGAIN_MAX, "detecting a crash just after a restart took over " + AGAIN_MAX + " s");
         }
     }
 }

@@ -44,7 +44,7 @@ public final class FaultsBench {
                 tellSmallest(settings, plan);
             }
         }
-        report.bar(failed == 0, failed + " plans did not end in one view, or broke an invariant");
+        report.bar(failed == 0, failed + " plans did not converge, or violated an invariant");
         return report.put("failed", failed).end(events);
     }
 
@@ -52,7 +52,7 @@ public final class FaultsBench {
     public static boolean replay(Call call) throws IOException {
         String file = call.options().get("plan");
         if (file == null) {
-            throw new IllegalArgumentException("--plan FILE is missing; --seed S says with which seed");
+            throw new IllegalArgumentException("--plan FILE is required; --seed S sets the seed");
         }
         FaultPlan plan = FaultPlan.parse(Files.readString(Path.of(file)));
         SimReport report = new SimReport("replay", call.with("invariants", "0"));
@@ -73,7 +73,7 @@ public final class FaultsBench {
     private static void tellSmallest(SimSettings settings, FaultPlan plan) {
         FaultPlan smallest = Replay.smallest(settings, plan);
         SimReport.say(
-                "%d of %d faults are enough:",
+                "%d of %d faults reproduce the failure:",
                 smallest.faults().size(), plan.faults().size());
         Replay.run(settings, smallest).failure().ifPresent(System.out::println);
     }

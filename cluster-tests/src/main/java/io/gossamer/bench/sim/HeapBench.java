@@ -25,7 +25,7 @@ public final class HeapBench {
         SimReport report = new SimReport("S1").put("n", count).put("seeds", 1);
         int members = measure(report, count);
         double shipped = recorded(report, count, RECORDER_BYTES, "heapBytesPerMemberShippedRecorder");
-        report.bar(shipped <= BYTES_MAX, "%.0f B a member with the flight recorder that ships".formatted(shipped));
+        report.bar(shipped <= BYTES_MAX, "%.0f B per member with the default flight recorder".formatted(shipped));
         recorded(report, count, 2 * RECORDER_BYTES, "heapBytesPerMemberLargeRecorder");
         churn(report);
         report.bar(members == count + 1, "members are missing");
@@ -51,11 +51,11 @@ public final class HeapBench {
         double rest = used();
         double each = (running - rest) / count;
         double shownEach = (shown - rest) / count;
-        SimReport.say("%-46s %10s", "heap", "B a member");
-        SimReport.say("%-46s %10.0f", "the machine", each);
-        SimReport.say("%-46s %10.0f", "the machine, its view and its list of rows", shownEach);
+        SimReport.say("%-46s %10s", "heap", "B/member");
+        SimReport.say("%-46s %10.0f", "state machine", each);
+        SimReport.say("%-46s %10.0f", "state machine, view and row list", shownEach);
         report.put("heapBytesPerMember", shownEach).put("heapBytesPerMemberMachine", each);
-        report.bar(shownEach <= BYTES_MAX, "%.0f B a member".formatted(shownEach));
+        report.bar(shownEach <= BYTES_MAX, "%.0f B per member".formatted(shownEach));
         return members;
     }
 
@@ -67,7 +67,8 @@ public final class HeapBench {
         boolean isOn = !trial.isOutgrown();
         trial = null;
         double each = (running - used()) / count;
-        SimReport.say("%-46s %10.0f", "the machine with a flight recorder of " + (recorderBytes >> 20) + " MiB", each);
+        SimReport.say(
+                "%-46s %10.0f", "state machine with a flight recorder of " + (recorderBytes >> 20) + " MiB", each);
         report.put(name, each).put(name + "On", isOn ? 1 : 0);
         return each;
     }
@@ -93,13 +94,13 @@ public final class HeapBench {
             churned.pass(2 * 3_600 * Simulation.SECOND);
         }
         long rest = used() - before;
-        SimReport.say("%-46s %10d", "left of " + CHURNED + " that came and went, in all", rest);
+        SimReport.say("%-46s %10d", "total retained for " + CHURNED + " departed members", rest);
         SimReport.say(
                 "%-46s %10d",
                 "of them still in the table", churned.swim().load().members() - 101);
         report.put("churnedRestBytes", rest)
                 .put("churnedMembers", churned.swim().load().members());
-        report.bar(rest <= REST_MAX, rest + " B are left of those that came and went");
+        report.bar(rest <= REST_MAX, rest + " B are retained for departed members");
     }
 
     /** The smallest of a few looks: some of what is let go is found out only by a second collection. */

@@ -48,7 +48,7 @@ public final class JoinBench {
             falseDead += trial.verdicts().falseDead();
         }
         report.put("max", worst).put("falseDead", falseDead);
-        report.bar(falseDead == 0, falseDead + " verdicts about healthy nodes");
+        report.bar(falseDead == 0, falseDead + " false verdicts about healthy nodes");
         report.bar(worst <= SECONDS_MAX, "it took %.1f s".formatted(worst));
         return report.end(events);
     }

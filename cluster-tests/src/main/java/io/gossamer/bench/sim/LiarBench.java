@@ -35,7 +35,7 @@ public final class LiarBench {
                 .put("streams", streams);
         SimReport.say(
                 "%6s %10s %10s %10s %10s %14s %16s",
-                "seed", "false", "forgotten", "moved", "suspicions", "B/s an other", "times B1");
+                "seed", "false", "forgotten", "moved", "suspicions", "B/s per peer", "x budget");
         long events = 0;
         int falseDead = 0;
         int moved = 0;
@@ -80,8 +80,8 @@ public final class LiarBench {
                 .put("forgotten", forgotten)
                 .put("addressesMoved", moved)
                 .put("bytesPerSecond", worst);
-        report.bar(falseDead == 0, falseDead + " verdicts about healthy nodes");
-        report.bar(forgotten == 0, forgotten + " times a healthy node was let go of");
+        report.bar(falseDead == 0, falseDead + " false verdicts about healthy nodes");
+        report.bar(forgotten == 0, forgotten + " times a healthy node was removed");
         report.bar(moved == 0, moved + " addresses moved");
         report.bar(worst <= COST_MAX * B1_MAX, "%.0f B/s at others, over twice %.0f".formatted(worst, B1_MAX));
         return report.end(events);

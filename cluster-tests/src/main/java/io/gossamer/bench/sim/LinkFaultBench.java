@@ -57,7 +57,7 @@ public final class LinkFaultBench {
         faults.put("sitesApart", new Fault(1, FLAGGED_OF_MANY_MAX, trial -> trial.sitesApart(length)));
         LinkFaultBench bench = new LinkFaultBench(
                 new SimReport("F3", call).put("n", count).put("seeds", seeds).put("seed0", seed0));
-        SimReport.say("%-18s %6s %8s %12s %12s", "scenario", "seed", "false", "s to see it", "B/s a node");
+        SimReport.say("%-18s %6s %8s %12s %12s", "scenario", "seed", "false", "detection s", "B/s/node");
         String only = call.options().getOrDefault("only", "");
         for (int seed = seed0; seed < seed0 + seeds; seed++) {
             SimSettings settings = bench.report.settings(seed);
@@ -157,8 +157,8 @@ public final class LinkFaultBench {
         Map<Traffic.Use, Long> before = SimReport.uses(simulation);
         fault.scenario().accept(trial);
         double seconds = trial.shownSeconds().orElse(Double.POSITIVE_INFINITY);
-        SimReport.say("%26s seen by its own node after: %s", "", trial.flaggedSeconds());
-        SimReport.say("%26s share of these links shown after so many seconds: %s", "", trial.sharesShown());
+        SimReport.say("%26s detected locally after: %s", "", trial.flaggedSeconds());
+        SimReport.say("%26s share of these links detected, by elapsed seconds: %s", "", trial.sharesShown());
         return new Seen(simulation, trial.verdicts(), seconds, Sent.since(simulation, before, start));
     }
 }

@@ -37,8 +37,7 @@ public final class LossBench {
                 .put("seeds", seeds)
                 .put("seed0", seed0)
                 .put("virtualMinutes", minutes);
-        SimReport.say(
-                "%6s %6s %8s %8s %15s %12s", "loss %", "seed", "minutes", "false", "suspicions/min", "B/s a node");
+        SimReport.say("%6s %6s %8s %8s %15s %12s", "loss %", "seed", "minutes", "false", "suspicions/min", "B/s/node");
         Sum all = new Sum();
         double dearest = 0;
         for (Map.Entry<Integer, Double> level : BYTES_MAX.entrySet()) {
@@ -58,7 +57,7 @@ public final class LossBench {
                     .put("bytesPerSecond" + percent, bytes)
                     .put("virtualHours" + percent, here.nodeSeconds / count / 3600);
             report.bar(here.falseDead == 0, here.falseDead + " verdicts about healthy nodes at " + percent + " % loss");
-            report.bar(bytes <= level.getValue(), "%.0f B/s a node at %d %% loss".formatted(bytes, percent));
+            report.bar(bytes <= level.getValue(), "%.0f B/s per node at %d %% loss".formatted(bytes, percent));
             all.add(here);
             dearest = Math.max(dearest, bytes);
         }

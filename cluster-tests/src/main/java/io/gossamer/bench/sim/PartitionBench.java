@@ -65,7 +65,7 @@ public final class PartitionBench {
         }
         report.put("max", worst).put("extraBytesPerNode", worstBytes);
         report.bar(worst <= SECONDS_MAX, "healing took %.1f s".formatted(worst));
-        report.bar(worstBytes <= BYTES_MAX, "healing cost %.0f B a node".formatted(worstBytes));
+        report.bar(worstBytes <= BYTES_MAX, "healing cost %.0f B per node".formatted(worstBytes));
         return report.end(events);
     }
 }

@@ -74,7 +74,7 @@ public final class RelapseBench {
             }
         }
         if (all.isEmpty()) {
-            report.bar(false, "no crash was seen to its end");
+            report.bar(false, "no crash was detected by all nodes");
             return report.end(events);
         }
         List<Double> sorted = SimReport.sorted(all);
@@ -83,11 +83,11 @@ public final class RelapseBench {
                 .putSpread(all)
                 .put("falseDead", falseDead)
                 .put("filterToldP50", toldP50);
-        report.bar(never == 0, never + " crashes were not concluded by all within a minute");
-        report.bar(falseDead == 0, falseDead + " verdicts about healthy nodes");
+        report.bar(never == 0, never + " crashes were not detected by all nodes within a minute");
+        report.bar(falseDead == 0, falseDead + " false verdicts about healthy nodes");
         report.bar(SimReport.quantile(sorted, 0.5) <= P50_MAX, "p50 is over " + P50_MAX + " s");
         report.bar(SimReport.quantile(sorted, 1) <= MAX_MAX, "the slowest is over " + MAX_MAX + " s");
-        report.bar(toldP50 <= TOLD_P50_MAX, "p50 until a filtered host is told of is over " + TOLD_P50_MAX + " s");
+        report.bar(toldP50 <= TOLD_P50_MAX, "p50 until a filtered host is reported is over " + TOLD_P50_MAX + " s");
         return report.end(events);
     }
 }

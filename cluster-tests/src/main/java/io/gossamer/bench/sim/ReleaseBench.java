@@ -72,7 +72,7 @@ public final class ReleaseBench {
     }
 
     private void seen(int seed, ReleaseTrial trial, int seconds) {
-        SimReport.say("seed %d: B/s a node (messages/s a node), by what they are for", seed);
+        SimReport.say("seed %d: B/s per node (messages/s per node), by purpose", seed);
         SimReport.say("%-14s %8s %9s  %s", "seconds", "B/s", "packets/s", "by use");
         List<ReleaseTrial.Second> quiet = trial.between(-seconds - 60, -seconds);
         line("quiet", quiet);
@@ -88,7 +88,7 @@ public final class ReleaseBench {
         double agreed = trial.agreedSeconds().orElse(Double.POSITIVE_INFINITY);
         double after = mean(trial.between(QUIET_AFTER_SECONDS, AFTER_SECONDS)) / usual;
         SimReport.say(
-                "busiest second %.1f times a quiet one; all views equal after %.0f s; %d false verdicts, %d suspicions of the well",
+                "busiest second %.1f times a quiet one; all views equal after %.0f s; %d false verdicts, %d suspicions of healthy nodes",
                 peak / usual,
                 agreed,
                 trial.verdicts().falseDead(),
@@ -127,7 +127,7 @@ public final class ReleaseBench {
                 .put("afterRatio", worstAfter)
                 .put("agreedSeconds", slowest)
                 .put("falseDead", falseDead);
-        report.bar(falseDead == 0, falseDead + " verdicts about members that were never held");
+        report.bar(falseDead == 0, falseDead + " verdicts about members that were never paused");
         report.bar(slowest <= AGREED_MAX, "all views equal after %.1f s".formatted(slowest));
         report.bar(worstAfter <= QUIET_RATIO_MAX, "a minute later still %.2f times a quiet mesh".formatted(worstAfter));
         return report.end(events);

@@ -28,7 +28,7 @@ public final class RollingBench {
         int millis = call.number("millis", 100);
         SimReport report =
                 new SimReport("C4", call).put("n", count).put("seeds", seeds).put("seed0", seed0);
-        SimReport.say("%6s %10s %10s %16s", "seed", "how", "restarted", "longest gone s");
+        SimReport.say("%6s %10s %10s %16s", "seed", "how", "restarted", "longest down s");
         String how = call.options().getOrDefault("how", "");
         double worst = 0;
         long events = 0;
@@ -58,7 +58,7 @@ public final class RollingBench {
             }
         }
         report.put("max", worst);
-        report.bar(worst <= SECONDS_MAX, "one was taken for gone for %.1f s after its start".formatted(worst));
+        report.bar(worst <= SECONDS_MAX, "a node was considered down for %.1f s after its start".formatted(worst));
         return report.end(events);
     }
 }

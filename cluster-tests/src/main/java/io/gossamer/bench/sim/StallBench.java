@@ -60,7 +60,7 @@ public final class StallBench {
         }
         SimReport.say(
                 "over %d cells, %d seeds%n%-42s %6s %8s %8s %12s %8s %8s %8s",
-                cells.size(), seeds, "without", "runs", "false", "at well", "suspicions", "p50 s", "p99 s", "crash s");
+                cells.size(), seeds, "without", "runs", "false", "healthy", "suspicions", "p50 s", "p99 s", "crash s");
         long events = bench.sum(cells, Set.of()).events;
         for (Set<Guard> absent : absences()) {
             events += bench.sum(cells, absent).events;
@@ -112,7 +112,7 @@ public final class StallBench {
         Sum all = new Sum();
         SimReport.say(
                 "%-8s %4s %8s %8s %6s %8s %8s %12s %8s",
-                "how", "C", "D ms", "I ms", "seed", "false", "at well", "suspicions", "crash s");
+                "how", "C", "D ms", "I ms", "seed", "false", "healthy", "suspicions", "crash s");
         for (StallCell cell : cells) {
             for (int seed : seeds) {
                 trial(cell, seed, absent).ifPresent(trial -> {
@@ -124,7 +124,7 @@ public final class StallBench {
         double p50 = all.crash(0.5);
         double p99 = all.crash(0.99);
         double slowest = all.crash(1);
-        SimReport.say("a crash meanwhile: p50 %.2f s, p99 %.2f s, longest %.2f s", p50, p99, slowest);
+        SimReport.say("concurrent crash detection: p50 %.2f s, p99 %.2f s, longest %.2f s", p50, p99, slowest);
         report.put("cells", all.cells)
                 .put("falseDead", all.falseDead)
                 .put("crashMax", slowest)
@@ -133,10 +133,10 @@ public final class StallBench {
                 .put("max", slowest);
         if (absent.isEmpty()) {
             report.bar(all.falseDead == 0, all.falseDead + " verdicts about members that were never blocked");
-            report.bar(p50 <= P50_MAX, "p50 of the crashes meanwhile is over " + P50_MAX + " s");
-            report.bar(p99 <= P99_MAX, "p99 of the crashes meanwhile is over " + P99_MAX + " s");
-            report.bar(slowest <= CRASH_MAX, "a crash meanwhile took %.2f s".formatted(slowest));
-            report.bar(all.never == 0, all.never + " crashes meanwhile were not known by all at the end");
+            report.bar(p50 <= P50_MAX, "p50 of concurrent crash detection is over " + P50_MAX + " s");
+            report.bar(p99 <= P99_MAX, "p99 of concurrent crash detection is over " + P99_MAX + " s");
+            report.bar(slowest <= CRASH_MAX, "detecting a concurrent crash took %.2f s".formatted(slowest));
+            report.bar(all.never == 0, all.never + " concurrent crashes were not detected by all nodes");
         }
         return report.end(all.events);
     }

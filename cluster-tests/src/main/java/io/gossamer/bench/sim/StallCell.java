@@ -38,7 +38,7 @@ record StallCell(StallTrial.How how, int blocked, int blockedMillis, int running
                         case "full" -> add(cells, how, blocked, BLOCKED_MILLIS, RUNNING_MILLIS);
                         case "coarse" -> add(cells, how, blocked, COARSE_BLOCKED_MILLIS, COARSE_RUNNING_MILLIS);
                         case "hard" -> add(cells, how, blocked, HARD_BLOCKED_MILLIS, HARD_RUNNING_MILLIS);
-                        default -> throw new IllegalArgumentException("--grid is full, coarse or hard");
+                        default -> throw new IllegalArgumentException("--grid must be full, coarse or hard");
                     }
                 }
             }

@@ -50,7 +50,7 @@ public final class SteadyBench {
         report.runUntilOverdue("steady", () -> simulation.run(seconds * Simulation.SECOND));
         double nodeSeconds = count * (simulation.seconds() - startSeconds);
         double rate = (SimReport.bytes(simulation) - bytes) / nodeSeconds;
-        SimReport.say("%-14s %10s", "for", "B/s a node");
+        SimReport.say("%-14s %10s", "for", "B/s/node");
         for (Map.Entry<Traffic.Use, Long> use : SimReport.uses(simulation).entrySet()) {
             double each = (use.getValue() - before.get(use.getKey())) / nodeSeconds;
             SimReport.say("%-14s %10.0f", use.getKey(), each);
@@ -59,7 +59,7 @@ public final class SteadyBench {
         SimReport.say("%-14s %10.0f", "all", rate);
         report.put("bytesPerSecond", rate).put("packetsPerSecond", (packets(simulation) - packets) / nodeSeconds);
         double bar = BYTES_MAX.floorEntry(Math.max(100, count)).getValue();
-        report.bar(rate <= bar, "%.0f B/s a node, over %.0f".formatted(rate, bar));
+        report.bar(rate <= bar, "%.0f B/s per node, over %.0f".formatted(rate, bar));
         return report.end(simulation.events());
     }
 

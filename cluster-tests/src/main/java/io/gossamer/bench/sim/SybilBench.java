@@ -29,7 +29,7 @@ public final class SybilBench {
                 .put("seeds", seeds)
                 .put("seed0", seed0)
                 .put("madeUpPerSecond", rate);
-        SimReport.say("%6s %8s %8s %12s %12s %10s", "seed", "made up", "false", "p50 s", "longest s", "B/s each");
+        SimReport.say("%6s %8s %8s %12s %12s %10s", "seed", "fake", "false", "p50 s", "longest s", "B/s each");
         long events = 0;
         int falseDead = 0;
         int missed = 0;
@@ -68,15 +68,16 @@ public final class SybilBench {
             trial.crashes().verdicts().falseOnes().stream().limit(3).forEach(System.out::println);
         }
         if (all.isEmpty()) {
-            report.bar(false, "no crash was seen to its end");
+            report.bar(false, "no crash was detected by all nodes");
             return report.end(events);
         }
         double longest = SimReport.quantile(SimReport.sorted(all), 1);
         report.put("p50", SimReport.quantile(SimReport.sorted(all), 0.5)).put("max", longest);
         report.put("falseDead", falseDead).put("neverKnown", missed).put("bytesPerSecond", bytesPerSecond);
-        report.bar(falseDead == 0, falseDead + " verdicts about healthy nodes");
-        report.bar(missed == 0, missed + " crashes that somebody never heard of");
-        report.bar(longest <= ALL_KNOW_SECONDS_MAX, "a crash was known to all after %.2f s".formatted(longest));
+        report.bar(falseDead == 0, falseDead + " false verdicts about healthy nodes");
+        report.bar(missed == 0, missed + " crashes that some node never detected");
+        report.bar(
+                longest <= ALL_KNOW_SECONDS_MAX, "a crash was detected by all nodes after %.2f s".formatted(longest));
         return report.end(events);
     }
 }

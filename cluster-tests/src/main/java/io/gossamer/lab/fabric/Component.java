@@ -78,7 +78,7 @@ public record Component(String name, List<Integer> stages) {
 
         private List<Integer> between(String from, String to) {
             if (from.isEmpty() && to.isEmpty()) {
-                throw new IllegalArgumentException("'->' says neither from where nor to where");
+                throw new IllegalArgumentException("'->' needs a source or a destination");
             }
             if (from.isEmpty()) {
                 return layout.set(to).stream().map(at::receiving).toList();
@@ -129,7 +129,8 @@ public record Component(String name, List<Integer> stages) {
         private List<Integer> uplinks(int zone, String[] words) {
             boolean up = words[1].equals("up");
             if (!up && !words[1].equals("down") || words.length > 3) {
-                throw new IllegalArgumentException("a zone has .up and .down, each with .plane1 …, and nothing else");
+                throw new IllegalArgumentException(
+                        "a zone accepts only .up or .down, optionally followed by .plane1 …");
             }
             List<Integer> stages = new ArrayList<>();
             for (int plane = 0; plane < layout.planes(); plane++) {
@@ -143,7 +144,8 @@ public record Component(String name, List<Integer> stages) {
         private int plane(String name) {
             int plane = name.matches("plane\\d{1,4}") ? Integer.parseInt(name.substring(5)) - 1 : -1;
             if (plane < 0 || plane >= layout.planes()) {
-                throw new IllegalArgumentException("no '" + name + "': there are plane1 to plane" + layout.planes());
+                throw new IllegalArgumentException(
+                        "unknown plane '" + name + "': use plane1 to plane" + layout.planes());
             }
             return plane;
         }

@@ -91,7 +91,7 @@ public final class Fabric {
     public void rebind(int host) {
         Nat translator = translators.get(host);
         if (translator == null) {
-            throw new IllegalArgumentException("there is no NAT before " + layout.name(host));
+            throw new IllegalArgumentException("there is no NAT in front of " + layout.name(host));
         }
         translator.forget();
     }

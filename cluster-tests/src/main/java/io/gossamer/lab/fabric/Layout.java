@@ -135,7 +135,7 @@ public final class Layout {
     public int host(String name) {
         int host = names.indexOf(name);
         if (host < 0) {
-            throw new IllegalArgumentException("no host '" + name + "': there are n1 to n" + names.size());
+            throw new IllegalArgumentException("unknown host '" + name + "': use n1 to n" + names.size());
         }
         return host;
     }
@@ -147,7 +147,7 @@ public final class Layout {
         }
         int zone = Integer.parseInt(name.substring(4)) - 1;
         if (zone < 0 || zone >= zones) {
-            throw new IllegalArgumentException("no zone '" + name + "': there are zone1 to zone" + zones);
+            throw new IllegalArgumentException("unknown zone '" + name + "': use zone1 to zone" + zones);
         }
         return zone;
     }

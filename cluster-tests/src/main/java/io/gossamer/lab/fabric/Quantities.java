@@ -15,7 +15,7 @@ public final class Quantities {
         Matcher number = read(word);
         double share = Double.parseDouble(number.group(1)) / (number.group(2).equals("%") ? 100 : 1);
         if (!number.group(2).isEmpty() && !number.group(2).equals("%") || share > 1) {
-            throw new IllegalArgumentException("'" + word + "' is no share: write 20% or 0.2");
+            throw new IllegalArgumentException("'" + word + "' is not a ratio: write 20% or 0.2");
         }
         return share;
     }
@@ -31,7 +31,7 @@ public final class Quantities {
                     case "h" -> 3_600e9;
                     default ->
                         throw new IllegalArgumentException(
-                                "'" + word + "' is no time: write 500us, 20ms, 10s, 2m or 1h");
+                                "'" + word + "' is not a duration: write 500us, 20ms, 10s, 2m or 1h");
                 };
         return Math.round(Double.parseDouble(number.group(1)) * unit);
     }
@@ -44,11 +44,12 @@ public final class Quantities {
                     case "mbit" -> 1e6;
                     case "gbit" -> 1e9;
                     default ->
-                        throw new IllegalArgumentException("'" + word + "' is no rate: write 500kbit, 10mbit, 1gbit");
+                        throw new IllegalArgumentException(
+                                "'" + word + "' is not a rate: write 500kbit, 10mbit, 1gbit");
                 };
         long rate = Math.round(Double.parseDouble(number.group(1)) * unit);
         if (rate < 1_000) {
-            throw new IllegalArgumentException("'" + word + "' is too slow: 1kbit at least");
+            throw new IllegalArgumentException("'" + word + "' is too slow: the minimum is 1kbit");
         }
         return rate;
     }
@@ -63,7 +64,7 @@ public final class Quantities {
                     case "m" -> 1 << 20;
                     case "g" -> 1 << 30;
                     default ->
-                        throw new IllegalArgumentException("'" + word + "' is no size: write 1200, 64k, 100m, 1g");
+                        throw new IllegalArgumentException("'" + word + "' is not a size: write 1200, 64k, 100m, 1g");
                 };
         return Math.round(Double.parseDouble(number.group(1)) * unit);
     }
@@ -71,7 +72,7 @@ public final class Quantities {
     private static Matcher read(String word) {
         Matcher number = NUMBER.matcher(word);
         if (!number.matches()) {
-            throw new IllegalArgumentException("'" + word + "' is no amount");
+            throw new IllegalArgumentException("'" + word + "' is not a valid amount");
         }
         return number;
     }

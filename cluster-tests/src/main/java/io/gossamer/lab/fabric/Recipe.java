@@ -48,10 +48,10 @@ public final class Recipe {
                     case "mtu" -> mtu(rest);
                     case "dscp-clear" -> new Recipe(ignored -> Impairments.clearingDscp());
                     case "flap" -> flap(rest);
-                    default -> throw new IllegalArgumentException("no fault '" + verb + "': there are " + VERBS);
+                    default -> throw new IllegalArgumentException("unknown fault '" + verb + "': use one of " + VERBS);
                 };
         if (!rest.isEmpty()) {
-            throw new IllegalArgumentException(verb + " does not understand '" + String.join(" ", rest) + "'");
+            throw new IllegalArgumentException(verb + " does not accept '" + String.join(" ", rest) + "'");
         }
         return recipe;
     }
@@ -66,12 +66,12 @@ public final class Recipe {
     }
 
     private static Recipe loss(List<String> rest) {
-        double share = Quantities.share(next(rest, "a share"));
+        double share = Quantities.share(next(rest, "a ratio"));
         if (option(rest, "burst")) {
-            String word = next(rest, "packets a burst");
+            String word = next(rest, "a burst length");
             double length = word.matches("[0-9]{1,6}(\\.[0-9]{1,3})?") ? Double.parseDouble(word) : 0;
             if (length < 1) {
-                throw new IllegalArgumentException("'" + word + "' is no length of a burst: 1 packet at least");
+                throw new IllegalArgumentException("'" + word + "' is not a burst length: the minimum is 1 packet");
             }
             return matched(rest, ignored -> Impairments.bursts(share, length));
         }
@@ -79,7 +79,7 @@ public final class Recipe {
     }
 
     private static Recipe delay(List<String> rest) {
-        long nanos = Quantities.nanos(next(rest, "a time"));
+        long nanos = Quantities.nanos(next(rest, "a duration"));
         Variation variation = Variation.NONE;
         long spread = 0;
         if (!rest.isEmpty() && rest.get(0).matches("uniform|normal|pareto")) {
@@ -92,13 +92,13 @@ public final class Recipe {
     }
 
     private static Recipe duplicate(List<String> rest) {
-        double share = Quantities.share(next(rest, "a share"));
+        double share = Quantities.share(next(rest, "a ratio"));
         return new Recipe(ignored -> Impairments.duplication(share));
     }
 
     private static Recipe reorder(List<String> rest) {
-        double share = Quantities.share(next(rest, "a share"));
-        long by = option(rest, "by") ? Quantities.nanos(next(rest, "a time")) : 10_000_000;
+        double share = Quantities.share(next(rest, "a ratio"));
+        long by = option(rest, "by") ? Quantities.nanos(next(rest, "a duration")) : 10_000_000;
         return new Recipe(ignored -> Impairments.reordering(share, by));
     }
 
@@ -115,10 +115,10 @@ public final class Recipe {
     }
 
     private static Recipe flap(List<String> rest) {
-        long on = Quantities.nanos(next(rest, "how long it is cut"));
-        long off = Quantities.nanos(next(rest, "how long it is whole"));
+        long on = Quantities.nanos(next(rest, "the down time"));
+        long off = Quantities.nanos(next(rest, "the up time"));
         if (on + off <= 0) {
-            throw new IllegalArgumentException("a flap takes some time");
+            throw new IllegalArgumentException("flap durations must be positive");
         }
         return new Recipe(now -> Impairments.flapping(Impairments.cut(), now, on, off));
     }

@@ -179,20 +179,21 @@ public final class LabHost implements AutoCloseable {
     }
 
     private OwnDisk ownDisk() {
-        return disk.orElseThrow(() -> new IllegalStateException(name + " has no disk of its own: say so at the start"));
+        return disk.orElseThrow(() ->
+                new IllegalStateException(name + " has no disk of its own: start the lab with `disks` (--disks)"));
     }
 
     /** The wall clock of the daemon, and how fast it runs. */
     public void clock(Duration ahead, int partsPerMillion) throws IOException {
-        clock.orElseThrow(() -> new IllegalStateException(
-                        name + " has no clock of its own: say so at the start; it needs a C compiler"))
+        clock.orElseThrow(() -> new IllegalStateException(name
+                        + " has no clock of its own: start the lab with `clocks` (--clocks); it needs a C compiler"))
                 .set(ahead, partsPerMillion);
     }
 
     /** Writes noise into the middle of every file of {@code history} or {@code raft}. Only while the daemon is down. */
     public void corrupt(String directory, long seed) throws IOException {
         if (daemon.isRunning()) {
-            throw new IllegalStateException(name + " runs");
+            throw new IllegalStateException(name + " is running");
         }
         Path root = disk.map(OwnDisk::directory).orElse(daemon.dataDir()).resolve(directory);
         if (!Files.isDirectory(root)) {

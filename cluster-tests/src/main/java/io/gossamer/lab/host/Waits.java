@@ -43,7 +43,7 @@ public final class Waits {
 
     @Override
     public String toString() {
-        return "daemons waited for a processor %.0f %% of the time%s"
+        return "daemons waited for a CPU %.0f %% of the time%s"
                 .formatted(worst * 100, where.isEmpty() ? "" : " (" + where + ")");
     }
 }

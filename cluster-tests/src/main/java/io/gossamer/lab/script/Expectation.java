@@ -41,8 +41,9 @@ public record Expectation(String what, String kind, long withinNanos, long resol
     static Expectation parse(String words) {
         List<String> rest = new ArrayList<>(List.of(words.strip().split("\\s+")));
         if (rest.size() < 2 || !KINDS.contains(rest.get(1))) {
-            throw new IllegalArgumentException(
-                    "'" + words + "' says no expectation: WHAT KIND [within 15s] [resolved 60s], KIND of " + KINDS);
+            throw new IllegalArgumentException("'" + words
+                    + "' is not an expectation: use WHAT KIND [within 15s] [resolved 60s], where KIND is one of "
+                    + KINDS);
         }
         String what = rest.remove(0).replaceAll("[{}]", "");
         String kind = rest.remove(0);
@@ -58,7 +59,7 @@ public record Expectation(String what, String kind, long withinNanos, long resol
             }
         }
         if (!rest.isEmpty()) {
-            throw new IllegalArgumentException("'" + rest.get(0) + "' is too much in '" + words + "'");
+            throw new IllegalArgumentException("unexpected '" + rest.get(0) + "' in '" + words + "'");
         }
         return new Expectation(what, kind, within, resolved);
     }

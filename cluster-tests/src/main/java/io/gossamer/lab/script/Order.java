@@ -74,10 +74,11 @@ public record Order(String verb, String target, List<String> amounts) {
             return new Order(verb, String.join("", words), List.of());
         }
         if (!isOne(verb)) {
-            throw new IllegalArgumentException("no order '" + verb + "': there are " + NETWORK + PROCESS + OTHER);
+            throw new IllegalArgumentException(
+                    "unknown command '" + verb + "': use one of " + NETWORK + PROCESS + OTHER);
         }
         if (words.isEmpty()) {
-            throw new IllegalArgumentException(verb + " needs to know what: a host, a zone, n1->n2 …");
+            throw new IllegalArgumentException(verb + " requires a target: a host, a zone, n1->n2 …");
         }
         String target = words.remove(0);
         return checked(new Order(verb, target, words), layout);
@@ -108,7 +109,8 @@ public record Order(String verb, String target, List<String> amounts) {
                     default -> 0;
                 };
         if (amounts.size() != wanted) {
-            throw new IllegalArgumentException(verb + " takes " + wanted + " amounts after its target, not " + amounts);
+            throw new IllegalArgumentException(
+                    verb + " takes " + wanted + " arguments after its target, not " + amounts);
         }
         switch (verb) {
             case "stutter", "freeze" -> amounts.forEach(Quantities::nanos);
@@ -122,7 +124,7 @@ public record Order(String verb, String target, List<String> amounts) {
             }
             case "corrupt" -> {
                 if (!List.of("history", "raft").contains(corrupted())) {
-                    throw new IllegalArgumentException("corrupt knows history and raft, not " + corrupted());
+                    throw new IllegalArgumentException("corrupt takes history or raft, not " + corrupted());
                 }
             }
             default -> {

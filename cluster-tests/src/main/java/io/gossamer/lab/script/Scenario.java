@@ -191,7 +191,7 @@ public record Scenario(
 
         private void size(String name, String word) {
             if (!word.matches("\\d{1,6}")) {
-                throw new IllegalArgumentException(name + " is a number, not '" + word + "'");
+                throw new IllegalArgumentException(name + " must be a number, not '" + word + "'");
             }
             sizes.put(name, Integer.parseInt(word));
         }
@@ -259,14 +259,14 @@ public record Scenario(
             int bytes = sizes.getOrDefault("frames", FRAME_BYTES);
             if (bytes < FRAME_BYTES || bytes > FRAME_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "frames are of %d to %d bytes".formatted(FRAME_BYTES, FRAME_BYTES_MAX));
+                        "frames must be %d to %d bytes".formatted(FRAME_BYTES, FRAME_BYTES_MAX));
             }
             return bytes;
         }
 
         Scenario scenario(String name) {
             if (course.isEmpty()) {
-                throw new IllegalArgumentException(name + ": nothing happens in it");
+                throw new IllegalArgumentException(name + ": the scenario has no steps");
             }
             return new Scenario(name, title, shape(), extent, expected, allowed, calm, ageNanos, course);
         }

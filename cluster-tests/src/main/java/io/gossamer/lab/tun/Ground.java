@@ -161,7 +161,7 @@ public final class Ground implements AutoCloseable {
             }
             Namespaces.remove(ours);
         } catch (IOException | RuntimeException busy) {
-            System.err.println("lab: not all could be removed, the next lab will: " + busy.getMessage());
+            System.err.println("lab: cleanup is incomplete; the next lab will finish it: " + busy.getMessage());
         }
     }
 

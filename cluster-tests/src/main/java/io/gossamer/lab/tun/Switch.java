@@ -138,7 +138,7 @@ public final class Switch implements AutoCloseable {
     /** Throws IllegalStateException when the thread has ended by itself. */
     public void checkRuns() {
         if (broken != null) {
-            throw new IllegalStateException("the lab's switch broke: " + broken, broken);
+            throw new IllegalStateException("the lab's switch failed: " + broken, broken);
         }
     }
 
@@ -180,7 +180,7 @@ public final class Switch implements AutoCloseable {
         try (Memory parameters = new Memory(8)) {
             parameters.setLong(0, 1L << processor);
             if (Libc.sched_setaffinity(0, 8, parameters) < 0) {
-                throw new IllegalStateException("no processor " + processor + ": errno " + Native.getLastError());
+                throw new IllegalStateException("cannot use CPU " + processor + ": errno " + Native.getLastError());
             }
             parameters.setLong(0, 0);
             Libc.sched_setscheduler(0, Libc.SCHED_OTHER, parameters);

@@ -36,7 +36,7 @@ final class TunDevice implements AutoCloseable {
             request.clear();
             request.write(NAME_AT, name.getBytes(StandardCharsets.US_ASCII), 0, Math.min(15, name.length()));
             request.setShort(FLAGS_AT, (short) (IFF_TUN | IFF_NO_PI));
-            Libc.check(Libc.ioctl(descriptor, TUNSETIFF, request), "making the TUN device " + name);
+            Libc.check(Libc.ioctl(descriptor, TUNSETIFF, request), "creating the TUN device " + name);
         } catch (IOException refused) {
             Libc.close(descriptor);
             throw refused;

@@ -29,7 +29,7 @@ public record Result(Scenario scenario, Verdict verdict, List<String> notes, Bus
 
         @Override
         public String toString() {
-            return "the switch late by %.2f ms at the 99th percentile, daemons waited for a processor %.0f %% of the time"
+            return "switch lag p99 %.2f ms, daemons waited for a CPU %.0f %% of the time"
                     .formatted(lateP99Nanos / 1e6, starvedShare * 100);
         }
     }

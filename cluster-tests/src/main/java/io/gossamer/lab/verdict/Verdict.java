@@ -45,23 +45,23 @@ public record Verdict(List<Finding> findings, List<String> extra, List<String> d
         public List<String> problems() {
             List<String> problems = new ArrayList<>();
             if (told.isEmpty()) {
-                problems.add("nobody said that " + expected);
+                problems.add("not reported: " + expected);
                 return problems;
             }
             if (!rightDirection) {
-                problems.add(told.get() + " does not say which direction of " + expected);
+                problems.add(told.get() + " does not identify the direction of " + expected);
             }
             if (afterNanos.orElse(0) > expected.withinNanos()) {
-                problems.add("%s came after %.1f s, wanted within %.0f"
+                problems.add("%s was reported after %.1f s, expected within %.0f"
                         .formatted(told.get(), afterNanos.orElse(0) / 1e9, expected.withinNanos() / 1e9));
             }
             if (resolvedNanos.isEmpty()) {
                 problems.add(told.get() + " was not resolved");
             } else if (resolvedNanos.getAsLong() < -EARLY_NANOS) {
-                problems.add("%s was said to be over %.1f s before it was"
+                problems.add("%s was resolved %.1f s before the fault ended"
                         .formatted(told.get(), -resolvedNanos.getAsLong() / 1e9));
             } else if (resolvedNanos.getAsLong() > expected.resolvedNanos()) {
-                problems.add("%s was resolved after %.1f s, wanted within %.0f"
+                problems.add("%s was resolved after %.1f s, expected within %.0f"
                         .formatted(told.get(), resolvedNanos.getAsLong() / 1e9, expected.resolvedNanos() / 1e9));
             }
             return problems;
@@ -73,7 +73,7 @@ public record Verdict(List<Finding> findings, List<String> extra, List<String> d
         List<String> problems = new ArrayList<>();
         findings.forEach(finding -> problems.addAll(finding.problems()));
         extra.forEach(alert -> problems.add("extra: " + alert));
-        duplicates.forEach(again -> problems.add("told again: " + again));
+        duplicates.forEach(again -> problems.add("duplicate: " + again));
         unresolved.forEach(alert -> problems.add("never resolved: " + alert));
         return problems;
     }

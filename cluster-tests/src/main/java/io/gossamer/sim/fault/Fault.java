@@ -24,7 +24,7 @@ public record Fault(long atNanos, List<String> words) {
     public Fault {
         words = List.copyOf(words);
         if (words.isEmpty()) {
-            throw new IllegalArgumentException("a fault has a verb");
+            throw new IllegalArgumentException("a fault requires a command");
         }
     }
 
@@ -48,7 +48,7 @@ public record Fault(long atNanos, List<String> words) {
         try {
             return Double.parseDouble(word(index));
         } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException("'" + word(index) + "' in '" + this + "' is no number", notANumber);
+            throw new IllegalArgumentException("'" + word(index) + "' in '" + this + "' is not a number", notANumber);
         }
     }
 
@@ -60,7 +60,7 @@ public record Fault(long atNanos, List<String> words) {
     int node(int index) {
         String name = word(index);
         if (!name.matches("n[1-9]\\d{0,5}")) {
-            throw new IllegalArgumentException("'" + name + "' in '" + this + "' is no node: n1, n2 …");
+            throw new IllegalArgumentException("'" + name + "' in '" + this + "' is not a node: n1, n2 …");
         }
         return Integer.parseInt(name.substring(1)) - 1;
     }
@@ -68,7 +68,7 @@ public record Fault(long atNanos, List<String> words) {
     /** Reads {@code 1.5s}, {@code 20ms} or {@code -30s}. */
     public static long nanos(String text) {
         if (!text.matches("-?\\d+(\\.\\d+)?(ms|s)")) {
-            throw new IllegalArgumentException("'" + text + "' is no time: 1.5s, 20ms");
+            throw new IllegalArgumentException("'" + text + "' is not a duration: 1.5s, 20ms");
         }
         boolean millis = text.endsWith("ms");
         double value = Double.parseDouble(text.substring(0, text.length() - (millis ? 2 : 1)));

@@ -18,7 +18,7 @@ public record FaultPlan(int nodes, long lengthNanos, List<Fault> faults) {
 
     public FaultPlan {
         if (nodes < 1 || nodes > NODES_MAX) {
-            throw new IllegalArgumentException("a mesh has 1 to " + NODES_MAX + " nodes");
+            throw new IllegalArgumentException("a mesh must have 1 to " + NODES_MAX + " nodes");
         }
         List<Fault> ordered = new ArrayList<>(faults);
         ordered.sort(Comparator.comparingLong(Fault::atNanos));
@@ -37,7 +37,8 @@ public record FaultPlan(int nodes, long lengthNanos, List<Fault> faults) {
             List<String> words = Arrays.asList(line.split("\\s+"));
             if (nodes == 0) {
                 if (!line.matches("mesh \\d+ nodes \\S+")) {
-                    throw new IllegalArgumentException("'" + line + "': the first line is 'mesh 12 nodes 90s'");
+                    throw new IllegalArgumentException(
+                            "'" + line + "': the first line must have the form 'mesh 12 nodes 90s'");
                 }
                 nodes = Integer.parseInt(words.get(1));
                 length = Fault.nanos(words.get(3));

@@ -180,9 +180,9 @@ public final class CrashTrial {
         if (took > slowestSeconds) {
             slowestSeconds = took;
             slowest = startedNanos
-                    .map(started -> "the last to know had started %.1f s before the crash"
+                    .map(started -> "the last node to detect it had started %.1f s before the crash"
                             .formatted((crashedNanos - started) / 1e9))
-                    .orElse("the last to know had run from the beginning");
+                    .orElse("the last node to detect it had run from the beginning");
         }
     }
 

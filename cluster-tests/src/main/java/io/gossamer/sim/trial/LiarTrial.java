@@ -180,7 +180,7 @@ public final class LiarTrial implements SimWitness {
                 return com.google.protobuf.ByteString.copyFrom(content);
             }
         }
-        throw new IllegalStateException("a record's content holds its key");
+        throw new IllegalStateException("a record's content must contain its key");
     }
 
     private static NodeProfile profile(NodeProfile of, Endpoint at) {

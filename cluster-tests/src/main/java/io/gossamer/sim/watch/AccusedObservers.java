@@ -28,7 +28,7 @@ final class AccusedObservers {
         var layout = content.substring(1).asReadOnlyByteBuffer();
         NodeId by = new NodeId(layout.getLong(), layout.getLong());
         NodeId subject = new NodeId(layout.getLong(), layout.getLong());
-        Invariants.require(by.equals(accuser.id()), accuser, "it signs for somebody else");
+        Invariants.require(by.equals(accuser.id()), accuser, "it signs for another node");
         Invariants.require(!subject.equals(by), accuser, "it accuses itself");
         int rings = simulation.settings().swim().observers();
         List<Member> onRing = new ArrayList<>();

@@ -130,12 +130,12 @@ public final class Invariants implements SimWitness {
         Swim.Load load = swim.load();
         int members = Math.max(1, load.members());
         require(members <= simulation.settings().swim().membersMax(), node, "more members than the limit");
-        require(load.waitingNews() <= NEWS_CLASSES * (members + load.floors()), node, "more news than subjects");
+        require(load.waitingNews() <= NEWS_CLASSES * (members + load.floors()), node, "more broadcasts than subjects");
         require(load.floors() <= Math.max(FLOORS_MIN, members + 1), node, "more floors than the limit");
         require(load.relays() <= RELAYS_MAX, node, "more relays than the limit");
         require(load.exchanges() <= EXCHANGES_MAX, node, "more exchanges than the limit");
         require(load.rows() <= members, node, "more rows than members");
-        require(liar.isPresent() || load.members() <= highestSigned.size() + 1, node, "a member that nobody was");
+        require(liar.isPresent() || load.members() <= highestSigned.size() + 1, node, "a member that never existed");
         Seen here = seen(node);
         if (here.steps++ == 0) {
             highestSigned.merge(
@@ -170,10 +170,10 @@ public final class Invariants implements SimWitness {
             throw broken(node, "it knows an incarnation of " + name(member) + " that was never signed");
         }
         if (before != null && Long.compareUnsigned(held.incarnation(), before.incarnation()) < 0) {
-            throw broken(node, "the incarnation of " + name(member) + " went back");
+            throw broken(node, "the incarnation of " + name(member) + " decreased");
         }
         if (before != null && Long.compareUnsigned(newestRow, before.rowOrder()) < 0) {
-            throw broken(node, "the row of " + name(member) + " went back");
+            throw broken(node, "the row of " + name(member) + " was replaced by an older one");
         }
     }
 

@@ -74,7 +74,7 @@ public final class Verdicts implements SimWitness {
             return;
         }
         falseAtHealthy += isExcused(by.id()) ? 0 : 1;
-        falseOnes.add("%.3f s: %s says that %s is %s"
+        falseOnes.add("%.3f s: %s reports that %s is %s"
                 .formatted(
                         simulation.seconds(),
                         by,

@@ -52,7 +52,7 @@ class BareHostIT {
     private static void assertRuns(Sandbox host, Map<String, String> environment, List<String> prefix)
             throws Exception {
         host.start("agent", environment, words(prefix, "agent"));
-        host.awaitLog("agent", "over epoll", 120);
+        host.awaitLog("agent", "transport epoll", 120);
         Await.until("`status --wait` ends well", 120, () -> {
             Command.Outcome status = host.run(environment, words(prefix, "status", "--wait"));
             // 1 comes from a host as busy as a build's: the daemon says that it is late itself.

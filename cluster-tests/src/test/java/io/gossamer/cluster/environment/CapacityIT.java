@@ -58,7 +58,7 @@ class CapacityIT {
             assertThat(capacity.getCapacity().getAtLeast()).isFalse();
             assertThat(capacity.getCapacity().getBitsPerSecond()).isCloseTo(SHAPED, Percentage.withPercentage(5));
 
-            assertThat(gossamer(one, "capacity", "n1", "n2").text()).contains("measured a moment ago");
+            assertThat(gossamer(one, "capacity", "n1", "n2").text()).contains("measured recently");
             assertThat(gossamer(one, "throughput", "n1", "n2").text()).contains("bandwidth.throughput: true");
             BandwidthReply.Builder known = BandwidthReply.newBuilder();
             JsonFormat.parser()

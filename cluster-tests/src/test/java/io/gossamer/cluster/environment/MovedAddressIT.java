@@ -70,7 +70,7 @@ class MovedAddressIT {
                     .contains(family.at(9, 7401)));
             awaitStatus(one, family, "3/3 alive", "all 6 links up", "no alert firing", "voters 3/3");
             assertThat(gossamer(one, family, "members").text()).doesNotContain(family.at(3, 7401));
-            assertThat(two.log("n3")).contains("its address " + family.host(3) + " is gone; it is " + family.host(9));
+            assertThat(two.log("n3")).contains("its address changed from " + family.host(3) + " to " + family.host(9));
             assertThat(one.log("n1"))
                     .contains("moved from")
                     .doesNotContain("member.dead")

@@ -38,22 +38,22 @@ class SeedNamesIT {
     void aDeadAddressDelaysNobodyAndANameThatComesLaterIsFound() throws Exception {
         try (Sandbox host = Sandbox.withOwnNetwork(SETUP)) {
             agent(host, "n1", 7401, "--bind", "10.66.0.1");
-            host.awaitLog("n1", "runs as", 60);
+            host.awaitLog("n1", "Started node", 60);
             write(host, SILENT + " seed.test\n10.66.0.1 seed.test\n");
 
             agent(host, "n2", 7411, "--join", "seed.test:7401");
-            host.awaitLog("n2", "runs as", 60);
+            host.awaitLog("n2", "Started node", 60);
             double seconds = Await.until(
                     "joined by the living address", 20, () -> host.log("n2").contains("member.joined n1"));
             assertThat(seconds).as("the dead address delays nobody").isLessThan(10);
 
             agent(host, "n3", 7421, "--join", "late.test:7401");
-            host.awaitLog("n3", "the name 'late.test' has no address", 60);
+            host.awaitLog("n3", "the name 'late.test' does not resolve", 60);
             assertThat(host.log("n3")).doesNotContain("member.joined");
             write(host, SILENT + " late.test\n10.66.0.1 late.test\n");
             Await.until(
                     "joined once the name is there", 40, () -> host.log("n3").contains("member.joined n1"));
-            assertThat(host.log("n3").lines().filter(line -> line.contains("has no address")))
+            assertThat(host.log("n3").lines().filter(line -> line.contains("does not resolve")))
                     .as("said once, not at each retry")
                     .hasSize(1);
             Await.until("all three", 60, () -> {

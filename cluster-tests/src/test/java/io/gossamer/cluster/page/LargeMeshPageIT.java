@@ -55,7 +55,7 @@ class LargeMeshPageIT extends ClusterTest {
     @Test
     void aMeshOfTwoHundredIsShownAndUpdatedWithoutAStutter() throws Exception {
         DaemonProcess daemon = mesh.add("n0", List.of(), Map.of()).start();
-        Await.until("it leads a mesh of one", 120, () -> daemon.api()
+        Await.until("leader of a single-node mesh", 120, () -> daemon.api()
                 .raft(RaftRequest.getDefaultInstance())
                 .getSummary()
                 .getRole()

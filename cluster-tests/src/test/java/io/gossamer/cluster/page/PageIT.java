@@ -172,7 +172,7 @@ class PageIT extends ClusterTest {
                 .contains("probe loop lag", "self-reported")
                 .containsPattern("[0-9]+ MB");
         browser.open("#/node/n5");
-        browser.awaitText("#own-word", "n5 was asked");
+        browser.awaitText("#own-word", "n5 could not be queried");
     }
 
     private static String told(Browser browser) {
@@ -239,9 +239,9 @@ class PageIT extends ClusterTest {
             assertThat(findings).isEmpty();
 
             browser.open("#/node/nobody");
-            browser.awaitText("main", "No member is called “nobody”");
+            browser.awaitText("main", "No member is named “nobody”");
             browser.open("#/link/n1/nowhere?range=30d");
-            browser.awaitText("main", "No member is called “nowhere”");
+            browser.awaitText("main", "No member is named “nowhere”");
             assertThat(browser.consoleErrors()).isEmpty();
             assertThat(browser.foreignRequests()).isEmpty();
             browser.open("#/link/n1/n3?start=1&end=99999999999");

@@ -85,12 +85,12 @@ class PatternsIT extends ClusterTest {
         assertThat(sentences(down("n2", "n1"), down("n2", "n3"), down("n2", "n4"), down("n2", "n5"), down("n2", "n6")))
                 .as("a row")
                 .singleElement()
-                .isEqualTo("bad everything that n2 measures, while peers see it as healthy: down (5 links)");
+                .isEqualTo("bad all links that n2 measures, while peers see it as healthy: down (5 links)");
 
         assertThat(sentences(down("n1", "n2"), down("n3", "n2"), down("n4", "n2"), down("n5", "n2"), down("n6", "n2")))
                 .as("a column")
                 .singleElement()
-                .isEqualTo("bad everything towards n2: down (5 links)");
+                .isEqualTo("bad all links to n2: down (5 links)");
 
         assertThat(sentences(
                         down("n2", "n1"),
@@ -105,7 +105,7 @@ class PatternsIT extends ClusterTest {
                         down("n6", "n2")))
                 .as("a cross")
                 .singleElement()
-                .isEqualTo("bad everything from and to n2: down (10 links)");
+                .isEqualTo("bad all links of n2: down (10 links)");
 
         assertThat(sentences(
                         down("n1", "n4"),
@@ -168,7 +168,7 @@ class PatternsIT extends ClusterTest {
                         loses("n5", "n2", "back")))
                 .singleElement(STRING)
                 .matches(
-                        "warn everything that n2 sends: 18 % loss since [0-9: -]+, other direction clean \\(5 links\\)");
+                        "warn all traffic that n2 sends: 18 % loss since [0-9: -]+, other direction clean \\(5 links\\)");
 
         assertThat(sentences(
                         link("n1", "n4", DEGRADED, Map.of("loss", 0.1, "there", 1)),

@@ -369,12 +369,12 @@ class FabricTest {
 
     @Test
     void whatDoesNotExistIsNamed() {
-        assertThatThrownBy(() -> Component.parse("n9", layout)).hasMessageContaining("no host 'n9'");
-        assertThatThrownBy(() -> Component.parse("zone3.up", layout)).hasMessageContaining("no zone 'zone3'");
+        assertThatThrownBy(() -> Component.parse("n9", layout)).hasMessageContaining("unknown host 'n9'");
+        assertThatThrownBy(() -> Component.parse("zone3.up", layout)).hasMessageContaining("unknown zone 'zone3'");
         assertThatThrownBy(() -> Component.parse("plane5", layout)).hasMessageContaining("plane1 to plane4");
-        assertThatThrownBy(() -> Recipe.parse("loss", List.of("150%"))).hasMessageContaining("no share");
+        assertThatThrownBy(() -> Recipe.parse("loss", List.of("150%"))).hasMessageContaining("not a ratio");
         assertThatThrownBy(() -> Recipe.parse("loss", List.of("5%", "often"))).hasMessageContaining("often");
         assertThatThrownBy(() -> Recipe.parse("delay", List.of())).hasMessageContaining("missing");
-        assertThatThrownBy(() -> Recipe.parse("gnaw", List.of())).hasMessageContaining("no fault 'gnaw'");
+        assertThatThrownBy(() -> Recipe.parse("gnaw", List.of())).hasMessageContaining("unknown fault 'gnaw'");
     }
 }

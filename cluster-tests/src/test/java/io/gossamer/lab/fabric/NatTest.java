@@ -96,7 +96,7 @@ final class NatTest {
         fabric.rebind(N5);
         assertThat(send(N1, back(GOSSIP, port))).isEqualTo(Fate.UNASKED);
         assertThat(portOutside(GOSSIP, GOSSIP)).isNotEqualTo(port);
-        assertThatThrownBy(() -> fabric.rebind(N1)).hasMessageContaining("no NAT before n1");
+        assertThatThrownBy(() -> fabric.rebind(N1)).hasMessageContaining("no NAT in front of n1");
     }
 
     @Test

@@ -14,7 +14,7 @@ class WaitsTest {
         waits.add(10, Map.of("n1 10", 0.1, "n2 11", 0.1, "n2 12", 0.1, "n3 13", 0.1));
         assertThat(waits.worst()).isEqualTo(0.2);
         assertThat(waits)
-                .hasToString("daemons waited for a processor 20 % of the time (thread n2 12 and two others, 5 s in)");
+                .hasToString("daemons waited for a CPU 20 % of the time (thread n2 12 and two others, 5 s in)");
     }
 
     @Test
@@ -28,6 +28,6 @@ class WaitsTest {
         waits.add(5, Map.of("n1 10", 0.9, "n2 11", 0.9, "n3 12", 0.9));
         waits.clear();
         assertThat(waits.worst()).isZero();
-        assertThat(waits).hasToString("daemons waited for a processor 0 % of the time");
+        assertThat(waits).hasToString("daemons waited for a CPU 0 % of the time");
     }
 }

@@ -73,21 +73,21 @@ class ScenarioTest {
 
     @Test
     void mistakesAreNamedWithTheirLine() {
-        assertWrong("kill n9", "x, line 1: no host 'n9'");
-        assertWrong("hosts 3\nkill n4", "x, line 2: no host 'n4'");
-        assertWrong("\nloss n1->n2 120%", "x, line 2: '120%' is no share");
-        assertWrong("gnaw n1", "line 1: no order 'gnaw'");
-        assertWrong("expect n1 sleepy", "says no expectation");
+        assertWrong("kill n9", "x, line 1: unknown host 'n9'");
+        assertWrong("hosts 3\nkill n4", "x, line 2: unknown host 'n4'");
+        assertWrong("\nloss n1->n2 120%", "x, line 2: '120%' is not a ratio");
+        assertWrong("gnaw n1", "line 1: unknown command 'gnaw'");
+        assertWrong("expect n1 sleepy", "is not an expectation");
         assertWrong("expect n1 down soon 3s", "'soon' is neither within nor resolved");
-        assertWrong("wait forever", "'forever' is no amount");
-        assertWrong("wait raised", "'raised' is no amount");
-        assertWrong("stutter n1 16s", "stutter takes 2 amounts");
-        assertWrong("corrupt n1 memory", "history and raft");
+        assertWrong("wait forever", "'forever' is not a valid amount");
+        assertWrong("wait raised", "'raised' is not a valid amount");
+        assertWrong("stutter n1 16s", "stutter takes 2 arguments");
+        assertWrong("corrupt n1 memory", "history or raft");
         assertWrong("partition n1,n2", "needs sides");
-        assertWrong("hosts many\nkill n1", "hosts is a number");
+        assertWrong("hosts many\nkill n1", "hosts must be a number");
         assertWrong("set probe.period\nkill n1", "KEY=VALUE");
-        assertWrong("kill", "needs to know what");
-        assertWrong("# nothing", "nothing happens");
+        assertWrong("kill", "requires a target");
+        assertWrong("# nothing", "has no steps");
     }
 
     private static void assertWrong(String text, String message) {

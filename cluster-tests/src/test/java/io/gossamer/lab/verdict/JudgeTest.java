@@ -54,14 +54,14 @@ class JudgeTest {
 
     @Test
     void silenceIsAMiss() {
-        assertThat(judge(expected("n3", "down")).problems()).containsExactly("nobody said that n3 down");
+        assertThat(judge(expected("n3", "down")).problems()).containsExactly("not reported: n3 down");
     }
 
     @Test
     void anotherNodeIsAMissAndAnExtra() {
         unreachable("n4", 104, 136);
         assertThat(judge(expected("n3", "down")).problems())
-                .containsExactly("nobody said that n3 down", "extra: node_unreachable n4");
+                .containsExactly("not reported: n3 down", "extra: node_unreachable n4");
     }
 
     @Test
@@ -85,7 +85,7 @@ class JudgeTest {
     void whatIsSaidToBeOverWhileItLastsIsNotRight() {
         unreachable("n3", 104, 127);
         assertThat(judge(expected("n3", "down")).problems())
-                .containsExactly("node_unreachable n3 was said to be over 3.0 s before it was");
+                .containsExactly("node_unreachable n3 was resolved 3.0 s before the fault ended");
     }
 
     @Test
@@ -206,8 +206,8 @@ class JudgeTest {
                         "**0 of 2 scenarios right; 1 of 2 faults named, 1 with their direction; 1 extra alerts, 0 duplicates.**")
                 .contains("| host\\|down | n3 is dead | n3 down | **miss** | – | – | **1** | 0 | **wrong** |")
                 .contains("| node_unreachable n4 | 4.0 s | 6.0 s | 0 | 0 | void |")
-                .contains("- host|down: nobody said that n3 down; extra: node_unreachable n4")
-                .contains("- host|late: void: the switch late by 1.20 ms");
+                .contains("- host|down: not reported: n3 down; extra: node_unreachable n4")
+                .contains("- host|late: void: switch lag p99 1.20 ms");
     }
 
     @Test

@@ -37,8 +37,9 @@ public record AlertRule(
         TreeMap<String, Double> values = new TreeMap<>(parameters);
         for (Map.Entry<String, Double> entry : override.parameters().entrySet()) {
             if (values.replace(entry.getKey(), entry.getValue()) == null) {
-                throw new IllegalArgumentException("alerting.rules." + name + " has no parameter '" + entry.getKey()
-                        + "'; it has " + (parameters.isEmpty() ? "none" : String.join(", ", parameters.keySet())));
+                throw new IllegalArgumentException(
+                        "alerting.rules." + name + " has no parameter '" + entry.getKey() + "'; valid parameters: "
+                                + (parameters.isEmpty() ? "none" : String.join(", ", parameters.keySet())));
             }
         }
         return new AlertRule(

@@ -113,7 +113,7 @@ public final class AlertRules {
         for (Map.Entry<String, GossamerConfig.Rule> entry : new TreeMap<>(alerting.rules()).entrySet()) {
             AlertRule rule = rules.get(entry.getKey());
             if (rule == null) {
-                throw new IllegalArgumentException("alerting.rules has no rule '" + entry.getKey() + "'; there are "
+                throw new IllegalArgumentException("alerting.rules has no rule '" + entry.getKey() + "'; valid rules: "
                         + String.join(", ", rules.keySet()));
             }
             rules.put(entry.getKey(), rule.with(entry.getValue()));
@@ -152,8 +152,8 @@ public final class AlertRules {
                 1,
                 3,
                 List.of(),
-                "enough observers of a node get no answer from it");
-        add(rules, Rules.NODE_STOPPED, "warning", 0, 0, List.of(), "a node was stopped and is not back in time");
+                "a node does not respond to several of its observers");
+        add(rules, Rules.NODE_STOPPED, "warning", 0, 0, List.of(), "a stopped node did not return in time");
         add(
                 rules,
                 Rules.NODE_IMPAIRED,
@@ -251,18 +251,11 @@ public final class AlertRules {
                 20,
                 60,
                 RTT_PARAMETERS,
-                "a link's median exceeds its own baseline by a factor and a floor, several windows in a row");
+                "a link's median RTT exceeds its baseline by both a factor and a minimum, for several consecutive windows");
     }
 
     private static void addTargetRules(SortedMap<String, AlertRule> rules) {
-        add(
-                rules,
-                Rules.TARGET_DOWN,
-                "critical",
-                5,
-                15,
-                List.of(),
-                "most vantage points of a target get no answer from it");
+        add(rules, Rules.TARGET_DOWN, "critical", 5, 15, List.of(), "a target is down from most vantage points");
         add(
                 rules,
                 Rules.TARGET_UNREACHABLE_FROM,
@@ -270,7 +263,7 @@ public final class AlertRules {
                 30,
                 30,
                 List.of(),
-                "some vantage points of a target get no answer from it, others do");
+                "a target is down from some vantage points and up from others");
         add(
                 rules,
                 Rules.CERTIFICATE_EXPIRING,
@@ -278,7 +271,7 @@ public final class AlertRules {
                 0,
                 60,
                 List.of(entry("days", 14.0)),
-                "the certificate of a target ends within days");
+                "a target's certificate expires soon");
     }
 
     private static void add(

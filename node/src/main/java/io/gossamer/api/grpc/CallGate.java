@@ -30,7 +30,7 @@ final class CallGate implements ServerInterceptor {
             tally.count("calls_refused", "too_many");
             call.close(
                     Status.RESOURCE_EXHAUSTED.withDescription(
-                            callsMax + " calls are under way at this node; try again, or ask another node"),
+                            callsMax + " calls are in progress on this node; try again, or ask another node"),
                     new Metadata());
             return new ServerCall.Listener<>() {};
         }

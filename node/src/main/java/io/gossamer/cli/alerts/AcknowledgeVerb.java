@@ -16,9 +16,7 @@ import picocli.CommandLine.Parameters;
             "Example: gossamer alerts ack 3d57 -m investigating"
         })
 public final class AcknowledgeVerb extends ChangeVerb<ChangeReply> {
-    @Parameters(
-            paramLabel = "ID",
-            description = "The alert, as `alerts ls` names it; the first four digits are enough.")
+    @Parameters(paramLabel = "ID", description = "Alert id from `alerts ls`; the first four digits are enough.")
     String id;
 
     @Option(

@@ -25,9 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "show",
         description = {"Show one alert with its evidence and notifications.", "Example: gossamer alerts show 3d57"})
 public final class AlertVerb extends ReadVerb<AlertsReply> {
-    @Parameters(
-            paramLabel = "ID",
-            description = "The alert, as `alerts ls` names it; the first four digits are enough.")
+    @Parameters(paramLabel = "ID", description = "Alert id from `alerts ls`; the first four digits are enough.")
     String id;
 
     @Override
@@ -97,7 +95,7 @@ public final class AlertVerb extends ReadVerb<AlertsReply> {
 
     private static Table notifications(Alert alert, Page page) {
         Table table = new Table()
-                .left("RECEIVER", "TOLD", "OUTCOME")
+                .left("RECEIVER", "STATUS", "OUTCOME")
                 .right("ATTEMPTS")
                 .left("AT", "ERROR");
         for (NotificationStatus each : alert.getNotificationsList()) {

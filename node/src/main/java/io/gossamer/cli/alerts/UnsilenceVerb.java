@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
         name = "unsilence",
         description = {"End a silence early.", "Example: gossamer alerts unsilence 103f9cf9b9ef1400"})
 public final class UnsilenceVerb extends ChangeVerb<ChangeReply> {
-    @Parameters(paramLabel = "ID", description = "The silence, as `alerts silences` names it.")
+    @Parameters(paramLabel = "ID", description = "Silence id from `alerts silences`.")
     String id;
 
     @Override

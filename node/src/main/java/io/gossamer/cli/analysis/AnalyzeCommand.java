@@ -80,7 +80,7 @@ public final class AnalyzeCommand extends Verb {
     @Option(
             names = "--unit",
             paramLabel = "UNIT",
-            description = "Of the RTT: s, ms, us or ns (default: from the header, else ms).")
+            description = "RTT unit: s, ms, us or ns (default: from the header, else ms).")
     @Nullable
     Unit unit;
 

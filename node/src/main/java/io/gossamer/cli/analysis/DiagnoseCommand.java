@@ -50,10 +50,10 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
             index = "0",
             arity = "0..1",
             paramLabel = "NODE",
-            description = "Only what concerns this node or target.")
+            description = "Only findings about this node or target.")
     String node = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PEER", description = "Only what concerns the two.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PEER", description = "Only findings about this pair.")
     String peer = "";
 
     @Option(

@@ -181,7 +181,7 @@ public final class MeshClient implements AutoCloseable {
                         ExitCode.TIMED_OUT,
                         isOwnDeadline(text)
                                 ? "no answer from " + endpoint + " within " + within.toMillis() / 1e3
-                                        + " s: ask again with a longer --timeout, or another node with --at"
+                                        + " s: retry with a longer --timeout, or another node with --at"
                                 : text, // it did answer: another node, which it asked for us, did not
                         failed);
             case INVALID_ARGUMENT -> new CommandException(ExitCode.USAGE, text, failed);
@@ -191,12 +191,13 @@ public final class MeshClient implements AutoCloseable {
             case UNIMPLEMENTED ->
                 new CommandException(
                         ExitCode.REFUSED,
-                        "the daemon at " + endpoint + " does not know this call: it may be older than this command, "
-                                + "or another service (" + text + ")",
+                        "the daemon at " + endpoint
+                                + " does not support this call: it may be older than this command, or another service ("
+                                + text + ")",
                         failed);
             case CANCELLED ->
                 new CommandException(ExitCode.NO_DAEMON, "the daemon at " + endpoint + " cancelled the call", failed);
-            default -> new CommandException(ExitCode.FAILED, "asking " + endpoint + " failed: " + text, failed);
+            default -> new CommandException(ExitCode.FAILED, "request to " + endpoint + " failed: " + text, failed);
         };
     }
 
@@ -212,11 +213,12 @@ public final class MeshClient implements AutoCloseable {
             return text;
         }
         if (cause instanceof java.net.UnknownHostException) {
-            return "the name " + endpoint.host() + " has no address: check it, or give --at an address";
+            return "the name " + endpoint.host() + " does not resolve: check it, or give --at an address";
         }
         String remedy = Loopback.is(endpoint.host())
                 ? "start one with `gossamer agent`, or name another with --at HOST[:PORT]"
-                : "check that one runs there and that the port is open (`gossamer check " + endpoint.host() + "`)";
+                : "check that a daemon is running there and that the port is open (`gossamer check " + endpoint.host()
+                        + "`)";
         return "no daemon answers at " + endpoint + ": " + remedy;
     }
 

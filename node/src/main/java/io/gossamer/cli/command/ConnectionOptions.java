@@ -28,8 +28,8 @@ public final class ConnectionOptions {
     @Option(
             names = "--at",
             paramLabel = "HOST[:PORT]",
-            description =
-                    "The daemon to ask (default: $" + AT_VARIABLE + ", else this host, port " + PORT_DEFAULT + ").")
+            description = "The daemon to connect to (default: $" + AT_VARIABLE + ", else this host, port "
+                    + PORT_DEFAULT + ").")
     String at;
 
     @Option(

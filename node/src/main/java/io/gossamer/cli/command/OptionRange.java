@@ -10,7 +10,8 @@ public final class OptionRange {
 
     public static void check(String option, long given, long least, long most) {
         if (given < least || given > most) {
-            throw new CommandException(ExitCode.USAGE, option + ": from " + least + " to " + most + ", not " + given);
+            throw new CommandException(
+                    ExitCode.USAGE, option + ": must be from " + least + " to " + most + ", not " + given);
         }
     }
 
@@ -19,7 +20,7 @@ public final class OptionRange {
         if (given != null
                 && (given.compareTo(DurationConverter.parse(least)) < 0
                         || given.compareTo(DurationConverter.parse(most)) > 0)) {
-            throw new CommandException(ExitCode.USAGE, option + ": from " + least + " to " + most);
+            throw new CommandException(ExitCode.USAGE, option + ": must be from " + least + " to " + most);
         }
     }
 }

@@ -109,7 +109,7 @@ final class DemoScript {
                         && status.getRaft().getVotersAlive() == voters()
                         && (leader.isEmpty() || leader.equals(its));
                 if (!well) {
-                    seen.is(node.name() + " says: " + status.getVerdict() + " ("
+                    seen.is(node.name() + " reports: " + status.getVerdict() + " ("
                             + status.getMembers().getAlive()
                             + " alive, " + status.getRaft().getVoters() + " voters, leader "
                             + (its.isEmpty() ? "unknown" : its) + ")");
@@ -266,7 +266,7 @@ final class DemoScript {
 
     private static void bound(String step, double seconds, double max) throws StepFailure {
         if (seconds > max) {
-            throw new StepFailure(step, one(seconds) + " s, and at most " + one(max) + " s are allowed");
+            throw new StepFailure(step, one(seconds) + " s; the limit is " + one(max) + " s");
         }
     }
 

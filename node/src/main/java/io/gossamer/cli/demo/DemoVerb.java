@@ -49,14 +49,14 @@ public final class DemoVerb extends Verb {
             description = "table, json or yaml. The last two print progress on stderr.")
     OutputFormat format;
 
-    @Option(names = "--no-color", description = "No colour.")
+    @Option(names = "--no-color", description = "Disable colour.")
     boolean noColour;
 
     @Override
     protected ExitCode run() throws IOException {
         if (count < NODES_MIN || count > NODES_MAX) {
             throw new CommandException(
-                    ExitCode.USAGE, "--nodes: from " + NODES_MIN + " to " + NODES_MAX + ", not " + count);
+                    ExitCode.USAGE, "--nodes: must be from " + NODES_MIN + " to " + NODES_MAX + ", not " + count);
         }
         Terminal terminal = terminal();
         boolean story = format == OutputFormat.table;

@@ -39,7 +39,7 @@ final class Poll {
             }
             pause(step);
         } while (System.nanoTime() < end);
-        throw new StepFailure(step, "not within " + Math.round(secondsMax) + " s; last seen: " + seen.text);
+        throw new StepFailure(step, "timed out after " + Math.round(secondsMax) + " s; last seen: " + seen.text);
     }
 
     static void pause(String step) throws StepFailure {

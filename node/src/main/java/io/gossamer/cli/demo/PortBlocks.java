@@ -32,7 +32,7 @@ final class PortBlocks {
                 return base;
             }
         }
-        throw new StepFailure("ports", "no five free ports in a row between " + FIRST + " and " + LAST);
+        throw new StepFailure("ports", "cannot find five consecutive free ports between " + FIRST + " and " + LAST);
     }
 
     private boolean areFree(int base) {

@@ -34,7 +34,7 @@ final class Rehearsal implements AutoCloseable {
     void await(Narrator narrator) {
         try {
             if (!script.waitFor(SILENT_SECONDS, TimeUnit.SECONDS)) {
-                narrator.act("prepares the daemon's classes for this Java, once on this host");
+                narrator.act("Prepare the daemon's class archive for this Java version.");
                 script.waitFor();
             }
             if (script.exitValue() > SIGNALLED) {

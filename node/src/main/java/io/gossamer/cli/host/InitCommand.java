@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
         description = {
             "Write a secure configuration, and print the command to run on other hosts.",
             "The file is --config, $GOSSAMER_CONFIG or ~/.config/gossamer/gossamer.yaml.",
+            "For the systemd service, follow 'Run as a service' in docs/install.md.",
             "",
             "Example:",
             "  gossamer init --zone eu/fra && gossamer agent",

@@ -72,7 +72,7 @@ final class ProbeStatistics {
             line.append(", none lost");
         }
         odd(line, reordered, "out of order");
-        odd(line, duplicates, "twice");
+        odd(line, duplicates, "duplicated");
         return line.toString();
     }
 

@@ -124,13 +124,13 @@ public final class ProbeVerb extends Verb {
 
     private ProbeRequest request() {
         if (interval.compareTo(INTERVAL_MIN) < 0 || interval.compareTo(Duration.ofMinutes(1)) > 0) {
-            throw new CommandException(ExitCode.USAGE, "--interval: from 100ms to 1m");
+            throw new CommandException(ExitCode.USAGE, "--interval: must be from 100ms to 1m");
         }
         if (length.isZero() || length.compareTo(FOR_MAX) > 0) {
             throw new CommandException(ExitCode.USAGE, "--for: must be positive and at most 15m");
         }
         if (count != null && count < 1) {
-            throw new CommandException(ExitCode.USAGE, "--count: at least 1");
+            throw new CommandException(ExitCode.USAGE, "--count: must be at least 1");
         }
         return ProbeRequest.newBuilder()
                 .setFrom(link.from())

@@ -35,7 +35,7 @@ public final class BandwidthLines {
     }
 
     private static Table table() {
-        return new Table().left("LINK", "WHAT").right("FIGURE", "AGE").left("HOW");
+        return new Table().left("LINK", "TYPE").right("RESULT", "AGE").left("METHOD");
     }
 
     private static void rows(Table table, String link, LinkBandwidth known) {

@@ -80,7 +80,7 @@ public final class Words {
     }
 
     public static String raft(RaftSummary raft) {
-        String role = raft.getRole().equals("none") ? "no voter" : raft.getRole();
+        String role = raft.getRole().equals("none") ? "not a voter" : raft.getRole();
         return role + ", term " + raft.getTerm() + ", "
                 + (raft.hasLeader() ? "leader " + name(raft.getLeader()) : "no leader") + ", "
                 + raft.getVotersAlive() + " of " + raft.getVoters() + " voters alive"

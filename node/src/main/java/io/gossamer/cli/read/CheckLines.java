@@ -37,7 +37,7 @@ final class CheckLines {
         CheckAnswer tcp = check.getTcp();
         return switch (tcp.getOutcome()) {
             case CHECK_ANSWERS -> Cell.of("connects" + in(tcp));
-            case CHECK_SERVES -> Cell.of("connects and serves" + in(tcp));
+            case CHECK_SERVES -> Cell.of("connects and responds" + in(tcp));
             case CHECK_HANGS -> Cell.of("connects" + in(tcp) + ", then no response", Tone.WARN);
             default -> other(tcp);
         };

@@ -71,7 +71,7 @@ public final class EventsVerb extends Verb {
         checkKind();
         if (lines < (follow ? 0 : 1) || lines > LINES_MAX) {
             throw new CommandException(
-                    ExitCode.USAGE, "--lines: from 1 to " + LINES_MAX + ", with -f also 0, not " + lines);
+                    ExitCode.USAGE, "--lines: must be from 1 to " + LINES_MAX + " (or 0 with -f), not " + lines);
         }
         EventsRequest request = EventsRequest.newBuilder()
                 .setFollow(follow)
@@ -110,7 +110,7 @@ public final class EventsVerb extends Verb {
         if (!isKnown) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--kind: no event is called '" + kind + "'" + Nearest.hint(family, FAMILIES) + "; there are "
+                    "--kind: unknown event kind '" + kind + "'" + Nearest.hint(family, FAMILIES) + "; valid kinds: "
                             + String.join(", ", FAMILIES));
         }
     }

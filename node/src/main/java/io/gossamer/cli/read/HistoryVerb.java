@@ -90,7 +90,8 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
         OptionRange.check("--step", step, "10s", "20d");
         if (target.isEmpty() ? to == null : to != null) {
             throw new CommandException(
-                    ExitCode.USAGE, "give two nodes, FROM and TO; or --target NAME, and FROM if another node saw it");
+                    ExitCode.USAGE,
+                    "give two nodes, FROM and TO; or --target NAME, and FROM if another node probed it");
         }
         Instant now = Instant.now();
         HistoryRequest.Builder request = HistoryRequest.newBuilder()
@@ -139,7 +140,7 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
             Words.unreached(reply.getUnreachedList(), page);
             return;
         }
-        page.line(Words.name(reply.getFrom()) + " → " + Words.name(reply.getTo()) + ", one line for "
+        page.line(Words.name(reply.getFrom()) + " → " + Words.name(reply.getTo()) + ", one line per "
                 + Units.age(reply.getStepSeconds()));
         Table table = table(reply, page);
         if (table.isEmpty()) {
@@ -148,7 +149,8 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
             page.table(table);
         }
         if (reply.getTruncated()) {
-            page.line(Tone.WARN, "cut off after " + reply.getPointsCount() + " lines: use a longer --step or --limit");
+            page.line(
+                    Tone.WARN, "truncated after " + reply.getPointsCount() + " lines: use a longer --step or --limit");
         }
         Words.unreached(reply.getUnreachedList(), page);
     }

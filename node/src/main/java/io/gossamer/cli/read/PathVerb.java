@@ -113,7 +113,7 @@ public final class PathVerb extends ReadVerb<PathReply> {
     protected void page(PathReply reply, Page page) {
         String link = Words.name(reply.getFrom()) + " → " + Words.name(reply.getTo());
         if (reply.getUnreachedCount() > 0) {
-            page.line("the path " + link + " is not known: only " + Words.name(reply.getFrom())
+            page.line("the path " + link + " is unknown: only " + Words.name(reply.getFrom())
                     + " can trace it, and it is unreachable");
             Words.unreached(reply.getUnreachedList(), page);
             return;
@@ -142,8 +142,11 @@ public final class PathVerb extends ReadVerb<PathReply> {
     }
 
     private static Table hops(TracedPath path) {
-        Table table =
-                new Table().right("HOP").left("WHO").right("ANSWERED", "RTT").left("");
+        Table table = new Table()
+                .right("HOP")
+                .left("ADDRESS")
+                .right("ANSWERED", "RTT")
+                .left("");
         for (PathHop hop : path.getHopsList()) {
             table.row(
                     Cell.of(String.valueOf(hop.getTtl())),

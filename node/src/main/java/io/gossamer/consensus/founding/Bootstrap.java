@@ -55,18 +55,18 @@ public final class Bootstrap {
         }
         refuseIfGroupKnown();
         found(ballot.epochMax());
-        return "a Raft group is founded here; voters are added from the live members";
+        return "created a Raft group on this node; voters will be added from the live members";
     }
 
     private void refuseIfGroupKnown() throws IOException {
         if (seat.key().isPresent()) {
-            throw new RefusedException("this node has a Raft group already");
+            throw new RefusedException("this node already has a Raft group");
         }
         for (Member member : setup.membership().get().members()) {
             if (member.state() != MemberState.LEFT
                     && member.profile().raftSeat().isPresent()) {
-                throw new RefusedException(member.name() + " is a voter of a group; if its quorum is lost for good:"
-                        + " gossamer raft recover");
+                throw new RefusedException(member.name()
+                        + " is a voter of a group; if its quorum is permanently lost: gossamer raft recover");
             }
         }
     }

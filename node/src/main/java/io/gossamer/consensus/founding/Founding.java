@@ -132,7 +132,7 @@ public final class Founding {
             }
         }
         if (!missing.isEmpty()) {
-            say("founding waits for " + String.join(", ", missing) + " (raft.founders: " + founders + ")");
+            say("Raft bootstrap is waiting for " + String.join(", ", missing) + " (raft.founders: " + founders + ")");
             return;
         }
         ask(others);
@@ -177,7 +177,7 @@ public final class Founding {
             others.forEach((name, node) -> replies.put(name, peers.vote(node, request)));
         } catch (IOException disk) {
             asking = false;
-            say("founding: " + disk.getMessage());
+            say("Raft bootstrap: " + disk.getMessage());
             return;
         }
         CompletableFuture.allOf(replies.values().toArray(CompletableFuture[]::new))
@@ -208,17 +208,17 @@ public final class Founding {
         for (String founder : others.keySet()) {
             Optional<VoteFoundersReply> answer = heard.of(founder, others.get(founder), now);
             if (answer.isEmpty()) {
-                say("founding waits for " + founder + ": it does not answer");
+                say("Raft bootstrap is waiting for " + founder + ": it does not respond");
                 return;
             }
             VoteFoundersReply reply = answer.get();
             if (!reply.getAgreed()) {
-                say("founder " + founder + " does not agree: " + reply.getProblem());
+                say("founder " + founder + " rejected the bootstrap: " + reply.getProblem());
                 return;
             }
             if (!reply.getNodeId()
                     .equals(ByteString.copyFrom(others.get(founder).bytes()))) {
-                say("founding waits for " + founder + ": another node answers for it");
+                say("Raft bootstrap is waiting for " + founder + ": a different node responds at its address");
                 return;
             }
             known.add(new Founder(founder, others.get(founder), reply.getPeerId()));
@@ -230,7 +230,7 @@ public final class Founding {
         try {
             pledgeAndFound(GroupKey.meshOf(setup.cluster(), known), voters, answers);
         } catch (IOException disk) {
-            say("founding: " + disk.getMessage());
+            say("Raft bootstrap: " + disk.getMessage());
         }
     }
 
@@ -251,15 +251,15 @@ public final class Founding {
         if (pledge.isEmpty()) {
             home.storePledge(new Pledge(mesh, founders));
         } else if (!pledge.get().meshId().equals(mesh)) {
-            say("a founder's disk was replaced after this node had voted: founding cannot be unanimous any more;"
-                    + " run gossamer raft bootstrap on one node, or delete raft/ on all founders");
+            say(
+                    "a founder's disk was replaced after this node had voted: the founders can no longer agree; run gossamer raft bootstrap on one node, or delete raft/ on all founders");
             return;
         }
         ByteString meshBytes = ByteString.copyFrom(mesh.bytes());
         if (founded
                 || answers.values().stream()
                         .allMatch(answer -> answer.getMeshId().equals(meshBytes))) {
-            LOG.info("the founders {} agree: mesh {}", founders, mesh.shortText());
+            LOG.info("Founders {} created mesh {}", founders, mesh.shortText());
             problem = "";
             begun = false;
             seat.found(key, voters);
@@ -296,7 +296,7 @@ public final class Founding {
     private String refuseFounder(VoteFoundersRequest request) {
         List<String> theirs = List.copyOf(request.getFoundersList());
         if (!request.getCluster().equals(setup.cluster())) {
-            return "this node is of cluster '" + setup.cluster() + "'";
+            return "this node belongs to cluster '" + setup.cluster() + "'";
         }
         if (!theirs.equals(founders)) {
             String difference = "raft.founders differ: " + setup.name() + " has " + founders + ", "
@@ -311,7 +311,7 @@ public final class Founding {
     private String refuseBootstrap(VoteFoundersRequest request) {
         NodeId asker = NodeId.of(request.getNodeId().toByteArray());
         if (seat.key().isPresent()) {
-            return setup.name() + " has a Raft group already";
+            return setup.name() + " already has a Raft group";
         }
         return permit(asker) ? "" : setup.name() + " has just allowed another node to bootstrap";
     }

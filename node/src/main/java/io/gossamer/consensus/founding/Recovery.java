@@ -91,16 +91,16 @@ public final class Recovery {
         follower.stop();
         seat.succeed(key, state);
         follower.forget(); // not before: after a failure it is all that this node knows of the old voters
-        LOG.warn("recovered: epoch {} starts from this node's state; given up: {}", epoch, gone);
-        return "Raft epoch " + epoch + " is founded here from this node's state; voters are added from the live"
-                + " members, and the rest of the old group joins automatically";
+        LOG.warn("Recovered Raft: epoch {} starts from this node's state; removed voters: {}", epoch, gone);
+        return "Raft epoch " + epoch
+                + " was created from this node's state; voters are added from the live members, and the rest of the old group joins automatically";
     }
 
     /** What was decided since the last snapshot is in the log alone, and only a running server reads it. */
     private void checkLogIsRead() throws RefusedException {
         if (seat.key().isPresent()
                 && seat.division().filter(RatisDivision::isAlive).isEmpty()) {
-            String why = seat.problem().isEmpty() ? "it is being started" : seat.problem();
+            String why = seat.problem().isEmpty() ? "it is starting" : seat.problem();
             throw new RefusedException("this node's state is in its Raft log, but the Raft server is not running ("
                     + why + "): try again in a few seconds, or recover on another node");
         }
@@ -132,7 +132,7 @@ public final class Recovery {
         MembershipView view = setup.membership().get();
         for (NodeId node : gone) {
             if (runs(view, node)) {
-                throw new RefusedException(name(view, node) + " is alive: it is not gone");
+                throw new RefusedException(name(view, node) + " is still alive");
             }
             if (voters.stream().noneMatch(voter -> voter.node().equals(node))) {
                 throw new RefusedException(name(view, node) + " is not a voter; voters are " + names(view, voters));
@@ -141,14 +141,14 @@ public final class Recovery {
         List<Voter> left = new ArrayList<>(voters);
         left.removeIf(voter -> gone.contains(voter.node()));
         if (voters.isEmpty()) {
-            throw new RefusedException("no group is known here: gossamer raft bootstrap");
+            throw new RefusedException("no Raft group is known: run gossamer raft bootstrap");
         }
         if (2 * left.size() > voters.size()) {
             left.removeIf(voter -> runs(view, voter.node()));
-            throw new RefusedException("the voters that are not gone are a quorum"
+            throw new RefusedException("the remaining voters form a quorum"
                     + (left.isEmpty()
-                            ? " and all run: they elect a leader by themselves, see gossamer raft"
-                            : ": start " + names(view, left) + ", or name more as gone"));
+                            ? " and are all running: they will elect a leader; see gossamer raft"
+                            : ": start " + names(view, left) + ", or list more voters with --gone"));
         }
     }
 
@@ -181,8 +181,8 @@ public final class Recovery {
     }
 
     private static RefusedException recoveredBy(Member member, long epoch) {
-        return new RefusedException("the group was recovered on " + member.name() + " already, as epoch " + epoch
-                + ": this node joins it by itself");
+        return new RefusedException("the group was already recovered on " + member.name() + " as epoch " + epoch
+                + ": this node will join it automatically");
     }
 
     /** Who has just recovered the group is no voter until its new one is seeded. */
@@ -231,8 +231,8 @@ public final class Recovery {
             }
         }
         if (!ahead.isEmpty()) {
-            throw new RefusedException(ahead.lastEntry().getValue() + " has newer decisions (" + ahead.lastKey()
-                    + ", here " + known + "): run the command there");
+            throw new RefusedException(ahead.lastEntry().getValue() + " has a newer log (" + ahead.lastKey() + ", here "
+                    + known + "): run the command there");
         }
     }
 }

@@ -353,7 +353,7 @@ public final class ConsensusNode implements CommandLog {
             return refuseAsNonVoter();
         }
         return control.ask(() -> {
-            NodeId mesh = setup.hooks().meshId().orElseThrow(() -> new IOException("this node is in no mesh"));
+            NodeId mesh = setup.hooks().meshId().orElseThrow(() -> new IOException("this node has not joined a mesh"));
             views.refresh();
             return recovery.recover(mesh, gone, views.view().quorum());
         });
@@ -418,7 +418,7 @@ public final class ConsensusNode implements CommandLog {
         if (closed) {
             return;
         }
-        handOver("this node stops", node -> true).join();
+        handOver("this node is stopping", node -> true).join();
         closed = true;
         control.end(false);
         follower.stop();

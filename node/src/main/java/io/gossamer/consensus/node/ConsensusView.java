@@ -180,17 +180,17 @@ final class ConsensusView {
     static String leaderless(List<String> silent, int voters) {
         String leaderless = "no Raft leader for more than " + LEADERLESS_SAID_NANOS / 1_000_000_000L + " s";
         if (silent.isEmpty()) {
-            return leaderless + " although every voter answers: do their Raft ports reach each other? `gossamer raft`"
-                    + " lists them";
+            return leaderless
+                    + " although every voter responds: check connectivity between their Raft ports (`gossamer raft`)";
         }
         boolean one = silent.size() == 1;
         String who = leaderless + ": " + String.join(", ", silent) + (one ? " does" : " do") + " not answer";
         if (2 * (voters - silent.size()) > voters) {
             return who
-                    + ", yet the other voters are enough: do their Raft ports reach each other? `gossamer raft` lists them";
+                    + ", but the other voters form a quorum: check connectivity between their Raft ports (`gossamer raft`)";
         }
         return who + (one ? ". Start it; if it is" : ". Start them; if they are")
-                + " gone for good: gossamer raft recover --gone " + String.join(",", silent);
+                + " gone permanently: gossamer raft recover --gone " + String.join(",", silent);
     }
 
     /** Who has not found its mesh must not be told to found a second one. */

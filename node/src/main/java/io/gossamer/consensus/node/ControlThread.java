@@ -83,7 +83,7 @@ final class ControlThread {
     <T> CompletableFuture<T> ask(Callable<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (executor.getQueue().size() > TASKS_MAX) {
-            answer.completeExceptionally(new IOException("this node is busy with its Raft server: try again"));
+            answer.completeExceptionally(new IOException("this node's Raft server is busy: try again"));
             return answer;
         }
         try {

@@ -36,7 +36,7 @@ final class MeshChange {
         List<Peer> voters = seat.status().map(RatisDivision.Status::voters).orElse(List.of());
         if (voters.size() > 1) {
             LOG.error(
-                    "mesh {} is refused: this node votes in {}",
+                    "Rejected mesh {}: this node is a voter in {}",
                     newMeshId,
                     own.get().meshId());
             return;

@@ -89,11 +89,11 @@ final class Proposals {
     private CompletableFuture<Long> admitted(byte[] command, Attempt attempt) {
         if (command.length > CommandLog.COMMAND_BYTES_MAX) {
             return CompletableFuture.failedFuture(
-                    refused("a command has at most " + CommandLog.COMMAND_BYTES_MAX + " bytes"));
+                    refused("a command is limited to " + CommandLog.COMMAND_BYTES_MAX + " bytes"));
         }
         if (!permits.tryAcquire()) {
             tally.count("proposals_refused", "busy");
-            return CompletableFuture.failedFuture(refused("busy: " + IN_FLIGHT_MAX + " proposals are under way"));
+            return CompletableFuture.failedFuture(refused("busy: " + IN_FLIGHT_MAX + " proposals are in progress"));
         }
         CompletableFuture<Long> result = new CompletableFuture<>();
         result.whenComplete((index, failure) -> {
@@ -144,7 +144,7 @@ final class Proposals {
                         refused("the leader refused: " + unwrapped(failure).getMessage()));
             } else {
                 result.completeExceptionally(
-                        new IndeterminateException("leadership changed meanwhile", unwrapped(failure)));
+                        new IndeterminateException("leadership changed during the request", unwrapped(failure)));
             }
         });
     }

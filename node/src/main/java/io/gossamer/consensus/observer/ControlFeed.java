@@ -57,7 +57,7 @@ public final class ControlFeed {
         if (readers.size() >= READERS_MAX) {
             tally.count("readers_refused");
             out.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("too many readers here: ask another voter")
+                    .withDescription("too many subscribers: use another voter")
                     .asRuntimeException());
             return;
         }

@@ -68,7 +68,9 @@ final class Addressee implements ServerInterceptor {
             if (isMeantForAnother(message)) {
                 refused = true;
                 misaddressed.run();
-                call.close(Status.FAILED_PRECONDITION.withDescription("another peer is here now"), new Metadata());
+                call.close(
+                        Status.FAILED_PRECONDITION.withDescription("this address now belongs to another peer"),
+                        new Metadata());
                 return;
             }
             super.onMessage(message);

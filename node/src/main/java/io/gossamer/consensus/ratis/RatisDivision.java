@@ -133,7 +133,7 @@ public final class RatisDivision implements AutoCloseable {
         } catch (IOException taken) {
             throw new IOException(
                     "Raft cannot listen on " + (bindHost.isEmpty() ? "" : bindHost + " ") + "port " + port + ": "
-                            + taken.getMessage() + "; end what holds the port or change network.ports.raft",
+                            + taken.getMessage() + "; stop the process that uses the port or change network.ports.raft",
                     taken);
         }
     }

@@ -48,7 +48,7 @@ public final class Candidacy {
 
     private String refusal(PrepareVoterRequest request) throws IOException {
         if (leaves) {
-            return "it leaves";
+            return "it is leaving";
         }
         // Leaders of the previous release do not know the trait, and still ask.
         if (NodeTrait.NON_VOTER.isOn(setup.membership().get(), setup.self())) {

@@ -76,7 +76,7 @@ public final class Orphan {
         }
         boolean prepared = status.isPresent() && !seat.wasVoter();
         if (prepared && seat.upNanos() > PREPARED_NANOS_MAX) {
-            LOG.info("was prepared to vote and never added");
+            LOG.info("was prepared as a voter but never added");
             seat.retire();
             return;
         }
@@ -136,7 +136,7 @@ public final class Orphan {
         }
         try {
             if (isOwnGroup) {
-                LOG.info("was voted out while away");
+                LOG.info("was removed from the voters while offline");
                 seat.retire();
             } else if (theirs.epoch() > own.get().epoch() && leaderlessNanos > YIELD_TIMEOUTS * electionNanos()) {
                 seat.yieldTo(theirs);

@@ -88,7 +88,7 @@ public final class RaftHome {
         if (Files.exists(raft) && !Files.isDirectory(raft)) {
             // The exception that follows otherwise has no words but the path.
             throw new IOException(
-                    raft + " is a file, not a directory: move it away, and this node begins with an empty one");
+                    raft + " is a file, not a directory: move it away, and this node will create an empty one");
         }
         Files.createDirectories(raft);
         readPeer();

@@ -260,7 +260,9 @@ public final class VoterSeat {
         boolean isIdle = idleCandidate.is(division, now);
         if (division.isPresent() && (isIdle || !division.get().isAlive())) {
             tally.count("divisions_closed");
-            LOG.warn("the Raft division {}; it is rebuilt", isIdle ? "Not starting an election" : "closed itself");
+            LOG.warn(
+                    "Restarting the Raft server: {}",
+                    isIdle ? "it is a candidate but is not holding elections" : "it closed unexpectedly");
             stop();
             retryAtNanos = now + retryNanos;
         } else if (division.isPresent()) {
@@ -300,7 +302,7 @@ public final class VoterSeat {
         }
         retryNanos = Math.min(RETRY_NANOS_MAX, 2 * retryNanos);
         retryAtNanos = now + retryNanos;
-        String said = "the Raft server does not start: " + failure.getMessage();
+        String said = "the Raft server failed to start: " + failure.getMessage();
         if (!said.equals(problem)) {
             LOG.error("{}; retrying every few seconds", said, failure);
         }

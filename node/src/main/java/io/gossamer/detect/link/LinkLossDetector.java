@@ -157,7 +157,7 @@ public final class LinkLossDetector implements Detector {
         Ratio worst = lossy.worst();
         String summary = String.format(
                 Locale.ROOT,
-                "%s loses %.1f %% (at least %.1f %% with 95 %% confidence, threshold %.1f %%)",
+                "%s has %.1f %% packet loss (at least %.1f %% with 95 %% confidence, threshold %.1f %%)",
                 subject,
                 100.0 * worst.lost() / worst.sent(),
                 100 * worst.lower(),

@@ -39,8 +39,8 @@ public final class NodeStoppedDetector implements Detector {
     }
 
     private Finding finding(MeshPicture picture, Member member) {
-        String summary =
-                "%s was stopped and is not back after %d s".formatted(member.name(), stopGraceNanos / 1_000_000_000);
+        String summary = "%s was stopped and has not returned after %d s"
+                .formatted(member.name(), stopGraceNanos / 1_000_000_000);
         Finding.Evidence said = new Finding.Evidence(picture.self(), member.name() + " announced its shutdown", false);
         return new Finding(
                 rule(), member.id().toString(), member.name(), summary, picture.labelsOf(member.id()), List.of(said));

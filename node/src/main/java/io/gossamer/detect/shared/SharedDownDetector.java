@@ -152,7 +152,7 @@ public final class SharedDownDetector implements Detector {
                 .map(pair -> new Evidence(
                         pair.low(), "has no connectivity to " + picture.nameOf(pair.high()) + " and back", false))
                 .toList();
-        String summary = "%s; both reach others: %d pairs of nodes are cut"
+        String summary = "%s; both reach other nodes: %d node pairs are affected"
                 .formatted(direction.words(first, second), apart.pairs().size());
         return new Finding(rule(), key, subject, summary, labels, evidence);
     }

@@ -54,7 +54,7 @@ public final class QueryParameters {
                 .collect(Collectors.joining(", "));
         throw CallFailure.invalid(
                 "unknown parameter '" + (name.length() > 64 ? name.substring(0, 64) + "…" : name) + "'",
-                known.isEmpty() ? "this call takes none" : "this call takes: " + known);
+                known.isEmpty() ? "this call takes no parameters" : "this call takes: " + known);
     }
 
     private static boolean isScalar(FieldDescriptor field) {
@@ -85,7 +85,7 @@ public final class QueryParameters {
         } catch (IllegalArgumentException malformed) {
             String shown = text.length() > 64 ? text.substring(0, 64) + "…" : text;
             String cause = String.valueOf(malformed.getMessage());
-            String hint = cause.contains("is ambiguous") ? cause : "it takes " + kind(field);
+            String hint = cause.contains("is ambiguous") ? cause : "expected " + kind(field);
             throw CallFailure.invalid("'" + field.getName() + "' cannot be '" + shown + "'", hint);
         }
     }

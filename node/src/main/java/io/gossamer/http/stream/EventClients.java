@@ -66,7 +66,7 @@ public final class EventClients implements HttpStream {
         try {
             return Long.parseUnsignedLong(call.lastEventId().get());
         } catch (NumberFormatException malformed) {
-            throw CallFailure.invalid("Last-Event-ID is not one of this node's", "omit it to start a new stream");
+            throw CallFailure.invalid("Last-Event-ID was not issued by this node", "omit it to start a new stream");
         }
     }
 }

@@ -11,7 +11,7 @@ public record WilsonInterval(double low, double high) {
     /** Of no samples anything may be true: 0 to 1. Throws IllegalArgumentException unless 0 ≤ hits ≤ samples. */
     public static WilsonInterval of(int hits, int samples) {
         if (hits < 0 || hits > samples) {
-            throw new IllegalArgumentException(hits + " of " + samples + " is no ratio");
+            throw new IllegalArgumentException(hits + " of " + samples + " is not a valid ratio");
         }
         if (samples == 0) {
             return new WilsonInterval(0, 1);

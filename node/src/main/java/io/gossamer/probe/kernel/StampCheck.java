@@ -66,7 +66,7 @@ public final class StampCheck {
         try {
             return List.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), InetAddress.getByAddress(inet6));
         } catch (UnknownHostException impossible) {
-            throw new AssertionError("4 or 16 bytes are an address", impossible);
+            throw new AssertionError("an address must have 4 or 16 bytes", impossible);
         }
     }
 

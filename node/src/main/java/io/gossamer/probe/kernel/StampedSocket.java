@@ -191,7 +191,7 @@ public final class StampedSocket implements AutoCloseable {
         int lengthAt = SocketAddresses.BYTES_MAX;
         scratch.bytes().putInt(lengthAt, SocketAddresses.BYTES_MAX);
         if (LibC.getsockname(fd, scratch.address(), scratch.address() + lengthAt) != 0) {
-            throw new IllegalStateException("a bound socket has no name: " + LibC.lastError());
+            throw new IllegalStateException("getsockname failed: " + LibC.lastError());
         }
         return SocketAddresses.read(scratch.bytes(), 0).orElseThrow().getPort();
     }

@@ -78,8 +78,7 @@ final class FlowTracer {
             return;
         }
         if (running != null) {
-            done.completeExceptionally(
-                    new IllegalStateException("another path is being traced: ask again in a moment"));
+            done.completeExceptionally(new IllegalStateException("another path is being traced: try again shortly"));
             return;
         }
         if (!socket.keepErrors(true)) {

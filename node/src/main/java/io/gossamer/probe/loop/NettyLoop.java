@@ -188,8 +188,8 @@ public final class NettyLoop implements ProbeLoop {
 
     @Override
     public void trace(TraceOrder order, CompletableFuture<TracedPath> done) {
-        done.completeExceptionally(new IllegalStateException(
-                "tracing needs the kernel's own sockets: Linux on 64 bits, and probe.kernel_stamps not switched off"));
+        done.completeExceptionally(
+                new IllegalStateException("traceroute requires 64-bit Linux and probe.kernel_stamps: true"));
     }
 
     @Override

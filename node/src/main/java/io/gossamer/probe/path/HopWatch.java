@@ -35,8 +35,8 @@ public final class HopWatch {
             links.put(to, new Seen(path.ttlForward(), path.ttlReverse(), Optional.empty()));
             return Optional.empty();
         }
-        Optional<String> change = change("there", before.forward(), path.ttlForward())
-                .or(() -> change("back", before.reverse(), path.ttlReverse()));
+        Optional<String> change = change("forward", before.forward(), path.ttlForward())
+                .or(() -> change("reverse", before.reverse(), path.ttlReverse()));
         boolean lately =
                 before.toldNanos().filter(told -> nowNanos - told < AGAIN_NANOS).isPresent();
         if (change.isPresent() && lately) {
@@ -56,7 +56,7 @@ public final class HopWatch {
             return Optional.empty();
         }
         int more = before.getAsInt() - now.getAsInt();
-        return Optional.of("the path changed: the way %s is %d %s %s (TTL %d → %d)"
+        return Optional.of("the path changed: the %s path is %d %s %s (TTL %d → %d)"
                 .formatted(
                         way,
                         Math.abs(more),

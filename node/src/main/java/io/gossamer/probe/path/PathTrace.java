@@ -48,7 +48,7 @@ public final class PathTrace {
 
         public Settings {
             if (probes < 1 || probes > 100 || ttlMax < 1 || ttlMax > 64 || timeoutNanos <= 0 || silentMax < 1) {
-                throw new IllegalArgumentException("a trace sends 1 to 100 packets to each of up to 64 places");
+                throw new IllegalArgumentException("a trace sends 1 to 100 packets to each of up to 64 hops");
             }
         }
 
@@ -165,6 +165,6 @@ public final class PathTrace {
                 sourcePort,
                 startedUnixMillis,
                 done,
-                end.orElseThrow(() -> new IllegalStateException("the trace goes on")));
+                end.orElseThrow(() -> new IllegalStateException("the trace is still running")));
     }
 }

@@ -102,7 +102,7 @@ public record TracedPath(NodeId to, int sourcePort, long startedUnixMillis, List
         public String words() {
             String from = after.map(hop -> name(hop)).orElse("this host");
             return before.map(hop -> "between " + from + " and " + name(hop))
-                    .orElse(after.isPresent() ? "behind " + from : "on the way out of this host");
+                    .orElse(after.isPresent() ? "after " + from : "on the way out of this host");
         }
 
         private static String name(Hop hop) {

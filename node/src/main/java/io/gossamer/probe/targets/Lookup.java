@@ -80,7 +80,7 @@ final class Lookup {
             try {
                 then.accept(List.of(InetAddress.getByAddress(literal)), null);
             } catch (UnknownHostException impossible) {
-                throw new AssertionError("4 or 16 bytes are an address", impossible);
+                throw new AssertionError("an address must have 4 or 16 bytes", impossible);
             }
         } else if (searches.size() >= NAMES_MAX && !searches.containsKey(host)) {
             then.accept(null, Outcome.unknown("too many names are being looked up"));

@@ -247,7 +247,7 @@ final class GrpcServerTest {
                         .withDeadlineAfter(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)
                         .events(EventsRequest.newBuilder().setBacklog(5000).build())
                         .next())
-                .hasMessageContaining("backlog is 5000");
+                .hasMessageContaining("invalid backlog: 5000");
     }
 
     @Test

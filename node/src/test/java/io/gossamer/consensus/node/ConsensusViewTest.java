@@ -16,11 +16,11 @@ class ConsensusViewTest {
     void recoveryIsAdvisedOnlyWhereItWouldBeDone() {
         assertThat(ConsensusView.leaderless(List.of("n2", "n3"), 3))
                 .endsWith(
-                        "n2, n3 do not answer. Start them; if they are gone for good: gossamer raft recover --gone n2,n3");
-        assertThat(ConsensusView.leaderless(List.of("n2"), 2)).contains("Start it; if it is gone for good");
+                        "n2, n3 do not answer. Start them; if they are gone permanently: gossamer raft recover --gone n2,n3");
+        assertThat(ConsensusView.leaderless(List.of("n2"), 2)).contains("Start it; if it is gone permanently");
         assertThat(ConsensusView.leaderless(List.of("n2"), 3))
-                .contains("the other voters are enough")
+                .contains("the other voters form a quorum")
                 .doesNotContain("recover");
-        assertThat(ConsensusView.leaderless(List.of(), 3)).contains("every voter answers");
+        assertThat(ConsensusView.leaderless(List.of(), 3)).contains("every voter responds");
     }
 }

@@ -155,7 +155,7 @@ class RecoveryTest extends OnLoopback {
         LoopbackMesh.awaitTrue("loss of the quorum", () -> !survivor.node.view().quorum());
         assertThatThrownBy(() ->
                         survivor.node.recover(List.of(two.id)).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
-                .hasMessageContaining("quorum: start n3, or name more as gone");
+                .hasMessageContaining("quorum: start n3, or list more voters with --gone");
         survivor.node.recover(List.of(two.id, three.id)).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
         LoopbackMesh.awaitTrue("a leader again", () -> survivor.node.view().isLeader());
         LoopbackMesh.propose(survivor, "recovered");
@@ -248,7 +248,7 @@ class RecoveryTest extends OnLoopback {
                 () -> !first.node.view().quorum() && !second.node.view().quorum());
         first.node.recover(gone).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThatThrownBy(() -> second.node.recover(gone).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
-                .hasMessageContaining("recovered on n1 already");
+                .hasMessageContaining("already recovered on n1");
         LoopbackMesh.awaitTrue("one group", () -> second.node.view().raftEpoch() == 2);
         assertThat(mesh.groups()).isEqualTo(1);
     }

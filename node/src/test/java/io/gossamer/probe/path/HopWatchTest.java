@@ -29,7 +29,7 @@ class HopWatchTest {
                 .as("the window in which it changed")
                 .isEmpty();
         assertThat(watch.look(TO, ttl(61, 62, 0), 20 * SECOND))
-                .hasValue("the path changed: the way there is 1 hop longer (TTL 62 → 61)");
+                .hasValue("the path changed: the forward path is 1 hop longer (TTL 62 → 61)");
         assertThat(watch.look(TO, ttl(61, 62, 0), 30 * SECOND)).isEmpty();
     }
 

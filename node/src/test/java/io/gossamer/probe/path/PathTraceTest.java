@@ -122,7 +122,7 @@ class PathTraceTest {
         TracedPath path = trace(Place.good("r1"), cut, Place.good("r3"), Place.good("target"));
         assertThat(path.end()).isEqualTo(TracedPath.End.SILENT);
         assertThat(path.hops()).hasSize(6);
-        assertThat(path.suspect().orElseThrow().words()).isEqualTo("behind r2 (hop 2)");
+        assertThat(path.suspect().orElseThrow().words()).isEqualTo("after r2 (hop 2)");
     }
 
     @Test

@@ -94,7 +94,7 @@ final class CipherSeal implements Seal {
             sealing.updateAAD(packet, headerAt, Envelope.HEADER_BYTES);
             sealing.doFinal(body, 0, body.length, packet, headerAt + Envelope.HEADER_BYTES);
         } catch (GeneralSecurityException broken) {
-            throw new IllegalStateException("cannot seal", broken);
+            throw new IllegalStateException("encryption failed", broken);
         }
     }
 
@@ -112,7 +112,7 @@ final class CipherSeal implements Seal {
         } catch (AEADBadTagException forgedOrDamaged) {
             return Optional.empty();
         } catch (GeneralSecurityException broken) {
-            throw new IllegalStateException("cannot open", broken);
+            throw new IllegalStateException("decryption failed", broken);
         }
         if (proven == null) {
             provenKeys.put(sender, key);

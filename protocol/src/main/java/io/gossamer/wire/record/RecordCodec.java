@@ -129,7 +129,7 @@ public final class RecordCodec {
         try {
             return profile(MemberContent.parseFrom(content));
         } catch (InvalidProtocolBufferException | MalformedPacketException bug) {
-            throw new IllegalStateException("a record that was checked does not read back", bug);
+            throw new IllegalStateException("cannot decode a validated record", bug);
         }
     }
 

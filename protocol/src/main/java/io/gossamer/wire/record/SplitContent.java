@@ -72,14 +72,14 @@ final class SplitContent {
             int value = afterVarint(content, at);
             int end = value < 0 ? -1 : afterValue(content, value, (int) varint(content, at));
             if (end < 0) {
-                throw new IllegalArgumentException("no sequence of tags and values");
+                throw new IllegalArgumentException("malformed tag-value sequence");
             }
             int tag = (int) varint(content, at);
             common.put(content, at, value - at);
             if (isNumber(tag)) {
                 long number = tag == INCARNATION ? incarnation : bootNonce;
                 if (!says(content, value, end, number) || (numbersSaid >>> (tag >>> 3) & 1) != 0) {
-                    throw new IllegalArgumentException("another incarnation or nonce, or one of them twice");
+                    throw new IllegalArgumentException("mismatched or duplicate incarnation or nonce");
                 }
                 numbersSaid |= 1 << (tag >>> 3);
             } else if (tag == NAME || tag == HOST) {

@@ -49,7 +49,7 @@ public final class StampKey {
             return Optional.empty();
         }
         if (text.length() < TEXT_MIN || text.length() > TEXT_MAX) {
-            throw new IllegalArgumentException("a STAMP key has " + TEXT_MIN + " to " + TEXT_MAX + " characters");
+            throw new IllegalArgumentException("a STAMP key must have " + TEXT_MIN + " to " + TEXT_MAX + " characters");
         }
         return Optional.of(new StampKey(text.getBytes(StandardCharsets.UTF_8)));
     }

@@ -90,7 +90,7 @@ final class DetailCodec {
 
     private static LinkDetail.OneWayDelay oneWay(OneWayRecord record) throws MalformedPacketException {
         if (record.getOffsetNanosLow() > record.getOffsetNanosHigh()) {
-            throw new MalformedPacketException("summary_detail", "an offset between nothing and nothing");
+            throw new MalformedPacketException("summary_detail", "invalid clock offset range");
         }
         return new LinkDetail.OneWayDelay(
                 delay(record.getForwardNanos()).orElseThrow(),

@@ -122,7 +122,7 @@ public final class SummaryCodec {
             return Optional.empty();
         }
         PathMtuRecord mtu = record.getPathMtu();
-        check(mtu.getBytes() >= 0 && mtu.getBytes() <= PACKET_BYTES_MAX, "mtu", "no packet has so many bytes");
+        check(mtu.getBytes() >= 0 && mtu.getBytes() <= PACKET_BYTES_MAX, "mtu", "packet size is out of range");
         return Optional.of(new PathMtu(mtu.getBytes(), mtu.getWhole(), mtu.getTold()));
     }
 
@@ -169,7 +169,7 @@ public final class SummaryCodec {
                 record.hasLostForward() ? OptionalInt.of(count(record.getLostForward())) : OptionalInt.empty();
         OptionalInt reverse =
                 record.hasLostReverse() ? OptionalInt.of(count(record.getLostReverse())) : OptionalInt.empty();
-        check(forward.orElse(0) + reverse.orElse(0) <= lost, "counts", "the directions' losses exceed the whole");
+        check(forward.orElse(0) + reverse.orElse(0) <= lost, "counts", "per-direction losses exceed the total");
         return new ProbeCounts(
                 sent,
                 received,
@@ -219,7 +219,7 @@ public final class SummaryCodec {
         check(
                 0 <= min && min <= p50 && p50 <= highP90 && highP90 <= highP99 && highP99 <= max,
                 "quantiles",
-                "quantiles that do not rise");
+                "quantiles are not in ascending order");
         check(max <= DELAY_NANOS_MAX, "quantiles", "a delay of %d ns", max);
         return new Quantiles(min, p50, p90, p99, max);
     }
@@ -245,7 +245,7 @@ public final class SummaryCodec {
             case 1 -> LinkState.UP;
             case 2 -> LinkState.DEGRADED;
             case 3 -> LinkState.DOWN;
-            default -> throw new MalformedPacketException("summary_state", "a link state numbered " + number);
+            default -> throw new MalformedPacketException("summary_state", "unknown link state " + number);
         };
     }
 

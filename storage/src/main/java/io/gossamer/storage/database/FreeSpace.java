@@ -36,7 +36,7 @@ final class FreeSpace {
     }
 
     String problem() {
-        return "history pauses: " + (bytes.orElse(0) >> 20) + " MiB are free below " + directory
+        return "history is paused: " + (bytes.orElse(0) >> 20) + " MiB are free in " + directory
                 + ", history.disk_free_min is " + (minBytes >> 20) + " MiB: free some space";
     }
 }

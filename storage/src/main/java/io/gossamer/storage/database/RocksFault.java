@@ -58,7 +58,8 @@ enum RocksFault {
                 switch (this) {
                     case DAMAGE -> "history is damaged (" + wrong.getMessage() + ")";
                     case NO_SPACE -> "the disk is full: free some space";
-                    case HELD -> "another process holds the history: stop it (" + wrong.getMessage() + ")";
+                    case HELD ->
+                        "another process has locked the history database: stop it (" + wrong.getMessage() + ")";
                     case INCOMPATIBLE ->
                         "it was written by another version and has been left unchanged: run that version, or move the directory away ("
                                 + wrong.getMessage() + ")";

@@ -246,7 +246,7 @@ public final class RocksStore implements AutoCloseable {
                 return;
             }
             if (handle != null) {
-                LOG.warn("history in {} is reopened: {}", directory, problem);
+                LOG.warn("Reopening history in {}: {}", directory, problem);
                 handle.close();
                 handle = null;
             }
@@ -268,7 +268,7 @@ public final class RocksStore implements AutoCloseable {
             failingSinceNanos = OptionalLong.empty();
             problem = "";
         } catch (IOException wrong) {
-            throw new StorageException("cannot make " + directory + ": " + wrong, wrong);
+            throw new StorageException("cannot create " + directory + ": " + wrong, wrong);
         } catch (RocksDBException wrong) {
             throw RocksFault.of(wrong).exception("history in " + directory + " cannot be opened", wrong);
         }

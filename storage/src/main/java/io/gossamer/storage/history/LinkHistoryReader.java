@@ -65,7 +65,7 @@ public interface LinkHistoryReader {
             throw new IllegalArgumentException("the range ends before it begins");
         }
         if (limit < 1 || limit > LIMIT_MAX) {
-            throw new IllegalArgumentException("a limit is from 1 to " + LIMIT_MAX + ", not " + limit);
+            throw new IllegalArgumentException("limit must be from 1 to " + LIMIT_MAX + ", not " + limit);
         }
     }
 }

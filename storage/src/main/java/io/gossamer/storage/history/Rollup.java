@@ -40,7 +40,7 @@ public final class Rollup {
     /** The step that {@code first} starts in. */
     public Rollup(LinkSummary first, int stepMillis) {
         if (stepMillis < 1) {
-            throw new IllegalArgumentException("a step lasts at least 1 ms, not " + stepMillis);
+            throw new IllegalArgumentException("step must be at least 1 ms, not " + stepMillis);
         }
         long index = Math.floorDiv(first.window().startUnixMillis(), (long) stepMillis);
         this.step = new Window(index * stepMillis, stepMillis);
@@ -56,7 +56,8 @@ public final class Rollup {
     /** Throws IllegalArgumentException for another step or link. */
     public Rollup add(LinkSummary part) {
         if (!covers(part) || !part.link().equals(parts.get(0).link())) {
-            throw new IllegalArgumentException("not of this step and link: " + part.link() + " " + part.window());
+            throw new IllegalArgumentException(
+                    "the row belongs to another step or link: " + part.link() + " " + part.window());
         }
         if (parts.size() == PARTS_MAX) {
             LinkSummary soFar = summary();
@@ -212,7 +213,7 @@ public final class Rollup {
                 return part.shape().p50();
             }
         }
-        throw new IllegalStateException("weights sum to their sum");
+        throw new IllegalStateException("inconsistent rollup weights");
     }
 
     private OptionalLong baseline() {

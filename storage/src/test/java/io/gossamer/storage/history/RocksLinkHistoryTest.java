@@ -87,7 +87,7 @@ class RocksLinkHistoryTest extends LinkHistoryContract {
         assertThatThrownBy(
                         () -> RocksStore.open(dir.resolve("history"), LIMITS, new ManualClock(), new Tally("storage")))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("another process holds the history");
+                .hasMessageContaining("another process has locked the history");
         assertThat(dir.toFile().list()).containsExactly("history");
     }
 

@@ -82,7 +82,7 @@ public final class EchoSocket implements AutoCloseable {
         }
         if (fd < 0) {
             throw new IOException("icmp is not permitted on this host (" + LibC.lastError()
-                    + "): give the daemon's group in sysctl net.ipv4.ping_group_range, or the daemon CAP_NET_RAW");
+                    + "): add the daemon's group to sysctl net.ipv4.ping_group_range, or grant the daemon CAP_NET_RAW");
         }
         return new EchoSocket(six, true, fd, cookie);
     }

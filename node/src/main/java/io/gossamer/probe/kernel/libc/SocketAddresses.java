@@ -68,7 +68,7 @@ public final class SocketAddresses {
             }
             return Optional.empty();
         } catch (UnknownHostException impossible) {
-            throw new AssertionError("4 or 16 bytes are an address", impossible);
+            throw new AssertionError("an address must have 4 or 16 bytes", impossible);
         }
     }
 
