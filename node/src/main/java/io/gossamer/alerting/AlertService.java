@@ -26,6 +26,7 @@ import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RulesReply;
 import io.gossamer.proto.SilenceRecord;
 import io.gossamer.proto.SilencesReply;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** RPCs about alerts, silences and rules. */
@@ -77,13 +79,18 @@ public final class AlertService {
     }
 
     public CompletableFuture<AlertsReply> alerts(AlertsRequest request) {
-        AlertsReply local = localAlerts(request);
+        return refreshed(localAlerts(request), request, fanout, replication::votersToAsk);
+    }
+
+    /** Replaces a stale list by a voter's, if that is newer. */
+    static CompletableFuture<AlertsReply> refreshed(
+            AlertsReply local, AlertsRequest request, Fanout fanout, Supplier<List<NodeRef>> voters) {
         boolean old = local.hasAgeSeconds() && local.getAgeSeconds() > ALERTS_AGE_SECONDS_MAX;
         if (request.getLocalOnly() || !old) {
             return CompletableFuture.completedFuture(local);
         }
         AlertsRequest there = request.toBuilder().setLocalOnly(true).build();
-        return fanout.anyOf(replication.votersToAsk(), Fanout.call(MeshGrpc.getAlertsMethod(), there))
+        return fanout.anyOf(voters.get(), Fanout.call(MeshGrpc.getAlertsMethod(), there))
                 .thenApply(asked -> fresher(local, asked));
     }
 

@@ -1,6 +1,7 @@
 package io.gossamer.api;
 
 import io.gossamer.model.Endpoint;
+import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.tls.NodeTls;
@@ -28,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * after {@link #IDLE_SECONDS} s. Any thread may call; nothing blocks.
  */
 public final class PeerChannels implements AutoCloseable {
-    static final int CHANNELS_MAX = 64;
+    /** Every peer of the largest full mesh. With fewer, each mesh-wide query would repeat all TLS handshakes. */
+    static final int CHANNELS_MAX = LinkSummary.LINKS_MAX;
+
     static final long IDLE_SECONDS = 60;
     /** All links of 500 nodes with 64 neighbours each are some 9 MB. */
     static final int MESSAGE_BYTES_MAX = 16 * 1024 * 1024;

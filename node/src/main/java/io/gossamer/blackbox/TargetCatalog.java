@@ -267,10 +267,13 @@ final class TargetCatalog {
             return exact;
         }
         // Masked URLs are compared, so that a lookup cannot confirm a guessed password.
-        String masked = TargetRedaction.url(Escape.truncate(name, TargetUrl.TEXT_MAX));
+        String typed = TargetRedaction.withoutNamedSecrets(Escape.truncate(name, TargetUrl.TEXT_MAX));
+        String masked = TargetRedaction.url(typed);
         List<TargetRecord> similar = targets.values().stream()
                 .filter(target -> target.getName().equalsIgnoreCase(name)
-                        || maskedUrl(target).equals(masked))
+                        || maskedUrl(target).equals(typed)
+                        || TargetRedaction.withoutNamedSecrets(TargetDefinitions.fullUrl(target))
+                                .equals(typed))
                 .toList();
         if (similar.size() != 1) {
             throw new CallFailure(
@@ -286,7 +289,17 @@ final class TargetCatalog {
     }
 
     CompletableFuture<ChangeReply> remove(RemoveTargetRequest request) {
-        String name = known(request.getName()).getName();
+        String given = request.getName();
+        TargetRecord target = known(given);
+        String name = target.getName();
+        if (!name.equalsIgnoreCase(given)
+                && !maskedUrl(target).equals(given)
+                && !TargetDefinitions.fullUrl(target).equals(given)) {
+            throw new CallFailure(
+                    CallFailure.Kind.NOT_FOUND,
+                    "no target has exactly that URL",
+                    "to remove the similar one, run: gossamer target rm " + Escape.shell(name));
+        }
         return decisions
                 .decide(stamp -> Commands.removeTarget(stamp, name, request.getBy()))
                 .thenApply(after -> Replies.changed("Removed target " + name));

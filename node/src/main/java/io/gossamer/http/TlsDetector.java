@@ -18,12 +18,12 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         ByteBuf first = (ByteBuf) bytes;
         if (first.getByte(first.readerIndex()) == NodeTls.HANDSHAKE_RECORD) {
-            Channel channel = context.channel();
             context.pipeline().addAfter(context.name(), null, tls.httpServer().newHandler(context.alloc()));
-            Runnable remove =
-                    tls.connections().add(channel.remoteAddress(), channel.localAddress(), () -> true, channel::close);
-            channel.closeFuture().addListener(closed -> remove.run());
         }
+        Channel channel = context.channel();
+        Runnable remove =
+                tls.connections().add(channel.remoteAddress(), channel.localAddress(), () -> true, channel::close);
+        channel.closeFuture().addListener(closed -> remove.run());
         context.fireChannelRead(bytes);
         context.pipeline().remove(this);
     }

@@ -10,6 +10,9 @@ public interface Mailer {
     /** The limit for all attachments of one mail. After Base64 encoding it fits the common server limit of 25 MB. */
     int ATTACHMENT_BYTES_MAX = 16 << 20;
 
+    /** Starts the error of a mail that reached only some of its recipients. Sending it again would repeat it to those. */
+    String PARTLY_SENT = "not sent to ";
+
     /**
      * Makes one attempt without blocking; retries are the caller's job. Never completes exceptionally. An unknown receiver, a receiver
      * of another type and oversized attachments are {@link Delivery.Refused}.

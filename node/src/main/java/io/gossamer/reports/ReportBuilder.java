@@ -107,7 +107,7 @@ public final class ReportBuilder {
             report.addWorstLinks(line);
         }
         report.addNotes("An objective is “incomplete” if it was reached but less than "
-                + Math.round(100 * config.minCoverage()) + "% of the period was measured.");
+                + Figures.objective(config.minCoverage()) + " of the period was measured.");
         if (!from.isAll() || !to.isAll()) {
             report.addNotes("Incidents and services are those of the whole mesh.");
         }

@@ -44,7 +44,7 @@ final class ReportMailer {
         /** Whether any node has recorded the delivery with this key since the given time. */
         boolean wasSent(String key, long sinceMillis);
 
-        void recordSent(String key, String receiver);
+        void recordSent(String key, String text);
 
         NetworkReport report(ReportRequest request);
     }
@@ -125,13 +125,16 @@ final class ReportMailer {
                         schedule.receiver(), new Mailer.Mail(key, key, text, "", List.of(file)))
                 .orTimeout(5, TimeUnit.MINUTES)
                 .join();
-        if (delivery instanceof Notifier.Delivery.Failed failed) {
-            throw new IOException(failed.error());
+        String problem = delivery.cause();
+        if (problem.startsWith(Mailer.PARTLY_SENT)) {
+            LOG.warn("The report '{}' was {}", schedule.name(), problem);
+        } else if (!problem.isEmpty()) {
+            throw new IOException(problem);
         }
-        if (delivery instanceof Notifier.Delivery.Refused refused) {
-            throw new IOException(refused.error());
-        }
-        environment.recordSent(key, schedule.receiver());
+        environment.recordSent(
+                key,
+                "Report mailed through receiver " + schedule.receiver()
+                        + (problem.isEmpty() ? "" : ", but " + problem));
         return true;
     }
 

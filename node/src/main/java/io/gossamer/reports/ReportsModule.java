@@ -153,8 +153,8 @@ public final class ReportsModule implements NodeModule {
         }
 
         @Override
-        public void recordSent(String key, String receiver) {
-            context.events().add(ReportMailer.SENT, key, "Report mailed through receiver " + receiver);
+        public void recordSent(String key, String text) {
+            context.events().add(ReportMailer.SENT, key, text);
         }
 
         @Override

@@ -85,6 +85,10 @@ final class MeshAccessPolicy implements AccessPolicy {
                     "a request forwarded by a proxy is not local and may not make changes",
                     "turn on api.authentication, or set api.trust_proxy if the proxy authenticates its users");
         }
+        // Ends this caller's streams if a reload turns authentication on.
+        tls().ifPresent(own -> own.connections()
+                .require(caller.remote(), caller.local(), "", () -> !SecurityConfig.of(configs.get())
+                        .authentication()));
         return local.authorize(caller, permission);
     }
 

@@ -8,6 +8,7 @@ import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.text.PercentEncoding;
 import io.gossamer.text.Url;
+import io.gossamer.tls.Sha256;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
@@ -96,9 +97,12 @@ public final class TargetDefinitions {
         if (NAME.matcher(url).matches() && TargetRedaction.url(url).equals(url)) {
             return url;
         }
-        String visible = TargetRedaction.url(TargetUrl.locate(url).toString())
-                .replace("=***", "")
-                .replace("***", "-");
+        String ascii = TargetUrl.locate(url).toString();
+        String masked = TargetRedaction.url(ascii);
+        String withKeys = TargetRedaction.withoutNamedSecrets(ascii);
+        // URLs that differ only in a generated key or a UUID need different names.
+        String visible = masked.replace("=***", "").replace("***", "-")
+                + (masked.equals(withKeys) ? "" : "~" + HexFormat.of().formatHex(Sha256.of(withKeys), 0, 4));
         String name = PercentEncoding.encode(visible, "!$'()*,;@\\^`{|}");
         return name.length() <= NAME_LENGTH_MAX
                 ? name

@@ -55,18 +55,23 @@ public final class GrpcNegotiator implements InternalProtocolNegotiator.Protocol
         };
     }
 
+    private static ChannelHandler addCloseMarker(Channel channel) {
+        ChannelHandler marker = new ChannelInboundHandlerAdapter();
+        channel.pipeline().addFirst(marker);
+        return marker;
+    }
+
     private void closeWhenUntrusted(Channel channel) {
         SslHandler ssl = channel.pipeline().get(SslHandler.class);
-        if (ssl == null) {
-            return;
-        }
+
         // Closed from below gRPC's handler, which would wait for open streams.
-        ChannelHandlerContext transport = channel.pipeline().context(ssl);
+        ChannelHandlerContext transport = channel.pipeline().context(ssl == null ? addCloseMarker(channel) : ssl);
         Runnable remove = tls.connections()
                 .add(
                         channel.remoteAddress(),
                         channel.localAddress(),
-                        () -> !ssl.handshakeFuture().isSuccess()
+                        () -> ssl == null
+                                || !ssl.handshakeFuture().isSuccess()
                                 || !tls.isRevoked(ssl.engine().getSession()),
                         transport::close);
         channel.closeFuture().addListener(closed -> remove.run());

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The accepted TLS connections, so that one can be closed when its certificate or token stops being valid. Thread-safe. */
+/** The accepted connections, so that one can be closed when its certificate, token or anonymous access stops being valid. Thread-safe. */
 public final class OpenConnections {
     /** Lets the reply to the request that invalidated a token reach its sender. */
     private static final long TOKEN_GRACE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -38,7 +38,7 @@ public final class OpenConnections {
         return () -> open.remove(ends, connection);
     }
 
-    /** Makes a connection depend on a token that was used on it. */
+    /** Makes a connection depend on a token that was used on it. The empty token stands for anonymous access. */
     public void require(
             @Nullable SocketAddress remote, @Nullable SocketAddress local, String token, BooleanSupplier valid) {
         Connection connection = open.get(new Ends(remote, local));

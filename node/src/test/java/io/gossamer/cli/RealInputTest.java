@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -40,6 +41,33 @@ class RealInputTest {
     @AfterAll
     static void stop() {
         node.close();
+    }
+
+    @Test
+    void replacingAPrivateBackupKeepsItPrivate() throws Exception {
+        Path file = Files.createFile(dir.resolve("private.backup"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        run("backup", "--out", file.toString());
+
+        assertThat(run("restore", "--check", file.toString())).contains("intact");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void urlsThatDifferOnlyInAMaskedPartAreDifferentTargets() {
+        String origin = "http://127.0.0.1:" + node.ports().http();
+        String keyed = origin + "/3f2b8c1e-5d4a-4e6f-9a7b-0c1d2e3f4a5";
+        List<String> urls = List.of(keyed + "1", keyed + "2", origin + "/?zipcode=1");
+        urls.forEach(url ->
+                assertThat(run("target", "add", url)).contains("probed from").doesNotContain("3f2b8c1e"));
+
+        assertThat(run("target", "test", "--name", keyed + "1"))
+                .contains("> GET " + origin + "/*** ")
+                .doesNotContain("3f2b8c1e");
+        assertThat(run("target", "rm", keyed + "3")).contains("no target");
+        assertThat(run("target", "rm", origin + "/?zipcode=2")).contains("no target");
+        urls.forEach(url -> assertThat(run("target", "rm", url)).contains("Removed"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.history.series.EndSelector;
 import io.gossamer.history.series.TimeRange;
+import io.gossamer.notify.Mailer;
 import io.gossamer.notify.Notifier;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.ReportRequest;
@@ -38,6 +39,18 @@ class ReportMailerTest implements ReportMailer.Environment {
             attempts.add(mail.subject());
             return CompletableFuture.completedFuture(outcome);
         });
+    }
+
+    @Test
+    void oneRejectedAddressDoesNotRepeatTheReportToTheOthers() {
+        ReportMailer mailer = mailer();
+        outcome =
+                new Notifier.Delivery.Refused(Mailer.PARTLY_SENT + "[left@example.org]: the mail server answered 550");
+        mailer.run(CONFIG, NOW);
+        mailer.run(CONFIG, NOW + 120 * MINUTE);
+
+        assertThat(attempts).hasSize(1);
+        assertThat(recorded).hasSize(1);
     }
 
     @Test
@@ -94,7 +107,7 @@ class ReportMailerTest implements ReportMailer.Environment {
     }
 
     @Override
-    public void recordSent(String key, String receiver) {
+    public void recordSent(String key, String text) {
         recorded.add(key);
     }
 

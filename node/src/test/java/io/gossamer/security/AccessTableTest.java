@@ -1,8 +1,10 @@
 package io.gossamer.security;
 
 import static io.gossamer.waiting.Eventually.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.gossamer.api.Permission;
 import io.gossamer.api.Rpc;
@@ -30,6 +32,7 @@ import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +41,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -118,6 +122,32 @@ class AccessTableTest {
                         .as(route.method() + " " + route.pattern())
                         .isEqualTo(overHttp.get(route.permission()));
             }
+        }
+    }
+
+    @Test
+    void turningAuthenticationOnEndsAnonymousStreams() throws Exception {
+        try (EmbeddedNode open = EmbeddedNode.start(directory, "reloaded", Map.of("network.secret", SECRET));
+                Socket http = new Socket("127.0.0.1", open.ports().http())) {
+            Iterator<Event> events = open.mesh()
+                    .events(EventsRequest.newBuilder().setFollow(true).build());
+            CompletableFuture<Event> first = CompletableFuture.supplyAsync(events::next);
+            await().until(() -> {
+                open.context().events().add("test", "stream", "open");
+                return first.isDone();
+            });
+            assertThat(first).isCompleted();
+            http.setSoTimeout(60_000);
+            http.getOutputStream()
+                    .write("GET /api/v1/events?follow=true HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+            assertThat(http.getInputStream().readNBytes(12)).asString(UTF_8).endsWith("200");
+
+            open.reload("api.authentication", "true");
+
+            assertThatThrownBy(() -> events.forEachRemaining(event -> {})).hasMessageContaining("UNAVAILABLE");
+            assertThat(assertTimeoutPreemptively(Duration.ofSeconds(60), http.getInputStream()::readAllBytes))
+                    .asString(UTF_8)
+                    .contains("text/event-stream");
         }
     }
 

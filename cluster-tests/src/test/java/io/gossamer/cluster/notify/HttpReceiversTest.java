@@ -5,6 +5,7 @@ import static io.gossamer.cluster.notify.ConfiguredReceiver.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.gossamer.alert.route.Digest;
 import io.gossamer.bench.notify.HttpSink;
 import io.gossamer.notify.HttpDelivery;
@@ -16,6 +17,7 @@ import io.gossamer.notify.template.JsonValues;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Url;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +70,44 @@ class HttpReceiversTest {
                         "https://mesh.example.org/#/alerts/" + Digest.of("db1"));
         assertThat(bodies.get(1)).containsIgnoringCase("resolve");
         assertThat(bodies.get(2)).contains("FIRING:1000");
+    }
+
+    @Test
+    void aTemplateThatProducesNothingStillPages() throws Exception {
+        String url = ", url: '" + sink.url() + "'";
+        ConfiguredReceiver.send("type: pagerduty, routing_key: k, title: '{{labels.team}}'" + url);
+        ConfiguredReceiver.send("type: sms, to: [111], text: '{{labels.team}}', body: '{{text}}'" + url);
+
+        assertThat(List.of(
+                        sink.accepted("/")
+                                .get(0)
+                                .json()
+                                .getAsJsonObject("payload")
+                                .get("summary")
+                                .getAsString(),
+                        sink.accepted("/").get(1).body()))
+                .containsOnly("[FIRING] node_unreachable: db1");
+    }
+
+    @Test
+    void teamsThrottlingBehindStatus200IsRetried() throws Exception {
+        String reason = "Microsoft Teams endpoint returned HTTP error 429";
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(200, reason.length());
+                exchange.getResponseBody().write(reason.getBytes(UTF_8));
+            }
+        });
+        server.start();
+        try {
+            assertThat(ConfiguredReceiver.send("type: teams, url: 'http://127.0.0.1:"
+                            + server.getAddress().getPort() + "'"))
+                    .isEqualTo(Delivery.failed("HTTP 429: " + reason));
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -82,7 +83,11 @@ final class OutputFile {
         Path partial = Files.createFile(path.resolveSibling(".gossamer-" + UUID.randomUUID() + ".part"));
         partial.toFile().deleteOnExit();
         try (FileChannel file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-            writeDirectly(partial, content);
+            if (Files.exists(path)) {
+                Files.setPosixFilePermissions(
+                        partial, Files.getPosixFilePermissions(path)); // a private file stays private
+            }
+            content.writeTo(Channels.newOutputStream(file));
             file.force(true);
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } finally {

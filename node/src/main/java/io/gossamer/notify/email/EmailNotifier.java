@@ -116,7 +116,7 @@ public final class EmailNotifier extends BlockingNotifier {
         return transmit(
                 new Mail(
                         message.key(),
-                        subject.render(model, SUBJECT_MAX),
+                        subject.renderOrTitle(model, SUBJECT_MAX),
                         text.render(model, BODY_MAX),
                         html.render(model, BODY_MAX),
                         List.of()),
@@ -145,7 +145,7 @@ public final class EmailNotifier extends BlockingNotifier {
                 Object[] missed = isAny(failed.getInvalidAddresses())
                         ? failed.getInvalidAddresses()
                         : failed.getValidUnsentAddresses();
-                return new Delivery.Refused("not sent to " + Arrays.toString(missed) + ": " + error);
+                return new Delivery.Refused(Mailer.PARTLY_SENT + Arrays.toString(missed) + ": " + error);
             }
             boolean permanent = failed instanceof SMTPSendFailedException smtp
                     ? smtp.getReturnCode() >= 550

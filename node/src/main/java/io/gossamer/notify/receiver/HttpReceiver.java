@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The HTTP side of a receiver: authentication, proxy, trust and the meaning of status codes. Calls block. */
 public final class HttpReceiver {
@@ -40,6 +42,10 @@ public final class HttpReceiver {
             URL, HEADERS, BEARER_TOKEN, ReceiverSettings.USERNAME, ReceiverSettings.PASSWORD, ReceiverSettings.CA_FILE);
 
     private static final int QUOTED_BYTES_MAX = 8_192;
+
+    /** A Teams connector answers 200 even if it drops the message, and gives the real status in the body. */
+    private static final Pattern STATUS_IN_BODY =
+            Pattern.compile("Microsoft Teams endpoint returned HTTP error (\\d{3})");
 
     private final String name;
     private final Url url;
@@ -114,11 +120,12 @@ public final class HttpReceiver {
 
     /** 401, 403 and 407 are retried, so that correcting a credential delivers what is waiting. */
     private Delivery judge(Response response, String expected) {
-        int status = response.status();
         String text = response.body()
                 .substring(0, Math.min(response.body().size(), QUOTED_BYTES_MAX))
                 .toStringUtf8()
                 .strip();
+        Matcher inBody = STATUS_IN_BODY.matcher(text);
+        int status = inBody.find() ? Integer.parseInt(inBody.group(1)) : response.status();
         if (status / 100 == 2 && text.contains(expected)) {
             return new Delivery.Delivered();
         }

@@ -95,7 +95,7 @@ public final class SmsNotifier extends BlockingNotifier {
 
     @Override
     protected Delivery deliver(Message message) {
-        SmsText sms = SmsText.of(text.render(model(message), RENDERED_MAX), segmentsMax);
+        SmsText sms = SmsText.of(text.renderOrTitle(model(message), RENDERED_MAX), segmentsMax);
         Set<String> done = Objects.requireNonNullElseGet(reached.remove(message.key()), HashSet::new);
         Delivery result = new Delivery.Delivered();
         for (String number : numbers) {

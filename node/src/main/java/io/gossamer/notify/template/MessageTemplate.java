@@ -89,6 +89,12 @@ public final class MessageTemplate {
         return Escape.truncate(render(model.variables(1, 1)), lengthMax);
     }
 
+    /** For a field that must not be empty: falls back to the default title if the template produces nothing. */
+    public String renderOrTitle(MessageModel model, int lengthMax) {
+        String text = render(model, lengthMax);
+        return text.isEmpty() ? Escape.truncate(Escape.line(model.title()), lengthMax) : text;
+    }
+
     private static String validated(String source) {
         try {
             Mustache.compiler().compile(source).visit(new NameCheck());

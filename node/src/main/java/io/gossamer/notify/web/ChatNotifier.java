@@ -85,8 +85,7 @@ public final class ChatNotifier extends BlockingNotifier {
     @Override
     protected Delivery deliver(Message message) {
         MessageModel model = model(message);
-        String heading = title.render(model, TITLE_MAX);
-        heading = heading.isEmpty() ? Escape.truncate(model.title(), TITLE_MAX) : heading;
+        String heading = title.renderOrTitle(model, TITLE_MAX);
         String body = text.render(model, format.textMax());
         return http.post(format.envelope()
                 .apply(new Post(heading, body.isEmpty() ? model.link() : body, model.link(), model.mostUrgent())));

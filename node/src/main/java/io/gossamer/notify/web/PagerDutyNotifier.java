@@ -82,7 +82,7 @@ public final class PagerDutyNotifier extends BlockingNotifier {
                 "payload",
                 object(
                         "summary",
-                        title.render(model, SUMMARY_MAX),
+                        title.renderOrTitle(model, SUMMARY_MAX),
                         "source",
                         alert.getSubject(),
                         "severity",

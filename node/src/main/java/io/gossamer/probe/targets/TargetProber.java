@@ -122,7 +122,9 @@ public final class TargetProber implements AutoCloseable {
     private static TestTargetReply reply(TargetSpec target, Outcome outcome, Progress progress) {
         TestTargetReply.Builder reply = TestTargetReply.newBuilder()
                 .setUrl(TargetRedaction.url(TargetDefinitions.fullUrl(target.record())))
-                .addAllTranscript(progress.transcript());
+                .addAllTranscript(progress.transcript().stream()
+                        .map(TargetRedaction::urlsIn)
+                        .toList());
         switch (outcome.kind()) {
             case ANSWERED -> reply.setVerdict(TargetVerdict.TARGET_ANSWERS).setNote(outcome.words());
             case FAILED -> reply.setVerdict(TargetVerdict.TARGET_DOWN).setError(outcome.words());

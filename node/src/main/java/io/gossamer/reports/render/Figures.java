@@ -32,7 +32,7 @@ public final class Figures {
                 : BigDecimal.valueOf(ratio).movePointRight(2).setScale(decimals, RoundingMode.DOWN) + "%";
     }
 
-    static String objective(double ratio) {
+    public static String objective(double ratio) {
         return BigDecimal.valueOf(ratio * 100)
                         .setScale(6, RoundingMode.HALF_UP)
                         .stripTrailingZeros()

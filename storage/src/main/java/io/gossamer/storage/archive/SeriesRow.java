@@ -43,6 +43,9 @@ public record SeriesRow(LinkSummary summary, int upMillis, int degradedMillis, i
 
     /** Whether this rollup was made from more data than another one of the same step. */
     boolean isFullerThan(SeriesRow other) {
-        return summary.counts().sent() > other.summary.counts().sent();
+        // The time in which a peer is dead adds downtime but no probes.
+        int byProbes =
+                Long.compare(summary.counts().sent(), other.summary.counts().sent());
+        return byProbes == 0 ? measuredMillis() > other.measuredMillis() : byProbes > 0;
     }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossamer.model.LinkId;
+import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.ProbeCounts;
 import io.gossamer.storage.LocalStorage;
 import io.gossamer.storage.archive.BackupFile;
 import io.gossamer.storage.archive.Backups;
@@ -24,6 +26,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +99,42 @@ class HistoryArchiveTest {
             archive.close();
             local.close();
         }
+    }
+
+    @Test
+    void restoringPartOfAnExpiredHourKeepsItsDowntime() throws Exception {
+        Path file = dir.resolve("backup");
+        RetentionPolicy brief = policy(Duration.ofHours(6), 0);
+        try (Node node = new Node(dir, NOW)) {
+            node.archive.own().append(List.of(deadPeer(T0)));
+            try (OutputStream out = Files.newOutputStream(file)) {
+                BackupFile.write(out, new Backups(node.archive)::page);
+            }
+            node.archive.own().append(List.of(deadPeer(T0 + 10_000), deadPeer(NOW)));
+            node.maintain(brief);
+
+            BackupFile.read(file, new Backups(node.archive)::restore);
+            node.maintain(brief);
+
+            List<SeriesRow> rows = new ArrayList<>();
+            node.archive.own().scan(LINK, T0, T0 + HOUR, HOUR, rows::add);
+            assertThat(rows).extracting(SeriesRow::downMillis).containsExactly(20_000);
+        }
+    }
+
+    private static LinkSummary deadPeer(long start) {
+        return new LinkSummary(
+                LINK,
+                1,
+                new LinkSummary.Window(start, 10_000),
+                new ProbeCounts(0, 0, 0, OptionalInt.empty(), OptionalInt.empty(), 0, 0, 0),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                LinkState.DOWN,
+                T0,
+                false,
+                false);
     }
 
     @Test
