@@ -35,7 +35,7 @@ import org.rocksdb.WriteOptions;
  * rewriting, and retention deletes them whole. {@link TraceStore} prevents calls after {@link #close}.
  */
 final class TraceDatabase implements AutoCloseable {
-    private static final long CACHE_BYTES = 24L << 20;
+    private static final long CACHE_BYTES = 16L << 20;
 
     /** Fills an atomic batch. */
     interface Writes {
