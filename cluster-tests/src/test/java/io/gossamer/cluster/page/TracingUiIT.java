@@ -176,7 +176,9 @@ final class TracingUiIT {
     void lensFindsAndShowsTheTrace() throws Exception {
         Needs.that(Files.exists(TracingTools.ZIPKIN), "cluster-tests/tracing-tools has run");
         visit("/zipkin/?serviceName=payments&lookback=1h&limit=10&endTs=" + System.currentTimeMillis());
-        browser.click("a[href$='" + traceId + "']");
+        browser.await("a[href$='" + traceId + "']");
+        // A fresh load makes Lens read the trace by id, and does not depend on the state of its search page.
+        visit("/zipkin/traces/" + traceId);
         browser.awaitText("#root", "authorize");
         browser.screenshot(PICTURES.resolve("lens.png"));
         assertThat(browser.text("#root")).contains(traceId, "shop", "get /charge");

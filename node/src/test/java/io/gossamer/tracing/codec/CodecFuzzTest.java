@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -131,9 +132,21 @@ class CodecFuzzTest {
                     : request(ZipkinMapper.fromZipkin(List.of(zipkinSpan())));
             for (int i = 0; i < 20; i++) {
                 byte[] body = i == 0 ? valid : messages.mutate(valid);
-                assertThat(unlessMalformed(() -> spans(OtlpSpans::read, body)))
-                        .isEqualTo(unlessMalformed(
-                                () -> Otlp.spans(((TracesData) proto(TYPES.get(0), body)).getResourceSpansList())));
+                Optional<List<SpanRecord>> expected = unlessMalformed(
+                        () -> Otlp.spans(((TracesData) proto(TYPES.get(0), body)).getResourceSpansList()));
+                try {
+                    assertThat(expected)
+                            .as(() -> HexFormat.of().formatHex(body))
+                            .contains(spans(OtlpSpans::read, body));
+                } catch (IOException e) {
+                    assertThat(unlessMalformed(() -> TracesData.parseFrom(body)))
+                            .as(() -> HexFormat.of().formatHex(body))
+                            .isEmpty();
+                    // Repairing the UTF-8 of a whole message also happens to mend an overlong varint.
+                    assertThat(expected.isEmpty() || e.getMessage().contains("malformed varint"))
+                            .as(e.getMessage())
+                            .isTrue();
+                }
             }
         }
     }
