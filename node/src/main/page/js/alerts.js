@@ -11,7 +11,8 @@ const ORDER = { FIRING: 0, PENDING: 1, RESOLVED: 2 };
 
 const newest = (alert) => Date.parse(alert.resolvedAt || alert.firingAt || alert.pendingAt);
 
-const ordered = (list) => [...list].sort((a, b) => ORDER[a.state] - ORDER[b.state] || newest(b) - newest(a));
+const urgency = (alert) => (alert.state !== "RESOLVED" && alert.severity === "critical" ? 1 : 0);
+const ordered = (list) => [...list].sort((a, b) => ORDER[a.state] - ORDER[b.state] || urgency(b) - urgency(a) || newest(b) - newest(a));
 
 const subjectOf = (id) => (alerts.value.find((one) => one.id === id) || { subject: id }).subject;
 

@@ -154,7 +154,7 @@ class PageIT extends ClusterTest {
             browser.type(".matrix .frame", org.openqa.selenium.Keys.ARROW_RIGHT.toString());
         }
         Await.until("the square of then", 30, () -> told(browser).startsWith("n1 to n5: up"));
-        assertThat(browser.text(".travel")).as("its own history went with it").contains("did not answer", "n5");
+        assertThat(browser.text(".travel")).as("its own history went with it").contains("no response", "n5");
         browser.screenshot(PICTURES.resolve("travel-dark.png"));
         browser.open("#/graph?back=15m&at=" + before);
         browser.awaitText("#travel-told", "links");
