@@ -156,8 +156,10 @@ final class TargetCatalog {
     }
 
     CompletableFuture<AddTargetReply> add(AddTargetRequest request) {
-        TargetRecord target = define(request);
         ControlView view = control.get();
+        TargetRecord defined = define(request);
+        TargetRecord target =
+                request.getName().isEmpty() ? TargetDefinitions.withUniqueName(defined, view.targets()) : defined;
         if (view.targets().containsKey(target.getName())) {
             throw refused(view, target.getName());
         }
@@ -290,7 +292,11 @@ final class TargetCatalog {
 
     CompletableFuture<ChangeReply> remove(RemoveTargetRequest request) {
         String given = request.getName();
-        TargetRecord target = known(given);
+        Map<String, TargetRecord> targets = control.get().targets();
+        List<TargetRecord> sameUrl = targets.values().stream()
+                .filter(each -> TargetDefinitions.fullUrl(each).equals(given))
+                .toList();
+        TargetRecord target = sameUrl.size() == 1 && !targets.containsKey(given) ? sameUrl.get(0) : known(given);
         String name = target.getName();
         if (!name.equalsIgnoreCase(given)
                 && !maskedUrl(target).equals(given)

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a user's request into a complete, validated target record. */
 public final class TargetDefinitions {
@@ -107,6 +108,27 @@ public final class TargetDefinitions {
         return name.length() <= NAME_LENGTH_MAX
                 ? name
                 : name.substring(0, NAME_LENGTH_MAX - 9) + "~" + HexFormat.of().toHexDigits(name.hashCode());
+    }
+
+    /**
+     * Adapts a default name to the stored targets, so that each URL keeps one name. Earlier releases named a target by its unmasked URL,
+     * and URLs that differ only in a masked value would share a name; those are numbered.
+     */
+    public static TargetRecord withUniqueName(TargetRecord target, Map<String, TargetRecord> stored) {
+        String url = fullUrl(target);
+        if (stored.containsKey(url)) {
+            return target.toBuilder().setName(url).build();
+        }
+        String name = target.getName();
+        String stem = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX - 6));
+        for (int number = 2; isTakenByAnother(stored.get(name), url); number++) {
+            name = stem + "~" + number;
+        }
+        return target.toBuilder().setName(name).build();
+    }
+
+    private static boolean isTakenByAnother(@Nullable TargetRecord holder, String url) {
+        return holder != null && !fullUrl(holder).equals(url);
     }
 
     private static void checkLabels(Map<String, String> labels) {

@@ -3,7 +3,9 @@ package io.gossamer.targets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.proto.AddTargetRequest;
+import io.gossamer.proto.TargetRecord;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TargetRedactionTest {
@@ -37,5 +39,28 @@ class TargetRedactionTest {
                 "https://a.test/GetCustomerAccountStatusV2?page=release-notes-2026-03-01")) {
             assertThat(TargetRedaction.url(url)).isEqualTo(url);
         }
+    }
+
+    @Test
+    void urlsThatDifferOnlyInAMaskedValueGetDifferentNames() {
+        TargetRecord first = unnamed("https://a.test/weather?zipcode=10115");
+        Map<String, TargetRecord> stored = Map.of(first.getName(), first);
+        assertThat(TargetDefinitions.withUniqueName(first, stored)).isEqualTo(first);
+        assertThat(TargetDefinitions.withUniqueName(unnamed("https://a.test/weather?zipcode=80331"), stored)
+                        .getName())
+                .isEqualTo("https://a.test/weather?zipcode~2");
+    }
+
+    @Test
+    void aTargetStoredUnderItsUnmaskedUrlKeepsThatName() {
+        String url = "https://a.test/3f2b8c1e-5d4a-4e6f-9a7b-0c1d2e3f4a5b";
+        TargetRecord released = unnamed(url).toBuilder().setName(url).build();
+        assertThat(TargetDefinitions.withUniqueName(unnamed(url), Map.of(url, released)))
+                .isEqualTo(released);
+    }
+
+    private static TargetRecord unnamed(String url) {
+        return TargetDefinitions.toRecord(
+                AddTargetRequest.newBuilder().setUrl(url).build());
     }
 }
