@@ -1,7 +1,9 @@
 package io.gossamer.cluster;
 
 import io.grpc.StatusRuntimeException;
+import java.util.Collection;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Waits until something holds, asking every 100 ms, or less often where asking takes long; a gRPC refusal is "not yet". For real processes only. */
 public final class Await {
@@ -35,6 +37,19 @@ public final class Await {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException(what + ": interrupted", interrupted);
             }
+        }
+    }
+
+    /** Waits until nothing remains. A timeout names what still did. */
+    public static double untilEmpty(String what, double timeoutSeconds, Callable<Collection<?>> remaining) {
+        AtomicReference<Collection<?>> last = new AtomicReference<>();
+        try {
+            return until(what, timeoutSeconds, () -> {
+                last.set(remaining.call());
+                return last.get().isEmpty();
+            });
+        } catch (IllegalStateException failure) {
+            throw new IllegalStateException(failure.getMessage() + "; remaining: " + last.get(), failure);
         }
     }
 }

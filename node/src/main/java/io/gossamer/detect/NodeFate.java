@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What became of a node: used by every rule whose trouble ends with the node. */
 public final class NodeFate {
@@ -54,12 +55,18 @@ public final class NodeFate {
 
     /** A host reinstalled: another identity has taken the name over, which membership allows only once the old one is gone. */
     private static boolean isReplaced(MeshPicture picture, NodeId node) {
-        Set<String> names = OF_NODES.stream()
+        Set<String> names = Stream.concat(OF_NODES.stream(), Stream.of(Rules.NODE_IMPAIRED, Rules.ALONE))
                 .flatMap(rule -> picture.control().open(rule, node.toString()).stream())
                 .map(AlertRecord::getSubject)
                 .collect(Collectors.toSet());
+        return names.stream().anyMatch(name -> isNameInUse(picture, name));
+    }
+
+    /** Whether a live member has this name. False just after this node's start, when its member list may be incomplete. */
+    public static boolean isNameInUse(MeshPicture picture, String name) {
         return !picture.isYoung()
                 && picture.membership().members().stream()
-                        .anyMatch(member -> member.state() == MemberState.ALIVE && names.contains(member.name()));
+                        .anyMatch(member -> member.state() == MemberState.ALIVE
+                                && member.name().equals(name));
     }
 }

@@ -138,6 +138,7 @@ final class AlertWorld {
             case "link" -> mesh.band(word[1], word[2], LinkState.valueOf(word[3].toUpperCase(Locale.ROOT)));
             case "storage" -> mesh.storage(word[1], storage(word[2]));
             case "blind" -> mesh.blind(word[1], word[2]);
+            case "impaired" -> mesh.impaired(word[1], word[2]);
             case "hears" -> mesh.hears(word[1], word[2], word[3].equals("yes"));
             case "loss" ->
                 mesh.loss(

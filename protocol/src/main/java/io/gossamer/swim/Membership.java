@@ -34,6 +34,9 @@ final class Membership {
     /** A reinstalled host is up under its new identity while the old one is not missed yet: for seconds, not for a minute. */
     private static final long SIDE_BY_SIDE_NANOS = 60_000_000_000L;
 
+    /** A joining node may need several anti-entropy exchanges to learn all members. */
+    private static final long LEARNT_TOGETHER_NANOS = 10_000_000_000L;
+
     private final SwimState state;
     private final Verdicts verdicts;
     private int reconsideredRing;
@@ -243,9 +246,15 @@ final class Membership {
         state.queue.drop(BroadcastQueue.Topic.DOWN, member.id());
     }
 
-    /** Two of one name. For how long, a comparison does not tell: then they may have been so for ever. */
+    /**
+     * Notes that {@code one}, which was just added, shares its name with {@code other}. Anti-entropy does not say since when, so two
+     * members that were learnt together count as having coexisted for long.
+     */
     void standBeside(MemberEntry one, MemberEntry other, boolean isSync) {
-        long sinceNanos = isSync ? state.nowNanos - SIDE_BY_SIDE_NANOS : state.nowNanos;
+        boolean learntTogether = isSync
+                && other.state != MemberState.SUSPECT
+                && state.nowNanos - other.stateSinceNanos < LEARNT_TOGETHER_NANOS;
+        long sinceNanos = learntTogether ? state.nowNanos - SIDE_BY_SIDE_NANOS : state.nowNanos;
         for (MemberEntry entry : List.of(one, other)) {
             CaseFile file = entry.openFile();
             file.namesakeSinceNanos = Optional.of(file.namesakeSinceNanos.orElse(sinceNanos));
@@ -253,7 +262,10 @@ final class Membership {
     }
 
     /** Were both there at once for long when it fell silent? Then these are two hosts, and the crash of one is news. */
-    private static boolean isAnotherHost(MemberEntry absent) {
+    private static boolean isAnotherHost(MemberEntry absent, MemberEntry namesake) {
+        if (absent.record.gossip().equals(namesake.record.gossip())) {
+            return false; // two daemons cannot have run at one address
+        }
         return absent.file()
                 .flatMap(file -> file.namesakeSinceNanos)
                 .filter(since -> absent.stateSinceNanos - since >= SIDE_BY_SIDE_NANOS)
@@ -262,11 +274,8 @@ final class Membership {
 
     /** A host reinstalled: same name, new key. It takes the name over once the old identity does not answer. */
     void replaceBySuccessor(MemberEntry absent) {
-        if (isAnotherHost(absent)) {
-            return;
-        }
         for (MemberEntry namesake : List.copyOf(state.table.named(absent.record.name()))) {
-            if (namesake != absent && namesake.state == MemberState.ALIVE) {
+            if (namesake != absent && namesake.state == MemberState.ALIVE && !isAnotherHost(absent, namesake)) {
                 replace(absent, namesake);
                 return;
             }

@@ -50,8 +50,10 @@ class LostQuorumIT extends ClusterTest {
         n3.start();
         mesh.awaitComplete(90);
         mesh.awaitVoters(3, 60);
-        Await.until("nothing fires", 60, () -> mesh.running().stream()
-                .allMatch(daemon -> Witness.firing(daemon).isEmpty()));
+        Await.untilEmpty("nothing fires", 60, () -> mesh.running().stream()
+                .flatMap(daemon -> Witness.firing(daemon).stream())
+                .map(alert -> alert.getRule() + ": " + alert.getSummary())
+                .toList());
         assertThat(mesh.identities()).as("one mesh, one group").hasSize(2);
     }
 
