@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -33,13 +34,18 @@ import org.slf4j.LoggerFactory;
  * a probe.
  */
 public final class HistoryStore implements AutoCloseable {
-    /** Windows and events that may wait for the disk. */
-    private static final int WAITING_MAX = 256;
+    /** Windows and other writes that may wait for the disk. */
+    static final int WAITING_MAX = 256;
+
+    /** Events have their own limit: losing a site produces several per member at once, and they must not displace measurements. */
+    private static final int EVENTS_WAITING_MAX = 16_384;
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryStore.class);
 
     private final LocalStorage storage;
     private final Tally tally = new Tally("history");
+    private final Semaphore writeSlots = new Semaphore(WAITING_MAX);
+    private final Semaphore eventSlots = new Semaphore(EVENTS_WAITING_MAX);
     private final ThreadPoolExecutor disk;
     private volatile boolean failing;
 
@@ -59,7 +65,7 @@ public final class HistoryStore implements AutoCloseable {
                 1,
                 1,
                 TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(WAITING_MAX),
+                new ArrayBlockingQueue<>(WAITING_MAX + EVENTS_WAITING_MAX),
                 Niceness.threads("gossamer-disk"),
                 (work, pool) -> tally.count("writes_dropped", "disk_too_slow"));
     }
@@ -86,7 +92,7 @@ public final class HistoryStore implements AutoCloseable {
 
     /** Takes a closed window of all links; never blocks. */
     public void keep(List<LinkSummary> window) {
-        disk.execute(() -> {
+        onDisk(() -> {
             try {
                 if (archive.isPresent()) {
                     archive.get().own().append(window);
@@ -110,7 +116,21 @@ public final class HistoryStore implements AutoCloseable {
 
     /** For what else keeps something in this store: after what waits already, or never when too much does. */
     public void onDisk(Runnable work) {
-        disk.execute(work);
+        submit(writeSlots, work);
+    }
+
+    private void submit(Semaphore slots, Runnable work) {
+        if (!slots.tryAcquire()) {
+            tally.count("writes_dropped", "disk_too_slow");
+            return;
+        }
+        disk.execute(() -> {
+            try {
+                work.run();
+            } finally {
+                slots.release();
+            }
+        });
     }
 
     /** Shows again what happened before this start, and keeps what happens from now on. */
@@ -124,8 +144,8 @@ public final class HistoryStore implements AutoCloseable {
             LOG.warn("Failed to read stored events: {}", unreadable.getMessage());
         }
         events.remember(kept);
-        disk.execute(() -> kept.forEach(this::archiveEvent)); // those recorded before there was an archive
-        events.listen(event -> disk.execute(() -> note(event)));
+        onDisk(() -> kept.forEach(this::archiveEvent)); // those recorded before there was an archive
+        events.listen(event -> submit(eventSlots, () -> note(event)));
     }
 
     /** Adds an event to the long-term record. Idempotent; waits for the disk. */
