@@ -508,10 +508,9 @@
             <forkCount>${test.jvms}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
-              <test.jvm.number>${surefire.forkNumber}</test.jvm.number>
             </systemPropertyVariables>
             <!-- Not /tmp, which may be small, or let nothing in it run: native libraries are unpacked there. -->
-            <argLine>${test.jvm} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <argLine>${test.jvm} -Dtest.jvm.number=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
           </configuration>
         </plugin>
         <!-- Tests named *IT start what `package` made: they run in `verify` only. -->
@@ -522,10 +521,7 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables>
-              <test.jvm.number>${surefire.forkNumber}</test.jvm.number>
-            </systemPropertyVariables>
-            <argLine>${test.jvm} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <argLine>${test.jvm} -Dtest.jvm.number=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
           </configuration>
           <executions>
             <execution>
