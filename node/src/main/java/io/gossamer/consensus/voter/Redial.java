@@ -41,6 +41,14 @@ final class Redial {
      */
     record Voter(String peerId, boolean answers, boolean isGone, Optional<Long> silentNanos) {}
 
+    /**
+     * Limits a follower's reported silence early in a term. A new leader starts that count at the maximum election timeout, so a long
+     * timeout would close working connections before the first reply.
+     */
+    static long silence(long reportedNanos, long termAgeNanos) {
+        return Math.min(reportedNanos, SILENT_NANOS / 2 + termAgeNanos);
+    }
+
     /** Peers to which a new connection is to be made now. */
     List<String> due(long nowNanos, List<Voter> others) {
         TreeSet<String> known = new TreeSet<>();

@@ -23,6 +23,8 @@ final class VoterConnections {
     private final Tally tally;
     private final Redial redial = new Redial();
     private final Set<String> disconnected = new HashSet<>();
+private long term = -1;
+private long termSinceNanos;
 
     VoterConnections(ConsensusSetup setup, Tally tally) {
         this.setup = setup;
@@ -31,7 +33,8 @@ final class VoterConnections {
 
     void check(RatisDivision division, long nowNanos) {
         RatisDivision.Status status = division.status();
-        List<Redial.Voter> others = new ArrayList<>();
+        if (status.term() != term) { term = status.term(); termSinceNanos = nowNanos; }
+List<Redial.Voter> others = new ArrayList<>();
         for (Peer peer : status.voters()) {
             if (RaftHome.nodeOf(peer.id()).filter(setup.security()::isEvicted).isPresent()
                     && disconnected.add(peer.id())) {
@@ -41,7 +44,7 @@ final class VoterConnections {
             RaftHome.nodeOf(peer.id())
                     .filter(node -> !node.equals(setup.self()))
                     .flatMap(node -> setup.membership().get().member(node))
-                    .ifPresent(member -> others.add(voter(peer, member, status)));
+                    .ifPresent(member -> others.add(voter(peer, member, status, nowNanos - termSinceNanos)));
         }
         for (String peer : redial.due(nowNanos, others)) {
             LOG.info(
@@ -59,14 +62,14 @@ final class VoterConnections {
         dialling.start();
     }
 
-    private static Redial.Voter voter(Peer peer, Member member, RatisDivision.Status status) {
+    private static Redial.Voter voter(Peer peer, Member member, RatisDivision.Status status, long termAgeNanos) {
         MemberState state = member.state();
         return new Redial.Voter(
                 peer.id(),
                 state == MemberState.ALIVE,
                 state == MemberState.UNREACHABLE || state == MemberState.DEAD,
                 Optional.ofNullable(status.followerSilentMillis().get(peer.id()))
-                        .map(TimeUnit.MILLISECONDS::toNanos));
+                        .map(millis -> Redial.silence(TimeUnit.MILLISECONDS.toNanos(millis), termAgeNanos)));
     }
 
     private static void dial(RatisDivision division, String peer) {
