@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FreePorts {
     private static final int RANGE = 4_750;
-    private static final int FIRST = 12_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 4) * RANGE;
+    private static final int FIRST =
+            12_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 4) * RANGE;
     private static final int LAST = FIRST + RANGE;
     private static final AtomicInteger NEXT =
             new AtomicInteger(FIRST + (int) (ProcessHandle.current().pid() * 397 % (RANGE / 5)) * 5);

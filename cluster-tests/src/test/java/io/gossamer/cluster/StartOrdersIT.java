@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every order of starting, once; {@code cluster-tests/bench start-orders} does it twenty times. */
-@Tag("extended")
+@Tag("soak")
 class StartOrdersIT {
     @ParameterizedTest
     @EnumSource(StartOrders.Order.class)

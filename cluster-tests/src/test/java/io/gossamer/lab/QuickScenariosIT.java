@@ -33,6 +33,9 @@ class QuickScenariosIT {
 
     private static final int TRIES_MAX = 3;
 
+    /** The faults that only the lab can inject run in CI; the others are in the soak tier. */
+    private static final List<String> NETWORK_FAULTS = List.of("pair-black-hole", "partition-two");
+
     private Lab lab;
 
     @BeforeAll
@@ -75,8 +78,23 @@ class QuickScenariosIT {
                 .filter(source -> source.scenario().extent() == Scenario.Extent.QUICK);
     }
 
+    static Stream<Scenarios.Source> networkFaults() throws IOException {
+        return quick().filter(source -> NETWORK_FAULTS.contains(source.name()));
+    }
+
+    static Stream<Scenarios.Source> hostFaults() throws IOException {
+        return quick().filter(source -> !NETWORK_FAULTS.contains(source.name()));
+    }
+
     @ParameterizedTest
-    @MethodSource("quick")
+    @MethodSource("hostFaults")
+    @Tag("soak")
+    void reportsEachHostFaultAndNothingElse(Scenarios.Source source) throws Exception {
+        theMeshSaysWhatIsBrokenAndNothingElse(source);
+    }
+
+    @ParameterizedTest
+    @MethodSource("networkFaults")
     void theMeshSaysWhatIsBrokenAndNothingElse(Scenarios.Source source) throws Exception {
         Runner runner = new Runner(lab, new Narrator(System.out, ""), BOUNDS, Optional.empty());
         Result result = runner.run(source.name(), source.text());

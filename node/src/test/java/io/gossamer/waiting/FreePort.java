@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FreePort {
     private static final int RANGE = 425;
-    private static final int FIRST = 31_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 4) * RANGE;
+    private static final int FIRST =
+            31_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 4) * RANGE;
     private static final int LAST = FIRST + RANGE;
     private static final AtomicInteger NEXT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 37 % (LAST - FIRST)));

@@ -23,8 +23,8 @@ final class VoterConnections {
     private final Tally tally;
     private final Redial redial = new Redial();
     private final Set<String> disconnected = new HashSet<>();
-private long term = -1;
-private long termSinceNanos;
+    private long term = -1;
+    private long termSinceNanos;
 
     VoterConnections(ConsensusSetup setup, Tally tally) {
         this.setup = setup;
@@ -33,8 +33,11 @@ private long termSinceNanos;
 
     void check(RatisDivision division, long nowNanos) {
         RatisDivision.Status status = division.status();
-        if (status.term() != term) { term = status.term(); termSinceNanos = nowNanos; }
-List<Redial.Voter> others = new ArrayList<>();
+        if (status.term() != term) {
+            term = status.term();
+            termSinceNanos = nowNanos;
+        }
+        List<Redial.Voter> others = new ArrayList<>();
         for (Peer peer : status.voters()) {
             if (RaftHome.nodeOf(peer.id()).filter(setup.security()::isEvicted).isPresent()
                     && disconnected.add(peer.id())) {

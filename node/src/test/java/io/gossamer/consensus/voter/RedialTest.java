@@ -64,14 +64,15 @@ final class RedialTest {
         assertThat(redial.due(2 * SECOND, List.of(alive("a", null)))).isEmpty();
     }
 
-@Test
-void aNewLeaderWithALongElectionTimeoutWaitsForTheFirstReply() {
-    long reported = 100 * Redial.SILENT_NANOS;
-    Redial fresh = new Redial();
-    Redial.Voter early = new Redial.Voter("b", true, false, Optional.of(Redial.silence(reported, 0)));
-    Redial.Voter late = new Redial.Voter("b", true, false, Optional.of(Redial.silence(reported, Redial.SILENT_NANOS)));
+    @Test
+    void aNewLeaderWithALongElectionTimeoutWaitsForTheFirstReply() {
+        long reported = 100 * Redial.SILENT_NANOS;
+        Redial fresh = new Redial();
+        Redial.Voter early = new Redial.Voter("b", true, false, Optional.of(Redial.silence(reported, 0)));
+        Redial.Voter late =
+                new Redial.Voter("b", true, false, Optional.of(Redial.silence(reported, Redial.SILENT_NANOS)));
 
-    assertThat(fresh.due(0, List.of(early))).isEmpty();
-    assertThat(fresh.due(Redial.SILENT_NANOS, List.of(late))).containsExactly("b");
-}
+        assertThat(fresh.due(0, List.of(early))).isEmpty();
+        assertThat(fresh.due(Redial.SILENT_NANOS, List.of(late))).containsExactly("b");
+    }
 }
