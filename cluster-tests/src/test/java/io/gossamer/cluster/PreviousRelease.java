@@ -6,30 +6,36 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The distribution of the release that this version must stay compatible with.
+ * The releases that this version must stay compatible with.
  *
- * <p>{@code cluster-tests/previous-release} builds it from git history on first use. Set {@code PREVIOUS_RELEASE_HOME} to use a
- * distribution that is already built.
+ * <p>{@code cluster-tests/previous-release} builds their distributions from git history on first use.
  */
-public final class PreviousRelease {
+public enum PreviousRelease {
+    V0_1("0.1.0"),
+    V0_2("0.2.0");
+
     private static final int NOT_IN_HISTORY = 3;
     private static final long BUILD_SECONDS_MAX = 900;
 
-    private PreviousRelease() {}
+    private final String version;
+
+    PreviousRelease(String version) {
+        this.version = version;
+    }
 
     /** The release's {@code bin/gossamer}. */
-    public static Path launcher() {
+    public Path launcher() {
         return home().resolve("bin/gossamer");
     }
 
     /** The directory that holds the release's {@code bin} and {@code lib}. Skips the test in a shallow clone. */
-    public static Path home() {
+    public Path home() {
         Path script = ClusterTest.checkout().resolve("cluster-tests/previous-release");
         try {
-            Command.Outcome outcome = Command.run(System.getenv(), BUILD_SECONDS_MAX, List.of(script.toString()));
+            Command.Outcome outcome = Command.run(System.getenv(), BUILD_SECONDS_MAX, List.of(script.toString(), version));
             Needs.that(outcome.code() != NOT_IN_HISTORY, "the git history is complete (git fetch --unshallow)");
             if (outcome.code() != 0) {
-                throw new IllegalStateException("Failed to build the previous release:\n" + outcome.text());
+                throw new IllegalStateException("Failed to build release " + version + ":\n" + outcome.text());
             }
             List<String> lines = outcome.text().lines().toList();
             return Path.of(lines.get(lines.size() - 1));

@@ -13,15 +13,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Released commands, flags and configuration keys still exist. */
 @Tag("extended")
 class CommandLineCompatibilityIT {
-    @Test
-    void releasedCommandsKeepTheirFlags() throws IOException {
-        Set<String> released = commandsAndFlags(PreviousRelease.launcher());
+    @ParameterizedTest
+    @EnumSource
+    void releasedCommandsKeepTheirFlags(PreviousRelease release) throws IOException {
+        Set<String> released = commandsAndFlags(release.launcher());
         assertThat(released).contains("gossamer_alerts_silence --for", "gossamer matrix");
 
         released.removeAll(commandsAndFlags(ClusterTest.launcher()));
@@ -29,9 +31,10 @@ class CommandLineCompatibilityIT {
         assertThat(released).as("removed since the release").isEmpty();
     }
 
-    @Test
-    void configurationWithEveryReleasedKeyIsValid(@TempDir Path directory) throws IOException {
-        String everyKey = run(PreviousRelease.launcher(), "config", "dump");
+    @ParameterizedTest
+    @EnumSource
+    void configurationWithEveryReleasedKeyIsValid(PreviousRelease release, @TempDir Path directory) throws IOException {
+        String everyKey = run(release.launcher(), "config", "dump");
         assertThat(everyKey).contains("flight_recorder:");
         Path file = Files.writeString(directory.resolve("gossamer.yaml"), everyKey);
 

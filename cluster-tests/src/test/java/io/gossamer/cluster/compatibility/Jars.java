@@ -15,8 +15,8 @@ import java.util.zip.ZipFile;
 
 /** The jars of a distribution. */
 record Jars(List<Path> all) {
-    static Jars released() throws IOException {
-        return in(PreviousRelease.home());
+    static Jars released(PreviousRelease release) throws IOException {
+        return in(release.home());
     }
 
     static Jars current() throws IOException {

@@ -2,6 +2,7 @@ package io.gossamer.cluster.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.cluster.PreviousRelease;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -30,29 +31,34 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares the supported Java API with the previous release's, using japicmp. */
+/** Compares the supported Java API with each release's, using japicmp. */
 @Tag("extended")
 class JavaApiCompatibilityIT {
     private static final Pattern NODE_API = Pattern.compile(
-            "io\\.gossamer\\.(cli\\.Main|daemon\\.Daemon|notify\\.Notifier|detect\\.Detector|config\\..*)");
+            "io\\.gossamer\\.(cli\\.Main|daemon\\.Daemon|config\\..*|notify\\.(Notifier|Message)"
+                    + "|detect\\.(Detector|RuleDefinition)|tracing\\.clean\\.SpanProcessor)");
     private static final Pattern OWN_TYPE = Pattern.compile("io\\.gossamer(\\.[a-z]+)+\\.[A-Z][\\w$]*");
 
-    @Test
-    void programsWrittenAgainstTheReleaseStillCompileAndLink() throws Exception {
-        Jars released = Jars.released();
+    @ParameterizedTest
+    @EnumSource
+    void programsWrittenAgainstTheReleaseStillCompileAndLink(PreviousRelease release) throws Exception {
+        Jars released = Jars.released(release);
         assertThat(incompatibilities(released, Jars.current())).isEmpty();
     }
 
     @Test
     void removedTypeIsReported() throws Exception {
-        Jars released = Jars.released();
+        Jars released = Jars.released(PreviousRelease.V0_2);
         Jars withoutNode = new Jars(released.all().stream()
                 .filter(jar -> !jar.endsWith("gossamer-node.jar"))
                 .toList());
         assertThat(incompatibilities(released, withoutNode))
                 .contains(
-                        "io.gossamer.daemon.Daemon: CLASS_REMOVED", "io.gossamer.cli.command.Terminal: CLASS_REMOVED");
+                        "io.gossamer.daemon.Daemon: CLASS_REMOVED", "io.gossamer.cli.command.Terminal: CLASS_REMOVED",
+ "io.gossamer.tracing.clean.SpanProcessor: CLASS_REMOVED", "io.gossamer.notify.NotifyDriver$Sender: CLASS_REMOVED", "io.gossamer.text.Url: CLASS_REMOVED");
     }
 
     private static List<String> incompatibilities(Jars before, Jars after) throws Exception {

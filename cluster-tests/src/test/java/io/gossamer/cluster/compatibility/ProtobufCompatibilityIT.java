@@ -6,18 +6,21 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import io.gossamer.cluster.PreviousRelease;
 import java.net.URLClassLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every released message, field, enum value and RPC keeps its name, number and type, so binary and JSON clients keep working. */
 @Tag("extended")
 class ProtobufCompatibilityIT {
-    @Test
-    void releasedDefinitionsAreUnchanged() throws Exception {
-        Set<String> released = definitions(Jars.released());
+    @ParameterizedTest
+    @EnumSource
+    void releasedDefinitionsAreUnchanged(PreviousRelease release) throws Exception {
+        Set<String> released = definitions(Jars.released(release));
         assertThat(released).hasSizeGreaterThan(1_000);
 
         released.removeAll(definitions(Jars.current()));

@@ -40,7 +40,7 @@ class RollingUpgradeIT extends ClusterTest {
     private static final List<String> READ_COMMANDS =
             List.of("members", "links", "matrix", "history n1 n2", "alerts", "rules", "raft");
 
-    private final Path released = PreviousRelease.launcher();
+    private final Path released = PreviousRelease.V0_1.launcher();
 
     /** What a node must still report after a restart on another version. */
     private record State(

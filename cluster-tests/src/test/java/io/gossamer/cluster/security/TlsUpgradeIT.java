@@ -40,7 +40,7 @@ class TlsUpgradeIT extends ClusterTest {
                     mesh.daemons().stream().map(DaemonProcess::gossipAddress).toList(),
                     Map.of());
             node.addVariable("GOSSAMER_CONFIG", config.toString());
-            node.useLauncher(PreviousRelease.launcher()).start();
+            node.useLauncher(PreviousRelease.V0_1.launcher()).start();
         }
         mesh.awaitVoters(3, WAIT_SECONDS);
         Set<String> identities = mesh.identities();
@@ -66,7 +66,7 @@ class TlsUpgradeIT extends ClusterTest {
         awaitWhileWriting("a return to plaintext", () -> mesh.daemons().stream()
                 .allMatch(node -> ok(node, "security").contains("mixed")));
         Files.writeString(config, released);
-        restart(first, PreviousRelease.launcher());
+        restart(first, PreviousRelease.V0_1.launcher());
 
         assertThat(mesh.identities()).isEqualTo(identities);
         assertThat(mesh.daemons()).allSatisfy(node -> assertThat(node.logText()).doesNotContainIgnoringCase("firing"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class TargetUpgradeIT extends ClusterTest {
     @Test
     void anOlderNodeSkipsTargetsWithOptions() throws Exception {
-        Path release = PreviousRelease.launcher();
+        Path release = PreviousRelease.V0_1.launcher();
         try (ScriptedServer server = new ScriptedServer()) {
             DaemonProcess n1 = mesh.add("n1", List.of(), Map.of()).start();
             mesh.awaitVoters(1, 120);
