@@ -12,6 +12,7 @@ import io.gossamer.model.Tally;
 import io.gossamer.notify.Backoff;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.WebhookDriver;
 import io.gossamer.time.Clock;
 import java.security.SecureRandom;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 
 /** Rules, book and receivers, as one configuration wants them; made anew by a reload. */
 public record AlertParts(
-        AlertRules rules, ReceiverSet receivers, Evaluator evaluator, FallbackBook fallback, NotifyDriver notifier) {
+        AlertRules rules, ReceiverSet receivers, Evaluator evaluator, FallbackBook fallback, WebhookDriver notifier) {
 
     /** In words for a person, where the leader sends to others than this node would; empty while that is not known. */
     public Optional<String> differenceTo(List<String> leaders) {
@@ -52,7 +53,7 @@ public record AlertParts(
                 .map(notifier -> new Receiver(notifier.name(), notifier.sendsResolved()))
                 .toList();
         FallbackBook fallback = new FallbackBook(rules, receivers, set.routing(), stateTime);
-        NotifyDriver driver = new NotifyDriver(
+        WebhookDriver driver = new WebhookDriver(
                 control::view,
                 propose,
                 () -> stateTime.stamp(clock.monotonicNanos(), clock.wallMillis()),

@@ -93,10 +93,13 @@ public final class CallFailure extends RuntimeException {
         if (cause instanceof CallFailure failure) {
             return failure;
         }
+        if (cause instanceof ClassifiedFailure failure) {
+            return new CallFailure(failure.kind(), worded(cause), failure.hint(), cause);
+        }
         if (cause instanceof IllegalArgumentException) {
             return new CallFailure(Kind.INVALID, worded(cause), "", cause);
         }
-        if (cause instanceof IllegalStateException || cause instanceof io.gossamer.consensus.RefusedException) {
+        if (cause instanceof IllegalStateException) {
             return new CallFailure(Kind.CONFLICT, worded(cause), "", cause);
         }
         if (cause instanceof TimeoutException) {
@@ -106,15 +109,6 @@ public final class CallFailure extends RuntimeException {
         Status status = statusOf(cause);
         if (status != null) {
             return new CallFailure(kindOf(status.getCode()), clipped(wordsOf(status, cause)), "", cause);
-        }
-        // A call that was refused by the replicated log says so itself and changed nothing.
-        if (cause instanceof io.gossamer.consensus.CommandLog.NotAppliedException
-                || cause instanceof io.gossamer.consensus.CommandLog.IndeterminateException) {
-            return new CallFailure(
-                    Kind.UNAVAILABLE,
-                    worded(cause),
-                    "`gossamer raft` shows leader and quorum; if both are present, try again",
-                    cause);
         }
         return new CallFailure(Kind.INTERNAL, worded(cause), "the node's log has the details", cause);
     }

@@ -37,7 +37,7 @@ public interface CommandLog extends AutoCloseable {
     }
 
     /** The command was not applied; nothing changed. Retry, at {@code leader} if it is known. */
-    final class NotAppliedException extends Exception {
+    final class NotAppliedException extends Exception implements RetryableFailure {
         private static final long serialVersionUID = 1L;
         private final transient Optional<NodeId> leader;
 
@@ -52,7 +52,7 @@ public interface CommandLog extends AutoCloseable {
     }
 
     /** The command may or may not have been applied. Retry only what is idempotent. */
-    final class IndeterminateException extends Exception {
+    final class IndeterminateException extends Exception implements RetryableFailure {
         private static final long serialVersionUID = 1L;
 
         public IndeterminateException(String message, Throwable cause) {

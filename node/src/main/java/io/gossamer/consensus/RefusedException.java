@@ -1,12 +1,19 @@
 package io.gossamer.consensus;
 
+import io.gossamer.api.CallFailure;
+import io.gossamer.api.ClassifiedFailure;
 import java.io.IOException;
 
 /** A group is not founded or recovered for a reason that lies in the mesh and not in this node; nothing was changed. */
-public final class RefusedException extends IOException {
+public final class RefusedException extends IOException implements ClassifiedFailure {
     private static final long serialVersionUID = 1L;
 
     public RefusedException(String reason) {
         super(reason);
+    }
+
+    @Override
+    public CallFailure.Kind kind() {
+        return CallFailure.Kind.CONFLICT;
     }
 }

@@ -14,6 +14,7 @@ import io.gossamer.model.Tally;
 import io.gossamer.notify.Backoff;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.WebhookDriver;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
@@ -50,14 +51,14 @@ final class AlertWorld {
         private final StateTime stateTime = new StateTime();
         private final Evaluator evaluator;
         private final FallbackBook fallback;
-        private final NotifyDriver driver;
+        private final WebhookDriver driver;
 
         Seat(String name) {
             AlertRules rules = AlertRules.shipped(Duration.ofMinutes(5));
             List<Receiver> receivers = List.of(new Receiver("webhook", true));
             evaluator = new Evaluator(rules, receivers, Duration.ofHours(4), stateTime);
             fallback = new FallbackBook(rules, receivers, stateTime);
-            driver = new NotifyDriver(
+            driver = new WebhookDriver(
                     () -> state.view(),
                     bytes -> commit(bytes),
                     () -> stateTime.stamp(mesh.nowNanos, mesh.wallMillis),

@@ -68,8 +68,8 @@ final class NotifyDriverTest {
         }
     }
 
-    private NotifyDriver driver(SimLog log, Notifier notifier) {
-        return new NotifyDriver(
+    private WebhookDriver driver(SimLog log, Notifier notifier) {
+        return new WebhookDriver(
                 log.state::view,
                 log::propose,
                 StateStamp::getDefaultInstance,
@@ -126,7 +126,7 @@ final class NotifyDriverTest {
                         .build());
     }
 
-    private void run(NotifyDriver driver, boolean leader, int seconds) {
+    private void run(WebhookDriver driver, boolean leader, int seconds) {
         for (int i = 0; i < seconds; i++) {
             clock.advance(SECOND);
             driver.onTick(leader, 1);
@@ -140,7 +140,7 @@ final class NotifyDriverTest {
     @Test
     void aFollowerSendsNothingAndALeaderSendsOnceAfterItsGrace() {
         SimLog log = new SimLog(new Random(1));
-        NotifyDriver driver = driver(log, new ManualNotifier());
+        WebhookDriver driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, false, 10);
         assertThat(received).isEmpty();
@@ -156,7 +156,7 @@ final class NotifyDriverTest {
     @Test
     void aLeaderKilledBetweenSentAndMarkedHasItsSuccessorSendOnceMoreUnderTheSameKey() {
         SimLog log = new SimLog(new Random(1));
-        NotifyDriver first = driver(log, new ManualNotifier());
+        WebhookDriver first = driver(log, new ManualNotifier());
         change(log, firing("a"));
         log.lossRatio = 1;
         run(first, true, 5);
@@ -170,7 +170,7 @@ final class NotifyDriverTest {
     @Test
     void aLeaderKilledBetweenDecidedAndSentLosesNothing() {
         SimLog log = new SimLog(new Random(1));
-        NotifyDriver first = driver(log, new ManualNotifier());
+        WebhookDriver first = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(first, true, 1);
         run(driver(log, new ManualNotifier()), true, 10);
@@ -180,7 +180,7 @@ final class NotifyDriverTest {
     @Test
     void aLostAcknowledgementIsProposedAgainAndNotSentAgain() {
         SimLog log = new SimLog(new Random(1));
-        NotifyDriver driver = driver(log, new ManualNotifier());
+        WebhookDriver driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         log.lossRatio = 1;
         run(driver, true, 20);
@@ -195,7 +195,7 @@ final class NotifyDriverTest {
     void whoCannotEvenBeginToSendTriesAgain() {
         SimLog log = new SimLog(new Random(1));
         boolean[] broken = {true};
-        NotifyDriver driver = driver(log, new ManualNotifier() {
+        WebhookDriver driver = driver(log, new ManualNotifier() {
             @Override
             public CompletableFuture<Delivery> send(AlertNotification notification) {
                 if (broken[0]) {
@@ -218,7 +218,7 @@ final class NotifyDriverTest {
         SimLog log = new SimLog(new Random(1));
         ManualNotifier notifier = new ManualNotifier();
         notifier.holds = true;
-        NotifyDriver driver = driver(log, notifier);
+        WebhookDriver driver = driver(log, notifier);
         change(log, firing("a"));
         run(driver, true, 5);
         resolve(log, "a");
@@ -234,7 +234,7 @@ final class NotifyDriverTest {
     void aRefusedFiringIsNeitherRepeatedNorResolved() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Refused("the receiver answered 400");
-        NotifyDriver driver = driver(log, new ManualNotifier());
+        WebhookDriver driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, true, 60);
         resolve(log, "a");
@@ -247,7 +247,7 @@ final class NotifyDriverTest {
     void failuresAreTriedAgainMoreAndMoreSeldomAndAreVisible() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Failed("the receiver answered 503", Optional.empty());
-        NotifyDriver driver = driver(log, new ManualNotifier());
+        WebhookDriver driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, true, 600);
         assertThat(received.size()).as("attempts in ten minutes").isBetween(12, 25);
@@ -263,7 +263,7 @@ final class NotifyDriverTest {
     void theReceiversOwnWishToWaitIsHonoured() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Failed("429", Optional.of(Duration.ofMinutes(2)));
-        NotifyDriver driver = driver(log, new ManualNotifier());
+        WebhookDriver driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, true, 110);
         assertThat(received).hasSize(1);
@@ -274,7 +274,7 @@ final class NotifyDriverTest {
     @Test
     void aReceiverThatIsNotConfiguredHereIsSaid() {
         SimLog log = new SimLog(new Random(1));
-        NotifyDriver driver = driver(log, new LogNotifier());
+        WebhookDriver driver = driver(log, new LogNotifier());
         change(log, firing("a"));
         run(driver, true, 10);
         assertThat(log.state.view().open().get("a").getNotifications(0).getError())
@@ -285,7 +285,7 @@ final class NotifyDriverTest {
     void outcomesOfManyAlertsGoIntoFewCommandsThatTheLogTakes() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Refused("x".repeat(900));
-        NotifyDriver driver = driver(log, new ManualNotifier());
+        WebhookDriver driver = driver(log, new ManualNotifier());
         for (int i = 0; i < 500; i++) {
             change(log, firing("a" + i));
         }
@@ -314,7 +314,7 @@ final class NotifyDriverTest {
         log.delayRatio = 0.2;
         int leaders = 6;
         for (int leader = 0; leader < leaders; leader++) {
-            NotifyDriver driver = driver(log, new ManualNotifier());
+            WebhookDriver driver = driver(log, new ManualNotifier());
             change(log, firing("a" + leader));
             run(driver, true, 1 + random.nextInt(6));
             log.deliverDelayed();
