@@ -175,7 +175,7 @@ api:
 log:
   # Default log level.
   # level: info                         # one of trace, debug, info, warn, error, off
-  # Levels of individual loggers: {io.gossamer.consensus: debug}.
+  # Levels of individual loggers: {io.gossamer.control.raft: debug}.
   # levels: {}                          # a mapping, each value one of trace, debug, info, warn, error, off
 
 debug:

@@ -291,9 +291,9 @@
                   </bannedImports>
                   <!-- It stands in Ratis's own gRPC server, which takes only such an interceptor. -->
                   <exclusions>
-                    <exclusion>io.gossamer.consensus.ratis.Addressee</exclusion>
-                    <exclusion>io.gossamer.consensus.ratis.RaftAccess</exclusion>
-                    <exclusion>io.gossamer.consensus.ratis.RaftNegotiator</exclusion>
+                    <exclusion>io.gossamer.control.raft.ratis.Addressee</exclusion>
+                    <exclusion>io.gossamer.control.raft.ratis.RaftAccess</exclusion>
+                    <exclusion>io.gossamer.control.raft.ratis.RaftNegotiator</exclusion>
                   </exclusions>
                 </RestrictImports>
                 <RestrictImports>
@@ -378,7 +378,7 @@
             <configuration>
               <target>
                 <delete dir="${project.build.outputDirectory}/page"/>
-                <java classname="io.gossamer.http.page.PagePack" classpath="${project.build.outputDirectory}" failonerror="true" fork="true" jvm="${java.home}/bin/java">
+                <java classname="io.gossamer.core.http.page.PagePack" classpath="${project.build.outputDirectory}" failonerror="true" fork="true" jvm="${java.home}/bin/java">
                   <arg file="${project.basedir}/src/main/page"/>
                   <arg file="${project.build.outputDirectory}/page"/>
                 </java>

@@ -1,15 +1,15 @@
 package io.gossamer.sim;
 
 import io.gossamer.linkstate.BandScale;
-import io.gossamer.measure.HeardPeer;
-import io.gossamer.measure.LinkCondition;
-import io.gossamer.measure.LinkRows;
-import io.gossamer.measure.OwnLink;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
+import io.gossamer.network.measure.HeardPeer;
+import io.gossamer.network.measure.LinkCondition;
+import io.gossamer.network.measure.LinkRows;
+import io.gossamer.network.measure.OwnLink;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.gossamer.checks.Layers.Layer;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,21 +28,36 @@ class ArchitectureTest {
     @Test
     void noPackageUsesAHigherLayer() {
         assertNoDependency(
-                (from, to) -> Layers.isWithin(to, Layers.ROOT) && layerOf(to).compareTo(layerOf(from)) > 0,
+                (from, to) -> Layers.isWithin(to, Layers.ROOT) && Layers.rank(to) > Layers.rank(from),
                 "that is a higher layer: pass the value in, publish an event, or change the package's layer in Layers");
     }
 
     @Test
     void topLevelPackagesFormNoCycle() {
-        slices().assignedFrom(new TopLevelPackages()).should().beFreeOfCycles().check(CLASSES);
+        slices().assignedFrom(new Packages(1)).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void packagesOneLevelDownInNodeFormNoCycle() {
+        slices().assignedFrom(new Packages(2)).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void everyTopLevelPackageHasALayer() {
+        assertThat(CLASSES.stream()
+                        .map(type -> Layers.prefix(type.getPackageName(), 1))
+                        .distinct())
+                .allMatch(name ->
+                        Layers.LIBRARIES.contains(name) || Layers.NODE.contains(name) || Layers.TOOLING.contains(name));
+        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(14);
     }
 
     @Test
     void confinedLibrariesStayBehindTheirAdapters() {
         Layers.CONFINED_LIBRARIES.forEach((library, users) -> assertNoDependency(
                 (from, to) -> Layers.isWithin(to, library)
-                        && layerOf(from) != Layer.TOOLING
-                        && !users.contains(Layers.topLevel(from)),
+                        && !Layers.isWithinAny(from, Layers.TOOLING)
+                        && !Layers.isWithinAny(from, users),
                 "only " + users + " may use " + library));
     }
 
@@ -68,10 +82,6 @@ class ArchitectureTest {
         assertThat(Layers.PURE).allMatch(name -> CLASSES.containPackage(Layers.ROOT + "." + name));
     }
 
-    private static Layer layerOf(String packageName) {
-        return Layers.layerOf(Layers.topLevel(packageName));
-    }
-
     /** Reports each dependency between two packages that {@code forbidden} matches, once per file and class used. */
     private static void assertNoDependency(BiPredicate<String, String> forbidden, String remedy) {
         Map<String, Flaw> flaws = new TreeMap<>();
@@ -87,17 +97,19 @@ class ArchitectureTest {
         Flaw.assertNone(flaws.values());
     }
 
-    private static final class TopLevelPackages implements SliceAssignment {
+    /** Slices by top-level package, and those of {@code node} down to {@code depth}. */
+    private record Packages(int depth) implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
             return Layers.isWithin(type.getPackageName(), Layers.ROOT)
-                    ? SliceIdentifier.of(Layers.topLevel(type.getPackageName()))
+                    ? SliceIdentifier.of(Layers.prefix(
+                            type.getPackageName(), Layers.isWithinAny(type.getPackageName(), Layers.NODE) ? depth : 1))
                     : SliceIdentifier.ignore();
         }
 
         @Override
         public String getDescription() {
-            return "top-level packages";
+            return "packages at depth " + depth;
         }
     }
 }

@@ -3,75 +3,61 @@ package io.gossamer.checks;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The dependency rules that {@link ArchitectureTest} enforces, stated per top-level package under {@code io.gossamer}.
- *
- * <p>A package may use its own layer and the layers below it, as long as no cycle results. A package that is not listed is a
- * feature, and a library that is not listed may be used anywhere except in pure code, so adding either needs no change here.
- */
+/** The dependency rules that {@link ArchitectureTest} enforces. Package names are relative to {@code io.gossamer}. */
 final class Layers {
     static final String ROOT = "io.gossamer";
 
-    /** From the bottom up. */
-    enum Layer {
-        LIBRARY("model time proto wire coordinate linkstate swim flight storage"),
-        CORE(
-                "text net logging config environment host identity tls module events metrics api http scheduler server replication"
-                        + " gossip membership consensus control relay measure probe passive"),
-        FEATURE(""),
-        DAEMON("daemon"),
-        CLI("cli"),
-        TOOLING("cluster replay swarm sim lab bench");
+    /** The top-level packages of the Maven modules {@code protocol} and {@code storage}. */
+    static final List<String> LIBRARIES = names("model time proto wire coordinate linkstate swim flight storage");
 
-        private final String packages;
+    /** The top-level packages of {@code node}, from the bottom up. Each may use the libraries and those before it. */
+    static final List<String> NODE = names(
+            "text config core control aggregate detect network notify alerting history tracing diagnosis daemon cli");
 
-        Layer(String packages) {
-            this.packages = packages;
-        }
-    }
-
-    /** Subpackages that count as part of another top-level package. */
-    private static final Map<String, String> ADOPTED = Map.of("probe.targets", "targets", "probe.peers", "targets");
+    /** The top-level packages of {@code cluster-tests}, which may use everything. */
+    static final List<String> TOOLING = names("cluster replay swarm sim lab bench");
 
     /** Packages that use no clock, ambient randomness, thread, socket or file. Includes their subpackages. */
     static final List<String> PURE =
-            names("model wire coordinate linkstate swim flight measure control aggregate detect alert"
-                    + " probe.path probe.trial probe.mtu probe.classes probe.pace probe.live probe.packet"
+            names("model wire coordinate linkstate swim flight aggregate detect network.measure"
+                    + " alerting.state alerting.match alerting.mute alerting.route alerting.rule alerting.threshold"
+                    + " network.probe.path network.probe.trial network.probe.mtu network.probe.classes"
+                    + " network.probe.pace network.probe.live network.probe.packet"
                     + " lab.fabric lab.script lab.verdict");
+
+    /** Pure packages whose subpackages are not pure. */
+    static final List<String> PURE_ALONE = names("control");
 
     /** Libraries that do I/O, which pure code may not use. */
     static final List<String> IMPURE_LIBRARIES = names("io.netty io.grpc io.micrometer org.slf4j com.sun.jna");
 
     /** Libraries that are hidden behind an adapter, with the only packages that may use them. */
     static final Map<String, List<String>> CONFINED_LIBRARIES = Map.of(
-            "org.apache.ratis", names("consensus"),
+            "org.apache.ratis", names("control.raft"),
             "org.rocksdb", names("storage"),
             "picocli", names("cli"),
-            "ch.qos.logback", names("logging daemon cli"));
+            "ch.qos.logback", names("core.logging daemon cli"));
 
     private Layers() {}
 
-    /** The top-level package that a package under {@link #ROOT} belongs to. */
-    static String topLevel(String packageName) {
-        for (Map.Entry<String, String> adopted : ADOPTED.entrySet()) {
-            if (isWithin(packageName, ROOT + "." + adopted.getKey())) {
-                return adopted.getValue();
-            }
-        }
-        return packageName.substring(ROOT.length() + 1).split("\\.")[0];
+    /** The first {@code depth} parts of a package's name below {@link #ROOT}. */
+    static String prefix(String packageName, int depth) {
+        List<String> parts = List.of(packageName.substring(ROOT.length() + 1).split("\\."));
+        return String.join(".", parts.subList(0, Math.min(depth, parts.size())));
     }
 
-    static Layer layerOf(String topLevel) {
-        for (Layer layer : Layer.values()) {
-            if (names(layer.packages).contains(topLevel)) {
-                return layer;
-            }
-        }
-        return Layer.FEATURE;
+    /** A package may use those of the same or a lower rank. */
+    static int rank(String packageName) {
+        String topLevel = prefix(packageName, 1);
+        return TOOLING.contains(topLevel) ? NODE.size() : NODE.indexOf(topLevel);
     }
 
     static boolean isPure(String packageName) {
-        return PURE.stream().anyMatch(pure -> isWithin(packageName, ROOT + "." + pure));
+        return PURE_ALONE.contains(packageName.substring(ROOT.length() + 1)) || isWithinAny(packageName, PURE);
+    }
+
+    static boolean isWithinAny(String packageName, List<String> parents) {
+        return parents.stream().anyMatch(parent -> isWithin(packageName, ROOT + "." + parent));
     }
 
     static boolean isWithin(String packageName, String parent) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.gossip.StreamTransport;
+import io.gossamer.core.membership.transport.StreamTransport;
 import io.gossamer.sim.fault.Fault;
 import io.gossamer.sim.fault.FaultPlan;
 import io.gossamer.sim.fault.Replay;

@@ -1,11 +1,12 @@
 package io.gossamer.alerting;
 
-import io.gossamer.alert.mute.SilenceRecords;
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Replies;
+import io.gossamer.alerting.mute.SilenceRecords;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
+import io.gossamer.control.service.Decisions;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Replies;
 import io.gossamer.proto.AcknowledgeAlert;
 import io.gossamer.proto.AcknowledgeRequest;
 import io.gossamer.proto.AddSilenceReply;
@@ -13,7 +14,6 @@ import io.gossamer.proto.AddSilenceRequest;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.SilenceRecord;
-import io.gossamer.replication.Decisions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;

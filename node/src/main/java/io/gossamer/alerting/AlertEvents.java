@@ -1,7 +1,7 @@
 package io.gossamer.alerting;
 
 import io.gossamer.control.ControlView;
-import io.gossamer.events.EventLog;
+import io.gossamer.core.events.EventLog;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.StateMoment;

@@ -1,8 +1,8 @@
 package io.gossamer.alerting;
 
 import io.gossamer.aggregate.MeshPicture;
-import io.gossamer.consensus.CommandLog;
-import io.gossamer.host.Niceness;
+import io.gossamer.control.raft.CommandLog;
+import io.gossamer.core.os.Niceness;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.Command;

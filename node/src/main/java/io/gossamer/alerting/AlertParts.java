@@ -1,18 +1,18 @@
 package io.gossamer.alerting;
 
-import io.gossamer.alert.Evaluator;
-import io.gossamer.alert.FallbackBook;
-import io.gossamer.alert.Receiver;
-import io.gossamer.alert.rule.AlertRules;
-import io.gossamer.alert.rule.DetectorRegistry;
+import io.gossamer.alerting.dispatch.Backoff;
+import io.gossamer.alerting.dispatch.WebhookDriver;
+import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.rule.DetectorRegistry;
+import io.gossamer.alerting.state.Evaluator;
+import io.gossamer.alerting.state.FallbackBook;
+import io.gossamer.alerting.state.Receiver;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.StateTime;
 import io.gossamer.model.Tally;
-import io.gossamer.notify.Backoff;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.NotifyDriver;
-import io.gossamer.notify.WebhookDriver;
 import io.gossamer.time.Clock;
 import java.security.SecureRandom;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.gossamer.alerting;
 
 import com.google.protobuf.Timestamp;
-import io.gossamer.alert.match.AlertLabels;
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.alert.mute.SilenceRecords;
-import io.gossamer.alert.rule.AlertRules;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.mute.SilenceRecords;
+import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;
+import io.gossamer.notify.AlertLabels;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.AlertState;

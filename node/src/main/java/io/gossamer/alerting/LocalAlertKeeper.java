@@ -1,8 +1,8 @@
 package io.gossamer.alerting;
 
-import io.gossamer.alert.FallbackBook;
-import io.gossamer.identity.DataDirectoryException;
-import io.gossamer.identity.LocalAlertsFile;
+import io.gossamer.alerting.state.FallbackBook;
+import io.gossamer.core.identity.DataDirectoryException;
+import io.gossamer.core.identity.LocalAlertsFile;
 import io.gossamer.proto.LocalAlerts;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

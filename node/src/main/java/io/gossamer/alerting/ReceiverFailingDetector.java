@@ -1,14 +1,14 @@
 package io.gossamer.alerting;
 
 import io.gossamer.aggregate.MeshPicture;
-import io.gossamer.alert.route.Routing;
+import io.gossamer.alerting.dispatch.DeliveryHealth;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
-import io.gossamer.notify.DeliveryHealth;
 import io.gossamer.proto.AlertRecord;
 import java.time.Duration;
 import java.util.ArrayList;

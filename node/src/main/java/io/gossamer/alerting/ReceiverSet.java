@@ -1,17 +1,17 @@
 package io.gossamer.alerting;
 
-import io.gossamer.alert.route.Digest;
-import io.gossamer.alert.route.Grouping;
-import io.gossamer.alert.route.Route;
-import io.gossamer.alert.route.Routing;
 import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.alerting.config.ReceiverSchema;
+import io.gossamer.alerting.dispatch.Dispatcher;
+import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Route;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Digest;
 import io.gossamer.notify.LogNotifier;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.WebhookNotifier;
-import io.gossamer.notify.dispatch.Dispatcher;
 import io.gossamer.notify.receiver.PluginNotifier;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;

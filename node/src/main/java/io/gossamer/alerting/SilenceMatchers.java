@@ -1,10 +1,10 @@
 package io.gossamer.alerting;
 
-import io.gossamer.alert.match.LabelMatcher;
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.api.CallFailure;
+import io.gossamer.alerting.match.LabelMatcher;
+import io.gossamer.alerting.match.Matchers;
 import io.gossamer.config.value.Nearest;
 import io.gossamer.control.ControlLimits;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
 import io.gossamer.proto.MemberStatus;

@@ -296,7 +296,7 @@ final class ConfigSchema {
             "log.levels",
             Plurals.map("[A-Za-z0-9_.$]{1,128}", 64, LEVEL),
             "{}",
-            "Levels of individual loggers: {io.gossamer.consensus: debug}.");
+            "Levels of individual loggers: {io.gossamer.control.raft: debug}.");
 
     static final ConfigKey<Long> DEBUG_FLIGHT_RECORDER = key(
             "debug.flight_recorder",

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * The alert book's shelf: open alerts and the resolved ones that are kept, with the outbox inside them.
  *
  * <p>It checks what it is told (compare and set by revision, phases go one way, one open alert a rule and key, limits) and
- * leaves what should happen to {@code io.gossamer.alert}. Deterministic; one thread.
+ * leaves what should happen to {@code io.gossamer.alerting.state}. Deterministic; one thread.
  */
 final class AlertTable {
     private final ControlLimits limits;

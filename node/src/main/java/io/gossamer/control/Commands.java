@@ -2,7 +2,7 @@ package io.gossamer.control;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.gossamer.consensus.CommandLog;
+import io.gossamer.control.raft.CommandLog;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AcknowledgeAlert;
 import io.gossamer.proto.AlertChange;

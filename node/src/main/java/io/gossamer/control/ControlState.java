@@ -2,7 +2,7 @@ package io.gossamer.control;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gossamer.consensus.CommandLog;
+import io.gossamer.control.raft.CommandLog;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.Command;

@@ -1,14 +1,14 @@
 package io.gossamer.daemon;
 
-import io.gossamer.api.Replies;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.consensus.node.ConsensusNode;
+import io.gossamer.control.raft.node.ConsensusNode;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.environment.StartupException;
+import io.gossamer.core.logging.LogLevels;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.rpc.Replies;
 import io.gossamer.daemon.ground.StartException;
-import io.gossamer.environment.StartupException;
-import io.gossamer.logging.LogLevels;
-import io.gossamer.membership.MembershipModule;
 import io.gossamer.proto.ChangeReply;
-import io.gossamer.replication.ReplicationModule;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

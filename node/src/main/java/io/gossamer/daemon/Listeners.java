@@ -1,12 +1,11 @@
 package io.gossamer.daemon;
 
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.environment.OwnAddress;
-import io.gossamer.environment.StartupException;
-import io.gossamer.membership.MembershipNode;
+import io.gossamer.core.environment.OwnAddress;
+import io.gossamer.core.environment.StartupException;
+import io.gossamer.core.membership.MembershipNode;
 import io.gossamer.model.NodePorts;
-import io.gossamer.probe.LinkMeter;
-import io.gossamer.server.ApiServers;
+import io.gossamer.network.probe.LinkMeter;
 import java.io.IOException;
 
 /** Opens a node's five ports; each that is taken is named with the key that changes it. */

@@ -1,16 +1,16 @@
 package io.gossamer.history;
 
-import io.gossamer.api.Permission;
-import io.gossamer.api.RpcRegistry;
-import io.gossamer.api.WorkerPool;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.LocalSeries;
 import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.timeline.EventArchive;
 import io.gossamer.history.timeline.IncidentArchive;
 import io.gossamer.history.timeline.MeshTimeline;
-import io.gossamer.host.Niceness;
-import io.gossamer.module.NodeContext;
 import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.PastIncidentsReply;

@@ -1,17 +1,17 @@
 package io.gossamer.history;
 
-import io.gossamer.blackbox.TargetScheduler;
 import io.gossamer.control.ControlView;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.os.Niceness;
 import io.gossamer.history.timeline.IncidentArchive;
-import io.gossamer.host.Niceness;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
-import io.gossamer.module.NodeContext;
+import io.gossamer.network.links.relay.SummaryIntake;
+import io.gossamer.network.targets.TargetScheduler;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.TargetRecord;
-import io.gossamer.relay.SummaryIntake;
 import io.gossamer.storage.archive.HistoryArchive;
 import io.gossamer.storage.database.StorageException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.gossamer.history;
 
 import io.gossamer.control.ControlView;
-import io.gossamer.membership.MemberDirectory;
-import io.gossamer.membership.MemberMapper;
+import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.membership.MemberMapper;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;

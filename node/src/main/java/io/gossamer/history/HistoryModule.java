@@ -1,18 +1,18 @@
 package io.gossamer.history;
 
 import io.gossamer.alerting.AlertingModule;
-import io.gossamer.api.WorkerPool;
-import io.gossamer.blackbox.TargetsModule;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.links.LinksModule;
-import io.gossamer.membership.MemberDirectory;
-import io.gossamer.membership.MembershipModule;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.LinkSummary;
-import io.gossamer.module.NodeContext;
-import io.gossamer.module.NodeModule;
-import io.gossamer.module.Registry;
+import io.gossamer.network.links.LinksModule;
+import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.AlertsRequest;
-import io.gossamer.replication.ReplicationModule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.gossamer.history;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Fanout;
-import io.gossamer.api.Permission;
-import io.gossamer.api.RpcRegistry;
-import io.gossamer.api.WorkerPool;
 import io.gossamer.control.ControlView;
-import io.gossamer.membership.MemberDirectory;
+import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.HistoryReply;
 import io.gossamer.proto.HistoryRequest;

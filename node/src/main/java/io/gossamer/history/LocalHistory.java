@@ -2,10 +2,10 @@ package io.gossamer.history;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.history.series.TimeRange;
-import io.gossamer.links.LinkMeasuresWords;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
+import io.gossamer.network.links.LinkMeasuresWords;
 import io.gossamer.proto.HistoryPoint;
 import io.gossamer.proto.HistoryReply;
 import io.gossamer.proto.HistoryRequest;

@@ -1,12 +1,12 @@
 package io.gossamer.history;
 
-import io.gossamer.events.EventLog;
-import io.gossamer.links.LinkAnswers;
-import io.gossamer.links.LinkMeasuresWords;
+import io.gossamer.core.events.EventLog;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
+import io.gossamer.network.links.LinkAnswers;
+import io.gossamer.network.links.LinkMeasuresWords;
 import io.gossamer.proto.MatrixCell;
 import io.gossamer.proto.MatrixNode;
 import io.gossamer.proto.MatrixReply;

@@ -1,13 +1,13 @@
 package io.gossamer.history;
 
 import com.google.protobuf.Message;
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Fanout;
-import io.gossamer.api.Permission;
-import io.gossamer.api.RpcRegistry;
-import io.gossamer.api.WorkerPool;
+import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.history.series.ArchiveNodes;
-import io.gossamer.membership.MemberDirectory;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;

@@ -1,9 +1,9 @@
 package io.gossamer.history;
 
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Fanout;
-import io.gossamer.api.WorkerPool;
-import io.gossamer.membership.MemberDirectory;
+import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.MatrixCell;
 import io.gossamer.proto.MatrixNode;

@@ -1,7 +1,7 @@
 package io.gossamer.notify;
 
-import io.gossamer.net.Proxy;
-import io.gossamer.net.Response;
+import io.gossamer.core.outbound.Proxy;
+import io.gossamer.core.outbound.Response;
 import io.gossamer.text.Url;
 import io.netty.handler.codec.DateFormatter;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
 package io.gossamer.tracing;
 
-import io.gossamer.api.Permission;
-import io.gossamer.events.Topic;
-import io.gossamer.host.Niceness;
-import io.gossamer.membership.MembershipModule;
-import io.gossamer.module.NodeContext;
-import io.gossamer.module.NodeModule;
-import io.gossamer.module.Registry;
+import io.gossamer.core.events.Topic;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.Permission;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.database.StorageException;

@@ -3,7 +3,7 @@ package io.gossamer.alerting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.gossamer.alert.match.Matchers;
+import io.gossamer.alerting.match.Matchers;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;

@@ -2,12 +2,12 @@ package io.gossamer.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.alert.FallbackBook;
-import io.gossamer.alert.Receiver;
-import io.gossamer.alert.rule.AlertRules;
+import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.state.FallbackBook;
+import io.gossamer.alerting.state.Receiver;
 import io.gossamer.control.StateTime;
-import io.gossamer.identity.DataDirectory;
-import io.gossamer.identity.LocalAlertsFile;
+import io.gossamer.core.identity.DataDirectory;
+import io.gossamer.core.identity.LocalAlertsFile;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;

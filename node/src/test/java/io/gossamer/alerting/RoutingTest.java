@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.aggregate.TargetEvidence;
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.alert.mute.SilenceRecords;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.mute.SilenceRecords;
 import io.gossamer.control.Commands;
 import io.gossamer.model.MemberState;
 import io.gossamer.notify.Message;

@@ -3,8 +3,8 @@ package io.gossamer.alerting;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.api.CallFailure;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.MemberStatus;
 import io.gossamer.proto.MembersReply;
 import io.gossamer.proto.RuleStatus;

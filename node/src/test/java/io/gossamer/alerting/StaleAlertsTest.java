@@ -2,9 +2,9 @@ package io.gossamer.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.api.Fanout;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.rpc.Fanout;
 import io.gossamer.daemon.EmbeddedNode;
-import io.gossamer.membership.MembershipModule;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.AlertsRequest;

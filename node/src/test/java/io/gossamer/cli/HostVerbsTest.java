@@ -2,8 +2,8 @@ package io.gossamer.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.identity.DataDirectory;
-import io.gossamer.identity.NodeKeys;
+import io.gossamer.core.identity.DataDirectory;
+import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.waiting.FreePort;
 import java.net.ServerSocket;
 import java.nio.file.Files;

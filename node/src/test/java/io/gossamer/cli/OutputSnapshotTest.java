@@ -3,7 +3,7 @@ package io.gossamer.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.gossamer.api.MeshJson;
+import io.gossamer.core.rpc.MeshJson;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.DebugDumpReply;

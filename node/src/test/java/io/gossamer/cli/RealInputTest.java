@@ -3,9 +3,9 @@ package io.gossamer.cli;
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.blackbox.TargetsModule;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.model.NodeId;
+import io.gossamer.network.targets.TargetsModule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

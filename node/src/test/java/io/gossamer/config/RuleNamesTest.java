@@ -2,8 +2,8 @@ package io.gossamer.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.alert.rule.AlertRule;
-import io.gossamer.alert.rule.AlertRules;
+import io.gossamer.alerting.rule.AlertRule;
+import io.gossamer.alerting.rule.AlertRules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

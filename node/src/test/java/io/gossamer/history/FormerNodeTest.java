@@ -2,7 +2,7 @@ package io.gossamer.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.alert.PaperMesh;
+import io.gossamer.alerting.state.PaperMesh;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.ControlView;

@@ -3,7 +3,7 @@ package io.gossamer.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.events.EventLog;
+import io.gossamer.core.events.EventLog;
 import io.gossamer.time.ManualClock;
 import java.nio.file.Path;
 import java.time.Duration;

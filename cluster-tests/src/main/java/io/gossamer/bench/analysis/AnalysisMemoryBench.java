@@ -1,17 +1,17 @@
 package io.gossamer.bench.analysis;
 
-import io.gossamer.analysis.NodeAnalyzer;
-import io.gossamer.analysis.series.SeriesSettings;
+import io.gossamer.alerting.analysis.NodeAnalyzer;
+import io.gossamer.alerting.analysis.series.SeriesSettings;
 import io.gossamer.bench.report.Call;
 import io.gossamer.bench.report.SimReport;
-import io.gossamer.measure.Transit;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
-import io.gossamer.probe.FlowSamples;
+import io.gossamer.network.measure.Transit;
+import io.gossamer.network.probe.FlowSamples;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;

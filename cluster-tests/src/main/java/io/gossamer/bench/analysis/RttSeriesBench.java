@@ -1,13 +1,13 @@
 package io.gossamer.bench.analysis;
 
-import io.gossamer.analysis.file.FileAnalyzer;
-import io.gossamer.analysis.file.RttFile;
-import io.gossamer.analysis.series.ChangeDetector;
-import io.gossamer.analysis.series.SeriesAnalyzer;
-import io.gossamer.analysis.series.SeriesSettings;
+import io.gossamer.alerting.analysis.file.FileAnalyzer;
+import io.gossamer.alerting.analysis.file.RttFile;
+import io.gossamer.alerting.analysis.series.ChangeDetector;
+import io.gossamer.alerting.analysis.series.SeriesAnalyzer;
+import io.gossamer.alerting.analysis.series.SeriesSettings;
 import io.gossamer.bench.report.Call;
 import io.gossamer.bench.report.SimReport;
-import io.gossamer.measure.delay.MedianBaseline;
+import io.gossamer.network.measure.delay.MedianBaseline;
 import io.gossamer.proto.ForecastPoint;
 import io.gossamer.proto.LevelChange;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.gossamer.detect.locate.Tomography;
 import io.gossamer.detect.locate.Way;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
-import io.gossamer.probe.FlowSamples;
+import io.gossamer.network.probe.FlowSamples;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.gossamer.bench.history;
 
-import io.gossamer.environment.SystemClock;
-import io.gossamer.identity.DataDirectory;
-import io.gossamer.identity.DataDirectoryException;
-import io.gossamer.identity.NodeKeys;
+import io.gossamer.core.environment.SystemClock;
+import io.gossamer.core.identity.DataDirectory;
+import io.gossamer.core.identity.DataDirectoryException;
+import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.model.DelayHistogram;
 import io.gossamer.model.LinkDetail;
 import io.gossamer.model.LinkId;

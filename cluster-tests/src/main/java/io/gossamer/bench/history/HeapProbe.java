@@ -1,5 +1,8 @@
 package io.gossamer.bench.history;
 
+import io.gossamer.history.reports.ReportBuilder;
+import io.gossamer.history.reports.ReportsConfig;
+import io.gossamer.history.reports.export.Exporter;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.LocalSeries;
 import io.gossamer.history.series.TimeRange;
@@ -12,9 +15,6 @@ import io.gossamer.proto.ScanSeriesRequest;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.TableExportRequest;
 import io.gossamer.proto.Unreached;
-import io.gossamer.reports.ReportBuilder;
-import io.gossamer.reports.ReportsConfig;
-import io.gossamer.reports.export.Exporter;
 import io.gossamer.storage.archive.HistoryArchive;
 import io.gossamer.storage.database.StorageException;
 import io.grpc.MethodDescriptor;

@@ -2,7 +2,7 @@ package io.gossamer.bench.protocol;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.bench.report.Call;
-import io.gossamer.identity.NodeKeys;
+import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.wire.Ed25519;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,18 +1,18 @@
 package io.gossamer.lab.virtual;
 
-import io.gossamer.analysis.NodeAnalyzer;
-import io.gossamer.analysis.RouteSurvey;
+import io.gossamer.alerting.analysis.NodeAnalyzer;
+import io.gossamer.alerting.analysis.RouteSurvey;
 import io.gossamer.lab.fabric.Layout;
-import io.gossamer.links.Intake;
-import io.gossamer.measure.LinkCondition;
-import io.gossamer.measure.LinkMeasurement;
-import io.gossamer.measure.PathSigns;
-import io.gossamer.measure.Transit;
-import io.gossamer.measure.delay.ReceiveStamp;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
-import io.gossamer.probe.FlowSamples;
+import io.gossamer.network.links.Intake;
+import io.gossamer.network.measure.LinkCondition;
+import io.gossamer.network.measure.LinkMeasurement;
+import io.gossamer.network.measure.PathSigns;
+import io.gossamer.network.measure.Transit;
+import io.gossamer.network.measure.delay.ReceiveStamp;
+import io.gossamer.network.probe.FlowSamples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

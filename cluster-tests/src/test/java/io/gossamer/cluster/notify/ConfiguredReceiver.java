@@ -1,9 +1,9 @@
 package io.gossamer.cluster.notify;
 
-import io.gossamer.alert.route.Digest;
 import io.gossamer.alerting.ReceiverSet;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.notify.Digest;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.receiver.ReceiverContext;

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.gossamer.alert.route.Digest;
 import io.gossamer.bench.notify.HttpSink;
+import io.gossamer.notify.Digest;
 import io.gossamer.notify.HttpDelivery;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.Notifier;

@@ -1,6 +1,6 @@
 package io.gossamer.alerting.config;
 
-import io.gossamer.alert.match.Matchers;
+import io.gossamer.alerting.match.Matchers;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;

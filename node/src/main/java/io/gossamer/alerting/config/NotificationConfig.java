@@ -1,8 +1,8 @@
 package io.gossamer.alerting.config;
 
-import io.gossamer.alert.route.Grouping;
-import io.gossamer.alert.route.Route;
-import io.gossamer.alert.threshold.Threshold;
+import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Route;
+import io.gossamer.alerting.threshold.Threshold;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigSection;
 import io.gossamer.config.ConfigValues;

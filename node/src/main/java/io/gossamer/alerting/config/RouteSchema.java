@@ -1,10 +1,9 @@
 package io.gossamer.alerting.config;
 
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.alert.route.Digest;
-import io.gossamer.alert.route.Grouping;
-import io.gossamer.alert.route.Route;
-import io.gossamer.alert.route.TimeInterval;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Route;
+import io.gossamer.alerting.route.TimeInterval;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Nearest;
@@ -13,6 +12,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Digest;
 import io.gossamer.notify.LogNotifier;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.gossamer.alerting.config;
 
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.alert.route.Routing;
-import io.gossamer.alert.threshold.Threshold;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.route.Routing;
+import io.gossamer.alerting.threshold.Threshold;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.RuleNames;

@@ -1,7 +1,7 @@
 package io.gossamer.alerting.config;
 
-import io.gossamer.alert.route.TimeInterval;
-import io.gossamer.alert.route.TimeInterval.Range;
+import io.gossamer.alerting.route.TimeInterval;
+import io.gossamer.alerting.route.TimeInterval.Range;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Nearest;

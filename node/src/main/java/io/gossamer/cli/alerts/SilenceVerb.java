@@ -1,7 +1,7 @@
 package io.gossamer.cli.alerts;
 
-import io.gossamer.alert.match.Matchers;
-import io.gossamer.alert.mute.SilenceRecords;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.mute.SilenceRecords;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.DurationConverter;

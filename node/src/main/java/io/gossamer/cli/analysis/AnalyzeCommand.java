@@ -1,8 +1,8 @@
 package io.gossamer.cli.analysis;
 
-import io.gossamer.analysis.file.FileAnalyzer;
-import io.gossamer.analysis.file.RttFile;
-import io.gossamer.analysis.series.ChangeDetector;
+import io.gossamer.alerting.analysis.file.FileAnalyzer;
+import io.gossamer.alerting.analysis.file.RttFile;
+import io.gossamer.alerting.analysis.series.ChangeDetector;
 import io.gossamer.cli.command.OutputOptions;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "log-level",
         description = {
             "Change a node's log level until it restarts.",
-            "Example: gossamer log-level debug io.gossamer.consensus"
+            "Example: gossamer log-level debug io.gossamer.control.raft"
         })
 public final class LogLevelVerb extends ChangeVerb<ChangeReply> {
     /** The levels of the log, as they are typed. */

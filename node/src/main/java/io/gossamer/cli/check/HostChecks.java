@@ -2,7 +2,7 @@ package io.gossamer.cli.check;
 
 import io.gossamer.cli.output.Units;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.environment.FreePorts;
+import io.gossamer.core.environment.FreePorts;
 import io.gossamer.proto.SelfHealth;
 import java.io.IOException;
 import java.net.InetAddress;

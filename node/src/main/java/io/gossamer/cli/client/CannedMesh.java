@@ -1,17 +1,17 @@
 package io.gossamer.cli.client;
 
 import com.google.protobuf.Message;
-import io.gossamer.identity.NodeKeys;
+import io.gossamer.control.security.Secrets;
+import io.gossamer.core.identity.NodeKeys;
+import io.gossamer.core.tls.CertifiedKey;
+import io.gossamer.core.tls.GrpcNegotiator;
+import io.gossamer.core.tls.LocalCredential;
+import io.gossamer.core.tls.MeshAuthority;
+import io.gossamer.core.tls.NodeTls;
+import io.gossamer.core.tls.PeerTrust;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.SecurityGrpc;
 import io.gossamer.proto.SessionReply;
-import io.gossamer.security.Secrets;
-import io.gossamer.tls.CertifiedKey;
-import io.gossamer.tls.GrpcNegotiator;
-import io.gossamer.tls.LocalCredential;
-import io.gossamer.tls.MeshAuthority;
-import io.gossamer.tls.NodeTls;
-import io.gossamer.tls.PeerTrust;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;

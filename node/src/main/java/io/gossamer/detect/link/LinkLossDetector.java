@@ -2,13 +2,13 @@ package io.gossamer.detect.link;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
+import io.gossamer.aggregate.link.WilsonInterval;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Pair;
 import io.gossamer.detect.Pair.Direction;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
-import io.gossamer.measure.loss.WilsonInterval;
 import io.gossamer.model.Finding;
 import io.gossamer.model.Finding.Evidence;
 import io.gossamer.model.LinkId;

@@ -1,7 +1,7 @@
 package io.gossamer.detect.locate;
 
+import io.gossamer.aggregate.link.WilsonInterval;
 import io.gossamer.detect.locate.Tomography.Candidate;
-import io.gossamer.measure.loss.WilsonInterval;
 import java.util.List;
 
 /**

@@ -2,6 +2,7 @@ package io.gossamer.detect.shared;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
+import io.gossamer.aggregate.link.WilsonInterval;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.LatelyGone;
@@ -18,7 +19,6 @@ import io.gossamer.detect.locate.Observation;
 import io.gossamer.detect.locate.Suspect;
 import io.gossamer.detect.locate.Tomography;
 import io.gossamer.detect.locate.Way;
-import io.gossamer.measure.loss.WilsonInterval;
 import io.gossamer.model.Finding;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;

@@ -1,11 +1,11 @@
 package io.gossamer.notify.email;
 
-import io.gossamer.alert.route.Digest;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Digest;
 import io.gossamer.notify.Mailer;
 import io.gossamer.notify.Mailer.Mail;
 import io.gossamer.notify.Message;

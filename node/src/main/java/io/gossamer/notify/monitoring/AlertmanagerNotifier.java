@@ -4,8 +4,8 @@ import static io.gossamer.notify.template.JsonValues.object;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.gossamer.alert.match.AlertLabels;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.AlertLabels;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.receiver.HttpReceiver;
 import io.gossamer.notify.receiver.ReceiverContext;

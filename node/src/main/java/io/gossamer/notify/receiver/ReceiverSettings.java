@@ -1,13 +1,13 @@
 package io.gossamer.notify.receiver;
 
-import io.gossamer.alert.route.Digest;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
-import io.gossamer.notify.dispatch.RateLimit;
+import io.gossamer.notify.Digest;
+import io.gossamer.notify.RateLimit;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.text.Url;
 import java.nio.file.Path;

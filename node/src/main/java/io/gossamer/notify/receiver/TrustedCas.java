@@ -1,9 +1,9 @@
 package io.gossamer.notify.receiver;
 
 import io.gossamer.config.value.ValueType.WrongValueException;
-import io.gossamer.net.ClientTls;
+import io.gossamer.core.outbound.ClientTls;
+import io.gossamer.core.tls.Pem;
 import io.gossamer.text.TextFiles;
-import io.gossamer.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -3,10 +3,10 @@ package io.gossamer.notify.web;
 import static io.gossamer.notify.template.JsonValues.object;
 
 import com.google.gson.JsonObject;
-import io.gossamer.alert.route.Digest;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.Digest;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.receiver.BlockingNotifier;
 import io.gossamer.notify.receiver.HttpReceiver;

@@ -1,6 +1,6 @@
 package io.gossamer.tracing.alerts;
 
-import io.gossamer.membership.MemberDirectory;
+import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;

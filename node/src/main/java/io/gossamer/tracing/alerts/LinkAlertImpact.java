@@ -1,9 +1,9 @@
 package io.gossamer.tracing.alerts;
 
 import io.gossamer.control.ControlLimits;
+import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Pair;
-import io.gossamer.membership.MemberDirectory;
 import io.gossamer.model.Finding;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;

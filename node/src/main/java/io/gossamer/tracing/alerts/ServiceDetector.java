@@ -1,7 +1,7 @@
 package io.gossamer.tracing.alerts;
 
 import io.gossamer.aggregate.MeshPicture;
-import io.gossamer.alert.mute.Inhibition;
+import io.gossamer.alerting.mute.Inhibition;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;

@@ -1,9 +1,9 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Fanout;
-import io.gossamer.api.Replies;
-import io.gossamer.membership.MembershipModule;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.Replies;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;

@@ -1,6 +1,6 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.membership.MemberDirectory;
+import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;

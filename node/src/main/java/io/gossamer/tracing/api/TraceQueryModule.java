@@ -1,12 +1,12 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.api.Permission;
-import io.gossamer.api.WorkerPool;
-import io.gossamer.host.Niceness;
-import io.gossamer.membership.MembershipModule;
-import io.gossamer.module.NodeContext;
-import io.gossamer.module.NodeModule;
-import io.gossamer.module.Registry;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.history.LinkHistoryReader;

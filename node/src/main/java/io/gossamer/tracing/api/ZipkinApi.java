@@ -1,11 +1,11 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Permission;
-import io.gossamer.api.WorkerPool;
-import io.gossamer.http.HttpRoutes;
-import io.gossamer.http.message.HttpCall;
-import io.gossamer.http.message.HttpReply;
+import io.gossamer.core.http.HttpRoutes;
+import io.gossamer.core.http.message.HttpCall;
+import io.gossamer.core.http.message.HttpReply;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ServiceDependency;

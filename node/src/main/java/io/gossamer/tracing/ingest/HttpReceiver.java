@@ -3,11 +3,11 @@ package io.gossamer.tracing.ingest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
-import io.gossamer.api.Permission;
-import io.gossamer.http.BodyAdmission;
-import io.gossamer.http.HttpRoutes;
-import io.gossamer.http.message.HttpCall;
-import io.gossamer.http.message.HttpReply;
+import io.gossamer.core.http.BodyAdmission;
+import io.gossamer.core.http.HttpRoutes;
+import io.gossamer.core.http.message.HttpCall;
+import io.gossamer.core.http.message.HttpReply;
+import io.gossamer.core.rpc.Permission;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.tracing.codec.OtlpJson;
 import io.netty.buffer.ByteBufInputStream;

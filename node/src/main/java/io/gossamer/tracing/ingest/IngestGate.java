@@ -1,6 +1,6 @@
 package io.gossamer.tracing.ingest;
 
-import io.gossamer.api.Caller;
+import io.gossamer.core.rpc.Caller;
 import io.gossamer.tracing.config.TracingConfig;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.gossamer.tracing.ingest;
 
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;

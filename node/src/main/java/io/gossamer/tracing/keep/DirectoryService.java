@@ -1,7 +1,7 @@
 package io.gossamer.tracing.keep;
 
-import io.gossamer.api.Permission;
-import io.gossamer.api.RpcRegistry;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.proto.LocateTraceReply;

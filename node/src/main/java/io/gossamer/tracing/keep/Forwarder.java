@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gossamer.net.ClientTls;
-import io.gossamer.net.HttpCall;
-import io.gossamer.net.HttpSender;
-import io.gossamer.net.Proxy;
-import io.gossamer.net.Request;
-import io.gossamer.net.Response;
+import io.gossamer.core.outbound.ClientTls;
+import io.gossamer.core.outbound.HttpCall;
+import io.gossamer.core.outbound.HttpSender;
+import io.gossamer.core.outbound.Proxy;
+import io.gossamer.core.outbound.Request;
+import io.gossamer.core.outbound.Response;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;

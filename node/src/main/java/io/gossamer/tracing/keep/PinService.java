@@ -1,9 +1,9 @@
 package io.gossamer.tracing.keep;
 
-import io.gossamer.api.CallFailure;
-import io.gossamer.api.Permission;
-import io.gossamer.api.RpcRegistry;
-import io.gossamer.api.WorkerPool;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.proto.PinTraceReply;
 import io.gossamer.proto.PinTraceRequest;
 import io.gossamer.proto.PinnedTracesReply;

@@ -1,7 +1,7 @@
 package io.gossamer.tracing.keep;
 
-import io.gossamer.api.Fanout;
-import io.gossamer.membership.MembershipModule;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.rpc.Fanout;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;

@@ -1,7 +1,7 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.QueryCursor;
 import io.gossamer.proto.SearchLogsReply;

@@ -1,7 +1,7 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.QueryCursor;
 import java.util.Base64;
 

@@ -1,6 +1,6 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;

@@ -1,6 +1,6 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.storage.trace.Attributes;

@@ -1,7 +1,7 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.Timestamp;
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.ShardRequest;
 
 /** A period in Unix nanoseconds; the end is exclusive. */

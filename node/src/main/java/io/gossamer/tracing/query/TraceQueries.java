@@ -1,7 +1,7 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.Timestamp;
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.AppMetricsReply;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.GetTraceReply;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.aggregate.AnalysisReports;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetEvidence;
-import io.gossamer.alert.PaperMesh;
+import io.gossamer.alerting.state.PaperMesh;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;

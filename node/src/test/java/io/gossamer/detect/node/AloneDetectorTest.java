@@ -2,7 +2,7 @@ package io.gossamer.detect.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.alert.PaperMesh;
+import io.gossamer.alerting.state.PaperMesh;
 import io.gossamer.control.ControlView;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

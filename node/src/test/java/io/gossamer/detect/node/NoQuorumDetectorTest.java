@@ -2,7 +2,7 @@ package io.gossamer.detect.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.alert.PaperMesh;
+import io.gossamer.alerting.state.PaperMesh;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
 import io.gossamer.model.MemberState;

@@ -3,7 +3,7 @@ package io.gossamer.detect.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.aggregate.MeshPicture;
-import io.gossamer.alert.PaperMesh;
+import io.gossamer.alerting.state.PaperMesh;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.MemberState;

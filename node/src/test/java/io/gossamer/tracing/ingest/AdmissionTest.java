@@ -3,9 +3,9 @@ package io.gossamer.tracing.ingest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossamer.api.Caller;
 import io.gossamer.config.ConfigLoader;
-import io.gossamer.environment.SystemClock;
+import io.gossamer.core.environment.SystemClock;
+import io.gossamer.core.rpc.Caller;
 import io.gossamer.tracing.config.TracingConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetSocketAddress;

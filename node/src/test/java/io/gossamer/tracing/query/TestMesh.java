@@ -1,6 +1,6 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.api.Replies;
+import io.gossamer.core.rpc.Replies;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.StoreLimits;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.api.CallFailure;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.AppMetricSeries;
 import io.gossamer.proto.AppMetricsRequest;

@@ -1,5 +1,0 @@
-/** Label matchers in Alertmanager's syntax, shared by silences, routes and threshold rules. */
-@NullMarked
-package io.gossamer.alert.match;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package io.gossamer.alerting.dispatch;
+
+import io.gossamer.alerting.route.Route;
+import io.gossamer.proto.NotificationState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is due in one group now. It follows from the outbox alone, so a new leader continues with the same timers and batches.
+ *
+ * @param due to be sent in one message
+ * @param obsolete to be settled without a message
+ */
+record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, List<OutboxEntry> obsolete) {
+
+    /** {@code nowNanos} is on the clock of the entries' records. */
+    static GroupPlan of(String key, List<OutboxEntry> entries, Route route, long nowNanos, long unixMillis) {
+        boolean muteTime = route.isMuted(unixMillis);
+        List<OutboxEntry> waiting = new ArrayList<>();
+        List<OutboxEntry> obsolete = new ArrayList<>();
+        for (OutboxEntry entry : entries) {
+            if (!OutboxEntry.isQueued(entry.next())) {
+                continue;
+            }
+            if (isObsolete(entry, muteTime)) {
+                obsolete.add(entry);
+            } else if (!muteTime && (entry.hasEnded() || !entry.isMuted())) {
+                waiting.add(entry);
+            }
+        }
+        List<OutboxEntry> claimed =
+                waiting.stream().filter(OutboxEntry::isClaimed).toList();
+        if (!claimed.isEmpty() || waiting.isEmpty()) {
+            return new GroupPlan(key, entries, claimed, obsolete);
+        }
+        long oldest = waiting.stream()
+                .mapToLong(entry -> entry.next().getQueuedAt().getStateNanos())
+                .min()
+                .orElseThrow();
+        boolean isNew = entries.stream().noneMatch(OutboxEntry::isActive);
+        long dueNanos = isNew
+                ? oldest + route.grouping().groupWait().toNanos()
+                : nextInterval(entries, oldest, route.grouping().groupInterval().toNanos());
+        if (nowNanos < dueNanos) {
+            return new GroupPlan(key, entries, List.of(), obsolete);
+        }
+        if (isNew
+                && waiting.stream()
+                        .allMatch(entry -> entry.hasEnded()
+                                && OutboxEntry.isQueued(entry.firing())
+                                && entry.alert().getResolvedAt().getStateNanos() < dueNanos
+                                && !entry.alert().getLocal())) {
+            obsolete.addAll(waiting);
+            waiting.clear();
+        }
+        return new GroupPlan(key, entries, waiting, obsolete);
+    }
+
+    private static boolean isObsolete(OutboxEntry entry, boolean muteTime) {
+        if (!OutboxEntry.isQueued(entry.firing())) {
+            // A failed message may have reached some recipients, so its resolution is still sent.
+            return !entry.reported() && entry.firing().getState() == NotificationState.NOTIFICATION_SUPPRESSED;
+        }
+        return entry.hasEnded() && (entry.reported() || (!entry.isClaimed() && (muteTime || entry.isMuted())));
+    }
+
+    /** The first multiple of the interval after the group's last message that is not before {@code queuedNanos}. */
+    private static long nextInterval(List<OutboxEntry> entries, long queuedNanos, long intervalNanos) {
+        long lastSent =
+                entries.stream().mapToLong(OutboxEntry::lastSentNanos).max().orElseThrow();
+        if (intervalNanos == 0 || lastSent == Long.MIN_VALUE) {
+            return queuedNanos;
+        }
+        return lastSent + intervalNanos * Math.max(1, (queuedNanos - lastSent + intervalNanos - 1) / intervalNanos);
+    }
+
+    boolean isLocal() {
+        return entries.get(0).alert().getLocal();
+    }
+
+    boolean isCritical() {
+        return due.stream()
+                .anyMatch(entry ->
+                        !entry.hasEnded() && entry.alert().getSeverity().equals("critical"));
+    }
+}

@@ -1,0 +1,32 @@
+package io.gossamer.alerting.route;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Which alerts share a message, and how often it is sent.
+ *
+ * @param by label names; {@link #EACH_ALERT} gives every alert its own group
+ * @param groupWait before the first message of a new group
+ * @param groupInterval between messages about changes in a group
+ * @param repeatInterval before an unchanged, unacknowledged group is sent again; zero means never
+ */
+public record Grouping(List<String> by, Duration groupWait, Duration groupInterval, Duration repeatInterval) {
+    public static final List<String> EACH_ALERT = List.of("...");
+
+    public static Grouping defaults(Duration repeatInterval) {
+        return new Grouping(List.of("rule"), Duration.ofSeconds(5), Duration.ofSeconds(30), repeatInterval);
+    }
+
+    /** The labels that identify an alert's group. */
+    public SortedMap<String, String> labels(Map<String, String> alertLabels) {
+        SortedMap<String, String> labels = new TreeMap<>(alertLabels);
+        if (!by.equals(EACH_ALERT)) {
+            labels.keySet().retainAll(by);
+        }
+        return labels;
+    }
+}

@@ -1,0 +1,112 @@
+package io.gossamer.alerting.rule;
+
+import io.gossamer.control.ControlLimits;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
+import io.gossamer.detect.RuleDefinition;
+import io.gossamer.detect.locate.Localiser;
+import io.gossamer.detect.locate.StatisticalLocaliser;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Detectors that features and plug-ins add to the leader's evaluation. One per daemon; it outlives reloads. Thread-safe. */
+public final class DetectorRegistry {
+    /** The label that names the source on every contributed alert. */
+    public static final String SOURCE_LABEL = "rule_source";
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,63}");
+
+    private volatile List<Contribution> contributions = List.of();
+    private volatile Localiser localiser = new StatisticalLocaliser();
+    private volatile Consumer<String> problems = problem -> {};
+
+    private volatile UnaryOperator<Detection> annotator = UnaryOperator.identity();
+
+    record Contribution(String source, AlertRule rule, Detector detector) {}
+
+    /** Sets where detector failures are reported, at most once per rule in five minutes. */
+    public void onProblem(Consumer<String> listener) {
+        problems = listener;
+    }
+
+    /** Sets a function that may add context to any rule's detections. It runs on the alert thread and must not block. */
+    public void annotateWith(UnaryOperator<Detection> function) {
+        annotator = function;
+    }
+
+    Detection annotate(Detection detection) {
+        return annotator.apply(detection);
+    }
+
+    /** Replaces all detectors of a source, from the next evaluation on. Throws as {@link #prepare} does. */
+    public void replace(String source, List<? extends Detector> detectors) {
+        prepare(source, detectors).run();
+    }
+
+    /**
+     * Validates a replacement and returns the action that applies it, for a two-phase reload.
+     *
+     * @throws IllegalArgumentException if a rule name is invalid or taken
+     */
+    public Runnable prepare(String source, List<? extends Detector> detectors) {
+        Set<String> taken =
+                new HashSet<>(AlertRules.shipped(Duration.ZERO).byName().keySet());
+        others(source).forEach(other -> taken.add(other.rule().name()));
+        List<Contribution> added = new ArrayList<>();
+        for (Detector detector : detectors) {
+            String name = detector.rule();
+            if (!NAME.matcher(name).matches()) {
+                throw new IllegalArgumentException("Invalid rule name '" + name
+                        + "': use up to 64 letters, digits, '_', '.' or '-', starting with a letter");
+            }
+            if (!taken.add(name)) {
+                throw new IllegalArgumentException("Rule name '" + name + "' is already in use");
+            }
+            RuleDefinition definition = detector.definition();
+            AlertRule rule = new AlertRule(
+                    name,
+                    definition.severity(),
+                    definition.holdFor(),
+                    definition.keepFiringFor(),
+                    new TreeMap<>(definition.parameters()),
+                    true,
+                    definition.help());
+            added.add(new Contribution(
+                    source, rule, new GuardedDetector(source, name, detector, problem -> problems.accept(problem))));
+        }
+        if (taken.size() > ControlLimits.SHIPPED.rulesMax()) {
+            throw new IllegalArgumentException("Too many alert rules: %d including the built-in ones; the limit is %d"
+                    .formatted(taken.size(), ControlLimits.SHIPPED.rulesMax()));
+        }
+        return () -> apply(source, added);
+    }
+
+    private synchronized void apply(String source, List<Contribution> added) {
+        contributions = Stream.concat(others(source), added.stream()).toList();
+    }
+
+    private Stream<Contribution> others(String source) {
+        return contributions.stream().filter(each -> !each.source().equals(source));
+    }
+
+    List<Contribution> contributions() {
+        return contributions;
+    }
+
+    /** Selects the localiser that the built-in rules use from the next evaluation on. */
+    public void use(Localiser selected) {
+        localiser = selected;
+    }
+
+    Localiser localiser() {
+        return localiser;
+    }
+}

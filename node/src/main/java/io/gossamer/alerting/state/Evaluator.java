@@ -1,0 +1,177 @@
+package io.gossamer.alerting.state;
+
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.mute.Inhibition;
+import io.gossamer.alerting.route.Routing;
+import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.rule.DetectorRegistry;
+import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlView;
+import io.gossamer.control.StateTime;
+import io.gossamer.detect.CheckWords;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
+import io.gossamer.detect.Verdict;
+import io.gossamer.model.Capability;
+import io.gossamer.model.RaftView;
+import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.Command;
+import io.gossamer.proto.RuleRecord;
+import io.gossamer.proto.StateMoment;
+import io.gossamer.proto.StateStamp;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Looks at the mesh with all detectors: on every voter, so that what a new leader remembers (since when a node is silent) is not new;
+ * with consequences on the leader alone. Who does not lead looks less often while all is well ({@link #CALM_NANOS}).
+ *
+ * <p>The result is commands to propose. What was proposed and not yet applied is not proposed again for {@link
+ * #UNANSWERED_NANOS}; after that it is, which does no harm: every change names the revision that it builds on. One thread.
+ */
+public final class Evaluator {
+    static final long UNANSWERED_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /**
+     * State time moves at least so often: a voter that started since, and leads at once, is late by no more. Each time every voter's disk
+     * is written and every node woken.
+     */
+    static final long TICK_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /**
+     * Who does not lead, and found nothing, looks again after that, or when the membership changes: a new leader may take a trouble
+     * for so much younger than it is.
+     */
+    static final long CALM_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final AlertRules rules;
+    private final AlertBook book;
+    private final List<String> receivers;
+    private final Inhibition inhibition = new Inhibition();
+    private final Map<String, Detector> detectors = new TreeMap<>();
+    private final List<Detector> inOrder;
+    private final StateTime stateTime;
+    private boolean proposed;
+    private long proposedNanos;
+    private long proposedAtIndex;
+    private boolean calm;
+    private long lookedNanos;
+    private long lookedAtVersion;
+
+    /** {@code stateTime} is shared with whoever stamps operators' commands on this node; told here, on this thread. */
+    public Evaluator(AlertRules rules, List<Receiver> receivers, Duration repeatAfter, StateTime stateTime) {
+        this(rules, receivers, repeatAfter, Routing.NONE, stateTime);
+    }
+
+    /** The same with routed receivers. */
+    public Evaluator(
+            AlertRules rules, List<Receiver> receivers, Duration repeatAfter, Routing routing, StateTime stateTime) {
+        this.rules = rules;
+        this.book = new AlertBook(rules, new Outbox(receivers, repeatAfter, routing));
+        this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream())
+                .toList();
+        this.stateTime = stateTime;
+        this.inOrder = rules.detectors();
+    }
+
+    /**
+     * To be called once a second, and sooner when the membership changed. Nothing is returned unless {@code leader}, and without a
+     * vote nothing is looked at.
+     */
+    public List<Command> onTick(MeshPicture picture, boolean leader) {
+        ControlView view = picture.control();
+        long now = picture.nowNanos();
+        stateTime.observe(view, now);
+        if (!mayLead(picture.raft().role())) {
+            return List.of();
+        }
+        if (!leader && calm && isAsBefore(picture)) {
+            return List.of();
+        }
+        List<Detection> detections = new ArrayList<>();
+        List<Detector> all = new ArrayList<>(inOrder);
+        all.addAll(rules.refreshContributed());
+        detectors.clear();
+        for (Detector detector : all) {
+            detectors.put(detector.rule(), detector);
+            detections.addAll(detector.detect(picture));
+        }
+        detections.replaceAll(detection -> CheckWords.with(picture, rules.annotate(detection)));
+        inhibition.look(picture, stateTime.now(now), detections);
+        calm = detections.isEmpty();
+        lookedNanos = now;
+        lookedAtVersion = picture.membership().version();
+        if (!leader || waitsForAnswer(view, now)) {
+            proposed &= leader;
+            return List.of();
+        }
+        List<Command> commands = commands(picture, detections);
+        if (!commands.isEmpty()) {
+            proposed = true;
+            proposedNanos = now;
+            proposedAtIndex = view.index();
+        }
+        return commands;
+    }
+
+    /** Who has no vote is sent no summaries, and leads nothing before it has followed for a while. */
+    private static boolean mayLead(RaftView.Role role) {
+        return role != RaftView.Role.OBSERVER && role != RaftView.Role.WAITING;
+    }
+
+    private boolean isAsBefore(MeshPicture picture) {
+        return picture.membership().version() == lookedAtVersion && picture.nowNanos() - lookedNanos < CALM_NANOS;
+    }
+
+    private boolean waitsForAnswer(ControlView view, long now) {
+        return proposed && view.index() == proposedAtIndex && now - proposedNanos < UNANSWERED_NANOS;
+    }
+
+    private List<Command> commands(MeshPicture picture, List<Detection> detections) {
+        ControlView view = picture.control();
+        StateStamp stamp = stateTime.stamp(picture.nowNanos(), picture.wallUnixMillis());
+        StateMoment now = StateMoment.newBuilder()
+                .setStateNanos(stateTime.now(picture.nowNanos()))
+                .setWallUnixMillis(picture.wallUnixMillis())
+                .build();
+        List<Command> commands = new ArrayList<>();
+        List<RuleRecord> records = rules.records();
+        if (!List.copyOf(view.rules().values()).equals(records)
+                || !view.receivers().equals(receivers)) {
+            commands.add(Commands.rules(stamp, records, receivers));
+        }
+        boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
+        book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
+        List<AlertChange> changes =
+                book.step(view, detections, (rule, key) -> judge(picture, rule, key), inhibition::inhibitedBy, now);
+        for (Command part : Commands.alertsInParts(stamp, changes)) {
+            commands.add(extended ? Commands.withExtendedLimits(part) : part);
+        }
+        boolean late = now.getStateNanos() - view.stateNanos() >= TICK_NANOS;
+        if (commands.isEmpty() && late) {
+            commands.add(Commands.tick(stamp));
+        }
+        return commands;
+    }
+
+    /** A rule that is switched off here is over; one that only another version knows is left alone. */
+    private Verdict judge(MeshPicture picture, String rule, String key) {
+        Detector detector = detectors.get(rule);
+        if (detector != null) {
+            return detector.judge(picture, key);
+        }
+        boolean wasContributed = picture.control()
+                .open(rule, key)
+                .filter(alert -> alert.containsLabels(DetectorRegistry.SOURCE_LABEL))
+                .isPresent();
+        if (wasContributed && !picture.isYoung()) {
+            return Verdict.over("the rule was removed");
+        }
+        return rules.byName().containsKey(rule) ? Verdict.over("the rule was switched off") : Verdict.blind();
+    }
+}

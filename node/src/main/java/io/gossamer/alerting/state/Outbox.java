@@ -1,0 +1,152 @@
+package io.gossamer.alerting.state;
+
+import io.gossamer.alerting.route.Routing;
+import io.gossamer.control.ControlView;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.NotificationState;
+import io.gossamer.proto.StateMoment;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Decides which notifications an alert owes: one of firing to each receiver, repeats while nobody has acknowledged it, another one
+ * when it speaks for more nodes than it said, and one of resolved to each that was told of firing. They are queued inside the alert's own record, so that decision and duty are one
+ * entry of the log.
+ */
+final class Outbox {
+    /** What was lost together is told together; what is lost after so long is news. */
+    static final long GROWTH_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private static final long GROWTH_NANOS_MAX = Duration.ofMinutes(10).toNanos();
+    private static final int GROWTH_SHIFT_MAX = 10;
+
+    static final String FIRING = "firing";
+    static final String RESOLVED = "resolved";
+
+    private final List<Receiver> receivers;
+    private final Duration repeatAfter;
+    private final boolean tellsFiring;
+    private final Routing routing;
+    private final RoutedOutbox routed;
+
+    private Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing, boolean tellsFiring) {
+        this.routing = routing;
+        this.routed = new RoutedOutbox(routing);
+        this.receivers = List.copyOf(receivers);
+        this.repeatAfter = repeatAfter;
+        this.tellsFiring = tellsFiring;
+    }
+
+    /** {@code repeatAfter} zero: never. */
+    Outbox(List<Receiver> receivers, Duration repeatAfter) {
+        this(receivers, repeatAfter, Routing.NONE);
+    }
+
+    /** {@code receivers} get every alert at once; those of {@code routing} get what their routes select. */
+    Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing) {
+        this(receivers, repeatAfter, routing, true);
+    }
+
+    /** Called once before the alerts of an evaluation. */
+    void prepare(ControlView view) {
+        routed.prepare(view);
+    }
+
+    /** One that begins no conversation and ends those that were begun. */
+    Outbox withoutFiring() {
+        return new Outbox(receivers, repeatAfter, routing, false);
+    }
+
+    int receivers() {
+        return receivers.size() + routing.receivers().size();
+    }
+
+    /** What is owed while it fires and is not muted. */
+    void oweFiring(AlertRecord.Builder alert, StateMoment now) {
+        if (!tellsFiring) {
+            return;
+        }
+        routed.queueFiring(alert, now);
+        for (Receiver receiver : receivers) {
+            if (alert.getRule().equals(Routing.RECEIVER_FAILING)
+                    && receiver.name().equals(alert.getLabelsOrDefault("receiver", ""))) {
+                continue;
+            }
+            NotificationRecord last = last(alert, receiver.name(), FIRING);
+            if (last == null) {
+                alert.addNotifications(queued(receiver.name(), FIRING, 1, now));
+            } else if (isRepeatDue(alert, last, now) || hasGrown(alert, last, now)) {
+                alert.addNotifications(queued(receiver.name(), FIRING, last.getSequence() + 1, now));
+            }
+        }
+    }
+
+    /** Also after one that failed: the receiver may be back, and it has not been told yet. */
+    private boolean isRepeatDue(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
+        return !repeatAfter.isZero()
+                && !alert.hasAcknowledged()
+                && last.getState() != NotificationState.NOTIFICATION_QUEUED
+                && now.getStateNanos() - last.getDoneAt().getStateNanos() >= repeatAfter.toNanos();
+    }
+
+    /**
+     * The nodes that it speaks for are muted: nobody else would tell of them. After many messages the next one waits longer, for a host that
+     * comes and goes.
+     */
+    static boolean hasGrown(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
+        long gap = Math.min(GROWTH_NANOS_MAX, GROWTH_NANOS << Math.min(GROWTH_SHIFT_MAX, last.getSequence() - 1));
+        return alert.getGrownAt().getStateNanos() > last.getQueuedAt().getStateNanos()
+                && last.getState() != NotificationState.NOTIFICATION_QUEUED
+                && now.getStateNanos() - last.getQueuedAt().getStateNanos() >= gap;
+    }
+
+    /**
+     * Whoever was told of firing, or is about to be, is told that it is over: also when it is silenced by now, and also a receiver that
+     * this node does not know, which a former leader's configuration named. It waits for a leader that does.
+     */
+    void oweResolved(AlertRecord.Builder alert, StateMoment now) {
+        TreeSet<String> told = new TreeSet<>();
+        alert.getNotificationsList().stream()
+                .filter(record -> record.getTransition().equals(FIRING))
+                .forEach(record -> told.add(record.getReceiver()));
+        receivers.stream()
+                .filter(receiver -> !receiver.sendResolved())
+                .forEach(receiver -> told.remove(receiver.name()));
+        for (String receiver : told) {
+            if (last(alert, receiver, RESOLVED) == null && routing.sendsResolved(receiver)) {
+                alert.addNotifications(following(last(alert, receiver, FIRING), RESOLVED, 1, now));
+            }
+        }
+    }
+
+    static NotificationRecord last(AlertRecord.Builder alert, String receiver, String transition) {
+        for (int i = alert.getNotificationsCount() - 1; i >= 0; i--) {
+            NotificationRecord record = alert.getNotifications(i);
+            if (record.getReceiver().equals(receiver) && record.getTransition().equals(transition)) {
+                return record;
+            }
+        }
+        return null;
+    }
+
+    /** A further record in the route, group and thread of {@code earlier}. */
+    static NotificationRecord.Builder following(
+            NotificationRecord earlier, String transition, int sequence, StateMoment now) {
+        return queued(earlier.getReceiver(), transition, sequence, now).toBuilder()
+                .setRoute(earlier.getRoute())
+                .setGroup(earlier.getGroup())
+                .setThread(earlier.getThread());
+    }
+
+    static NotificationRecord queued(String receiver, String transition, int sequence, StateMoment now) {
+        return NotificationRecord.newBuilder()
+                .setReceiver(receiver)
+                .setTransition(transition)
+                .setSequence(sequence)
+                .setState(NotificationState.NOTIFICATION_QUEUED)
+                .setQueuedAt(now)
+                .build();
+    }
+}

@@ -1,0 +1,115 @@
+package io.gossamer.alerting.state;
+
+import io.gossamer.alerting.route.Route;
+import io.gossamer.alerting.route.Routing;
+import io.gossamer.control.ControlView;
+import io.gossamer.notify.AlertLabels;
+import io.gossamer.notify.Digest;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.NotificationState;
+import io.gossamer.proto.StateMoment;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Queues firing notifications for routed receivers: first messages, repeats and escalations. Used by one thread. */
+final class RoutedOutbox {
+    private final Routing routing;
+
+    /** By receiver and group: when the last message was settled. A whole group repeats at once. */
+    private final Map<String, Long> lastDoneNanos = new HashMap<>();
+
+    private final Set<String> failing = new HashSet<>();
+
+    RoutedOutbox(Routing routing) {
+        this.routing = routing;
+    }
+
+    /** Called once before the alerts of an evaluation. */
+    void prepare(ControlView view) {
+        lastDoneNanos.clear();
+        failing.clear();
+        for (AlertRecord alert : view.open().values()) {
+            if (alert.getRule().equals(Routing.RECEIVER_FAILING)) {
+                failing.add(alert.getLabelsOrDefault("receiver", ""));
+            }
+            for (NotificationRecord record : alert.getNotificationsList()) {
+                if (!record.getGroup().isEmpty() && record.hasDoneAt()) {
+                    lastDoneNanos.merge(
+                            record.getReceiver() + record.getGroup(),
+                            record.getDoneAt().getStateNanos(),
+                            Math::max);
+                }
+            }
+        }
+    }
+
+    void queueFiring(AlertRecord.Builder alert, StateMoment now) {
+        if (routing.receivers().isEmpty()) {
+            return;
+        }
+        for (Route route : routes(alert)) {
+            if (route.isMuted(now.getWallUnixMillis())) {
+                continue;
+            }
+            queue(alert, route, route.receiver(), now);
+            for (Route.Escalation step : route.escalations()) {
+                if (!alert.hasAcknowledged()
+                        && waitedNanos(alert, route.receiver(), now)
+                                >= step.after().toNanos()) {
+                    queue(alert, route, step.receiver(), now);
+                }
+            }
+        }
+    }
+
+    private List<Route> routes(AlertRecord.Builder alert) {
+        if (!alert.getRule().equals(Routing.RECEIVER_FAILING)) {
+            return routing.match(AlertLabels.of(alert));
+        }
+        failing.add(alert.getLabelsOrDefault("receiver", ""));
+        return routing.matchAvoiding(AlertLabels.of(alert), failing);
+    }
+
+    private static long waitedNanos(AlertRecord.Builder alert, String receiver, StateMoment now) {
+        for (NotificationRecord record : alert.getNotificationsList()) {
+            if (record.getReceiver().equals(receiver)) {
+                StateMoment since = record.getSequence() == 1 ? record.getQueuedAt() : alert.getFiringAt();
+                return now.getStateNanos() - since.getStateNanos();
+            }
+        }
+        return 0;
+    }
+
+    /** An alert stays in its first group, so two routes to one receiver produce one message. */
+    private void queue(AlertRecord.Builder alert, Route route, String receiver, StateMoment now) {
+        if (!routing.receivers().contains(receiver)) {
+            return;
+        }
+        NotificationRecord last = Outbox.last(alert, receiver, Outbox.FIRING);
+        if (last == null) {
+            alert.addNotifications(Outbox.queued(receiver, Outbox.FIRING, 1, now).toBuilder()
+                    .setRoute(route.id())
+                    .setGroup(Digest.of(route.id() + route.grouping().labels(AlertLabels.of(alert)))));
+        } else if (isRepeatDue(alert, route, last, now) || Outbox.hasGrown(alert, last, now)) {
+            alert.addNotifications(Outbox.following(last, Outbox.FIRING, last.getSequence() + 1, now)
+                    .setRoute(route.id()));
+        }
+    }
+
+    private boolean isRepeatDue(AlertRecord.Builder alert, Route route, NotificationRecord last, StateMoment now) {
+        Duration interval = route.grouping().repeatInterval();
+        long since = last.getDoneAt().getStateNanos();
+        if (last.getState() == NotificationState.NOTIFICATION_SENT) {
+            since = lastDoneNanos.getOrDefault(last.getReceiver() + last.getGroup(), since);
+        }
+        return !interval.isZero()
+                && !alert.hasAcknowledged()
+                && last.getState() != NotificationState.NOTIFICATION_QUEUED
+                && now.getStateNanos() - since >= interval.toNanos();
+    }
+}

@@ -1,0 +1,17 @@
+package io.gossamer.control.raft;
+
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.ClassifiedFailure;
+
+/** A proposal that failed for lack of a leader or a quorum. */
+interface RetryableFailure extends ClassifiedFailure {
+    @Override
+    default CallFailure.Kind kind() {
+        return CallFailure.Kind.UNAVAILABLE;
+    }
+
+    @Override
+    default String hint() {
+        return "`gossamer raft` shows leader and quorum; if both are present, try again";
+    }
+}

@@ -1,0 +1,22 @@
+package io.gossamer.control.raft.node;
+
+import io.gossamer.control.raft.founding.Founding;
+import io.gossamer.control.raft.voter.Candidacy;
+import io.gossamer.proto.PrepareVoterReply;
+import io.gossamer.proto.PrepareVoterRequest;
+import io.gossamer.proto.VoteFoundersReply;
+import io.gossamer.proto.VoteFoundersRequest;
+import java.util.concurrent.CompletableFuture;
+
+/** What others ask of this node's seat, answered on the control thread like everything that changes it. */
+record ControlSeats(ControlThread control, Candidacy candidacy, Founding founding) implements ConsensusService.Seats {
+    @Override
+    public CompletableFuture<PrepareVoterReply> prepare(PrepareVoterRequest request) {
+        return control.ask(() -> candidacy.prepare(request));
+    }
+
+    @Override
+    public CompletableFuture<VoteFoundersReply> vote(VoteFoundersRequest request) {
+        return control.ask(() -> founding.answer(request));
+    }
+}

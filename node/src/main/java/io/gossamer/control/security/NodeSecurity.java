@@ -1,0 +1,69 @@
+package io.gossamer.control.security;
+
+import io.gossamer.core.environment.StartupException;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.tls.RaftSecurity;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The keys and trust of this node, loaded before any port opens and installed in gossip and the peer channels. */
+public final class NodeSecurity {
+    final SecurityStore store;
+    final Keyring keyring;
+    final SecurityReplica replica;
+    final MemberAddresses addresses;
+    final PeerTransport transport;
+
+    /** Empty in a mesh without a secret. */
+    final Optional<Certificates> certificates;
+
+    public NodeSecurity(NodeContext context, MembershipModule membership) throws StartupException {
+        String secret = context.config().network().secret();
+        try {
+            store = new SecurityStore(context.dataDirectory());
+            keyring = new Keyring(store, secret, context.clock());
+            replica = new SecurityReplica(store);
+            certificates = secret.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Certificates(
+                            context, keyring, node -> replica.evicted().contains(node)));
+        } catch (IOException unusable) {
+            throw new StartupException(unusable);
+        }
+        addresses = new MemberAddresses(
+                membership::view, () -> SecurityConfig.of(context.config()).peerSources(), context.clock());
+        transport = new PeerTransport(
+                context, membership::view, store, replica, addresses, certificates.map(Certificates::tls));
+        membership.channels().use(transport);
+        membership.node().envelope().filter((sender, source) -> {
+            addresses.onGossip(sender, source.host());
+            return !replica.isEvictedSender(sender);
+        });
+    }
+
+    public RaftSecurity raft() {
+        return transport;
+    }
+
+    /** Of the accepted secrets, the active one first. */
+    List<String> fingerprints() {
+        return certificates.map(Certificates::fingerprints).orElse(List.of());
+    }
+
+    String fingerprint() {
+        return fingerprints().stream().findFirst().orElse("");
+    }
+
+    /** Throws unless every member is known to authenticate with TLS. */
+    void requireEnforcedTls() {
+        if (!transport.isEnforced()) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "peer TLS is not enforced yet",
+                    "`gossamer security` shows what it is waiting for");
+        }
+    }
+}

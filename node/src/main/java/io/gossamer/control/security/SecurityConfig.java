@@ -1,0 +1,200 @@
+package io.gossamer.control.security;
+
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.ConfigSection;
+import io.gossamer.config.ConfigValues;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.value.Plurals;
+import io.gossamer.config.value.Scalars;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.Subnet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** The {@code tls} section, and the keys under {@code api} and {@code network} that control access. */
+public record SecurityConfig(
+        boolean authentication,
+        boolean trustProxy,
+        Optional<Path> credentialFile,
+        PeerMode peerMode,
+        List<Subnet> peerSources,
+        List<String> names,
+        Optional<KeyFiles> apiCertificate,
+        Optional<KeyFiles> peerCertificate,
+        Optional<Path> peerCa,
+        boolean trustSecret) {
+    /** When plaintext peers are refused. */
+    public enum PeerMode {
+        AUTO,
+        REQUIRED,
+        OPTIONAL
+    }
+
+    /** A certificate chain and its key. */
+    public record KeyFiles(Path certificate, Path key) {}
+
+    private static final ConfigKey<Boolean> AUTHENTICATION = ConfigKey.of(
+                    "api.authentication",
+                    Scalars.toggle(),
+                    "false",
+                    "Require TLS and a token on gRPC, HTTP, ingest and the web UI. Needs network.secret.")
+            .reloadable();
+    private static final ConfigKey<Boolean> TRUST_PROXY = ConfigKey.of(
+                    "api.trust_proxy",
+                    Scalars.toggle(),
+                    "false",
+                    "Without authentication, let requests forwarded by a proxy on this host make changes.")
+            .reloadable();
+    private static final ConfigKey<Path> CREDENTIAL_FILE = file(
+            "api.credential_file",
+            "Write the local CLI's admin credential here, readable by the file's group, instead of in the data directory.");
+    private static final ConfigKey<List<Subnet>> PEER_SOURCES = ConfigKey.of(
+                    "network.peer_sources",
+                    Plurals.list(Scalars.of(
+                            "an IP address or CIDR range", Subnet::parse, subnet -> Scalars.quote(subnet.toString()))),
+                    "[]",
+                    "Further source addresses of members that connect without TLS, such as a NAT gateway.")
+            .reloadable();
+    private static final ConfigKey<List<String>> NAMES = ConfigKey.of(
+                    "tls.names",
+                    Plurals.list(Scalars.text("a DNS name or IP address", "(\\*\\.)?[A-Za-z0-9_.:-]{1,253}")),
+                    "[]",
+                    "Further names and addresses for this node's automatic certificate.")
+            .reloadable();
+    private static final ConfigKey<Path> API_CERT = file(
+            "tls.api.cert_file",
+            "PEM certificate chain shown to API clients and browsers, instead of the automatic one.");
+    private static final ConfigKey<Path> API_KEY = file("tls.api.key_file", "PEM private key of tls.api.cert_file.");
+    private static final ConfigKey<String> PEER_MODE = ConfigKey.of(
+                    "tls.peer.mode",
+                    Scalars.word(List.of("auto", "required", "optional")),
+                    "auto",
+                    "auto: refuse plaintext peers once all members support TLS; required: always; optional: never (for a rollback).")
+            .reloadable();
+    private static final ConfigKey<Path> PEER_CA =
+            file("tls.peer.ca_file", "PEM certificates of your own CA for peers.");
+    private static final ConfigKey<Path> PEER_CERT =
+            file("tls.peer.cert_file", "PEM certificate chain shown to peers, with the URI name urn:gossamer:node:ID.");
+    private static final ConfigKey<Path> PEER_KEY = file("tls.peer.key_file", "PEM private key of tls.peer.cert_file.");
+    private static final ConfigKey<Boolean> TRUST_SECRET = ConfigKey.of(
+                    "tls.peer.trust_secret",
+                    Scalars.toggle(),
+                    "true",
+                    "Accept peers with automatic certificates. Turn off once every node has a certificate of your CA.")
+            .reloadable();
+
+    public static final ConfigSection<SecurityConfig> SECTION = ConfigSection.of(
+            List.of(
+                    AUTHENTICATION,
+                    TRUST_PROXY,
+                    CREDENTIAL_FILE,
+                    PEER_SOURCES,
+                    NAMES,
+                    API_CERT,
+                    API_KEY,
+                    PEER_MODE,
+                    PEER_CA,
+                    PEER_CERT,
+                    PEER_KEY,
+                    TRUST_SECRET),
+            SecurityConfig::bind);
+
+    private static ConfigKey<Path> file(String path, String help) {
+        return ConfigKey.optional(path, Scalars.path(), help).reloadable();
+    }
+
+    private static SecurityConfig bind(ConfigValues values, ConfigSection.Context context) throws WrongValueException {
+        SecurityConfig config = new SecurityConfig(
+                values.get(AUTHENTICATION),
+                values.get(TRUST_PROXY),
+                values.find(CREDENTIAL_FILE),
+                PeerMode.valueOf(values.get(PEER_MODE).toUpperCase(Locale.ROOT)),
+                values.get(PEER_SOURCES),
+                values.get(NAMES),
+                pair(values, API_CERT, API_KEY),
+                pair(values, PEER_CERT, PEER_KEY),
+                values.find(PEER_CA),
+                values.get(TRUST_SECRET));
+        Optional<ConfigKey<?>> dependent = config.keyNeedingSecret();
+        if (dependent.isPresent() && context.core().network().secret().isEmpty()) {
+            throw values.error(dependent.get(), "needs network.secret; `gossamer init` generates one");
+        }
+        if (config.peerCertificate.isPresent() && config.peerCa.isEmpty()) {
+            throw values.error(PEER_CERT, "needs " + PEER_CA.path());
+        }
+        if (!config.trustSecret && config.peerCertificate.isEmpty()) {
+            throw values.error(TRUST_SECRET, "can be false only with " + PEER_CERT.path());
+        }
+        return config;
+    }
+
+    Optional<ConfigKey<?>> keyNeedingSecret() {
+        if (authentication) {
+            return Optional.of(AUTHENTICATION);
+        }
+        if (peerMode == PeerMode.REQUIRED) {
+            return Optional.of(PEER_MODE);
+        }
+        return apiCertificate.isPresent() ? Optional.of(API_CERT) : peerCa.map(file -> PEER_CA);
+    }
+
+    private static Optional<KeyFiles> pair(ConfigValues values, ConfigKey<Path> certificate, ConfigKey<Path> key)
+            throws WrongValueException {
+        Optional<Path> certificateFile = values.find(certificate);
+        Optional<Path> keyFile = values.find(key);
+        if (certificateFile.isPresent() != keyFile.isPresent()) {
+            throw certificateFile.isPresent()
+                    ? values.error(certificate, "needs " + key.path())
+                    : values.error(key, "needs " + certificate.path());
+        }
+        return certificateFile.map(file -> new KeyFiles(file, keyFile.orElseThrow()));
+    }
+
+    public static SecurityConfig of(GossamerConfig config) {
+        return config.section(SECTION);
+    }
+
+    public Path credentialPath(Path dataDirectory) {
+        return credentialFile
+                .orElse(dataDirectory.resolve("security/credential"))
+                .toAbsolutePath();
+    }
+
+    /** What a configuration leaves unprotected, each with its remedy. */
+    public static List<String> exposures(GossamerConfig config) {
+        List<String> open = new ArrayList<>();
+        SecurityConfig security = of(config);
+        if (config.network().secret().isEmpty()) {
+            open.add(
+                    "no secret: traffic is unencrypted and any host can join; set network.secret, or start with `gossamer init`");
+        }
+        if (!security.authentication) {
+            String changers = config.api().allowRemoteChanges()
+                    ? "anyone"
+                    : security.trustProxy ? "any local user or proxy client" : "any local user";
+            open.add("no API authentication: anyone can read, and " + changers
+                    + " can make changes; set api.authentication");
+        }
+        if (!config.probe().authentication().stage().equals("require")) {
+            open.add("probes can be forged; raise probe.authentication.stage step by step to require");
+        }
+        return open;
+    }
+
+    /** Registers the section. */
+    public static final class Provider implements ConfigSection.Provider {
+        @Override
+        public ConfigSection<?> section() {
+            return SECTION;
+        }
+
+        @Override
+        public Set<String> otherVariables() {
+            return Set.of("GOSSAMER_TOKEN", "GOSSAMER_TOKEN_FILE", "GOSSAMER_CA_FILE");
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The registry behind {@code /metrics}. */
+package io.gossamer.core.metrics;

@@ -1,0 +1,19 @@
+package io.gossamer.core.rpc;
+
+import io.gossamer.core.tls.NodeTls;
+import java.util.Optional;
+
+/** Decides who may call what. Runs before the request body is read, possibly on an event loop, so it must not block. */
+public interface AccessPolicy {
+    /**
+     * Returns the caller as the handler should see it.
+     *
+     * @throws CallFailure if the caller lacks the permission
+     */
+    Caller authorize(Caller caller, Permission permission);
+
+    /** The certificates with which the servers offer TLS beside plaintext; empty: plaintext only. */
+    default Optional<NodeTls> tls() {
+        return Optional.empty();
+    }
+}

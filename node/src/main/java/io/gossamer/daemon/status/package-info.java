@@ -1,0 +1,5 @@
+/** Status, health checks, node metrics and the event stream. */
+@NullMarked
+package io.gossamer.daemon.status;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The event log, its subscribers, and topics between modules. */
-@NullMarked
-package io.gossamer.events;
-
-import org.jspecify.annotations.NullMarked;

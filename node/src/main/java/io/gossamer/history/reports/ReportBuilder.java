@@ -1,0 +1,192 @@
+package io.gossamer.history.reports;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.history.reports.render.Figures;
+import io.gossamer.history.series.Aggregation;
+import io.gossamer.history.series.ArchiveNodes;
+import io.gossamer.history.series.EndSelector;
+import io.gossamer.history.series.MeshScan;
+import io.gossamer.history.series.SeriesGroup;
+import io.gossamer.history.series.TimeRange;
+import io.gossamer.history.timeline.MeshTimeline;
+import io.gossamer.proto.NetworkReport;
+import io.gossamer.proto.PastIncident;
+import io.gossamer.proto.PeriodFigures;
+import io.gossamer.proto.ReportLine;
+import io.gossamer.proto.ReportRequest;
+import io.gossamer.proto.SeriesEnd;
+import io.gossamer.text.Escape;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the figures of one report from the history of the whole mesh. Blocks. */
+public final class ReportBuilder {
+    private static final int TITLE_MAX = 200;
+    private static final int ZONES_MAX = 8;
+    private static final int ROWS_MAX = 64;
+    private static final int INCIDENTS_MAX = 50;
+    /** Absorbs floating-point error, so that exactly 99.9% meets an objective of 99.9%. */
+    private static final double TOLERANCE = 1e-12;
+
+    private final ArchiveNodes nodes;
+    private final ReportsConfig config;
+    private final TimeRange range;
+    private final EndSelector from;
+    private final EndSelector to;
+    private final NetworkReport.Builder report = NetworkReport.newBuilder();
+
+    /** Adds the services of a period to a report, or a note on why it cannot. */
+    public interface Services {
+        void addTo(NetworkReport.Builder report);
+    }
+
+    /** Throws IllegalArgumentException for an invalid request. */
+    public ReportBuilder(ArchiveNodes nodes, ReportsConfig config, ReportRequest request, long nowMillis) {
+        this.nodes = nodes;
+        this.config = config;
+        range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), nowMillis)
+                .wholeWindows();
+        from = EndSelector.parse(request.getFrom());
+        to = EndSelector.parse(request.getTo());
+        if (request.getTitle().length() > TITLE_MAX) {
+            throw new IllegalArgumentException("a title has at most " + TITLE_MAX + " characters");
+        }
+        report.setTitle(request.getTitle().isBlank() ? "Network report" : Escape.line(request.getTitle()))
+                .setScope(
+                        from.isAll() && to.isAll()
+                                ? "whole mesh"
+                                : Escape.line(
+                                        "from " + (from.isAll() ? "all" : from) + " to " + (to.isAll() ? "all" : to)))
+                .setStart(Timestamps.fromMillis(range.startMillis()))
+                .setEnd(Timestamps.fromMillis(range.endMillis()))
+                .setStepMillis(range.chartStepMillis());
+    }
+
+    public NetworkReport build(Services services) {
+        ReportsConfig.Objective allTargets = new ReportsConfig.Objective(
+                "All targets", EndSelector.ALL, EndSelector.ALL, true, config.availability());
+        List<ReportsConfig.Objective> objectives = Stream.concat(Stream.of(allTargets), config.objectives().stream())
+                .toList();
+        MeshScan scan = scan(range);
+        int levels = zoneLevels(scan.origins());
+        PeriodTotals now = new PeriodTotals(scan, range, objectives, levels, link -> true);
+        Set<String> worst = now.worstLinks.stream().map(PeriodTotals.Link::name).collect(Collectors.toSet());
+        PeriodTotals before =
+                new PeriodTotals(scan(range.previous()), range.previous(), objectives, levels, worst::contains);
+
+        report.setOverall(line("All links", now.overall, before.overall, config.availability()))
+                .setNodes(now.overall.sources())
+                .addAllSteps(now.overall.steps(true))
+                .addAllUnreached(scan.unreached());
+        report.addObjectives(report.getOverall());
+        for (int i = now.targets.isEmpty() ? 1 : 0; i < objectives.size(); i++) {
+            report.addObjectives(line(
+                    objectives.get(i).name(),
+                    now.objectiveGroups.get(i),
+                    before.objectiveGroups.get(i),
+                    objectives.get(i).availability()));
+        }
+        report.addAllZonePairs(lines("zone pairs", now.zonePairs, before.zonePairs))
+                .addAllTargets(lines("targets", now.targets, before.targets));
+        for (PeriodTotals.Link link : now.worstLinks) {
+            ReportLine.Builder line =
+                    judged(link.name(), link.figures(), config.availability()).setLinks(1);
+            before.worstLinks.stream()
+                    .filter(earlier -> earlier.name().equals(link.name()))
+                    .findFirst()
+                    .ifPresent(earlier -> line.setPrevious(earlier.figures()));
+            report.addWorstLinks(line);
+        }
+        report.addNotes("An objective is “incomplete” if it was reached but less than "
+                + Figures.objective(config.minCoverage()) + " of the period was measured.");
+        if (!from.isAll() || !to.isAll()) {
+            report.addNotes("Incidents and services are those of the whole mesh.");
+        }
+        addIncidents();
+        services.addTo(report);
+        return report.build();
+    }
+
+    private MeshScan scan(TimeRange period) {
+        return new MeshScan(nodes, new MeshScan.Query(period, period.chartStepMillis(), from, to, true, true));
+    }
+
+    /** The most detailed zone level that still gives a readable table. */
+    private static int zoneLevels(List<SeriesEnd> origins) {
+        return IntStream.of(3, 2)
+                .filter(levels -> origins.stream()
+                                .map(node -> Aggregation.zone(node, levels))
+                                .distinct()
+                                .count()
+                        <= ZONES_MAX)
+                .findFirst()
+                .orElse(1);
+    }
+
+    private List<ReportLine> lines(String what, Map<String, SeriesGroup> now, Map<String, SeriesGroup> before) {
+        if (now.size() > ROWS_MAX) {
+            report.addNotes("Only the worst " + ROWS_MAX + " of " + now.size() + " " + what + " are listed.");
+        }
+        return now.entrySet().stream()
+                .map(entry -> line(entry.getKey(), entry.getValue(), before.get(entry.getKey()), config.availability()))
+                .sorted(Comparator.comparingDouble(
+                                (ReportLine line) -> line.getCurrent().getAvailabilityRatio())
+                        .thenComparingDouble(line -> -line.getCurrent().getLossRatio()))
+                .limit(ROWS_MAX)
+                .toList();
+    }
+
+    private ReportLine line(String name, SeriesGroup now, @Nullable SeriesGroup before, double objective) {
+        ReportLine.Builder line = judged(name, now.total(), objective).setLinks(now.links());
+        return (before == null ? line : line.setPrevious(before.total())).build();
+    }
+
+    private ReportLine.Builder judged(String name, PeriodFigures figures, double objective) {
+        String result;
+        if (!figures.hasAvailabilityRatio()) {
+            result = "no data";
+        } else if (figures.getAvailabilityRatio() < objective - TOLERANCE) {
+            result = "missed";
+        } else {
+            result = figures.getCoverageRatio() < config.minCoverage() - TOLERANCE ? "incomplete" : "met";
+        }
+        return ReportLine.newBuilder()
+                .setName(name)
+                .setCurrent(figures)
+                .setObjectiveRatio(objective)
+                .setResult(result);
+    }
+
+    /** Inhibited alerts are symptoms of another incident and are not counted. */
+    private void addIncidents() {
+        PriorityQueue<PastIncident> longest = new PriorityQueue<>(
+                Comparator.comparingLong((PastIncident incident) -> Figures.seconds(incident, report.getEnd())));
+        forEachIncident(range, incident -> {
+            report.setIncidentCount(report.getIncidentCount() + 1);
+            longest.add(incident);
+            if (longest.size() > INCIDENTS_MAX) {
+                longest.remove();
+            }
+        });
+        report.addAllIncidents(longest.stream()
+                .sorted(Comparator.comparing(PastIncident::getFiringAt, Timestamps.comparator()))
+                .toList());
+        forEachIncident(
+                range.previous(), incident -> report.setPreviousIncidentCount(report.getPreviousIncidentCount() + 1));
+    }
+
+    private void forEachIncident(TimeRange period, Consumer<PastIncident> visitor) {
+        new MeshTimeline(nodes).forEachIncidentPage(period, page -> page.getIncidentsList().stream()
+                .filter(incident -> !incident.getInhibited())
+                .forEach(visitor));
+    }
+}

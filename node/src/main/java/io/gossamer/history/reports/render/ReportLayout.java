@@ -1,0 +1,289 @@
+package io.gossamer.history.reports.render;
+
+import io.gossamer.history.reports.render.Block.Cell;
+import io.gossamer.history.reports.render.Block.Header;
+import io.gossamer.history.reports.render.Block.Section;
+import io.gossamer.history.reports.render.Block.Tile;
+import io.gossamer.proto.NetworkReport;
+import io.gossamer.proto.PeriodFigures;
+import io.gossamer.proto.ReportLine;
+import io.gossamer.text.Escape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The wording and order of a report. */
+public final class ReportLayout {
+    private static final String TIME = "d MMM yyyy HH:mm";
+    private static final int UNREACHED_SHOWN = 5;
+
+    private ReportLayout() {}
+
+    public static String period(NetworkReport report) {
+        return Figures.time(report.getStart(), TIME) + " to " + Figures.time(report.getEnd(), TIME) + " UTC";
+    }
+
+    /** The result in two or three sentences. */
+    public static String summary(NetworkReport report) {
+        PeriodFigures now = report.getOverall().getCurrent();
+        String links = now.hasAvailabilityRatio()
+                ? "Links were available " + Figures.availability(now) + " of the measured time, and measurements cover "
+                        + Figures.coverage(now) + " of the period."
+                : "No links were measured in this period.";
+        long met = results(report, "met");
+        long missed = results(report, "missed");
+        long open = report.getObjectivesCount() - met - missed;
+        return links + " Objectives: " + met + " met, " + missed + " missed"
+                + (open == 0 ? "." : ", " + open + " without enough data.");
+    }
+
+    private static long results(NetworkReport report, String result) {
+        return report.getObjectivesList().stream()
+                .filter(line -> line.getResult().equals(result))
+                .count();
+    }
+
+    static List<Block> blocks(NetworkReport report) {
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Block.Title(
+                report.getTitle(),
+                String.join(
+                        " · ",
+                        period(report),
+                        report.getScope(),
+                        Figures.count(report.getNodes(), "node") + ", "
+                                + Figures.count(report.getOverall().getLinks(), "link"))));
+        blocks.add(new Block.Notice(summary(report), Ink.TEXT));
+        if (report.getUnreachedCount() > 0) {
+            blocks.add(new Block.Notice(
+                    "This report is incomplete, because " + Figures.count(report.getUnreachedCount(), "node")
+                            + " did not answer: "
+                            + report.getUnreachedList().stream()
+                                    .limit(UNREACHED_SHOWN)
+                                    .map(node -> node.getNode().getName())
+                                    .collect(Collectors.joining(", "))
+                            + (report.getUnreachedCount() > UNREACHED_SHOWN ? " and others" : "")
+                            + ". Partial copies on other nodes were used where they exist.",
+                    Ink.WARNING));
+        }
+        blocks.addAll(List.of(
+                tiles(report),
+                objectives(report),
+                charts(report),
+                zonePairs(report),
+                worstLinks(report),
+                targets(report),
+                services(report),
+                incidents(report)));
+        blocks.add(new Section(
+                "How to read this report",
+                "Availability is the share of measured time in which a link or target was not down; a degraded link counts as available. Time without measurements counts neither as up nor as down and lowers coverage instead. A link is one direction between two nodes. RTT is round-trip time. “Previous” is the period of the same length just before this one. "
+                        + String.join(" ", report.getNotesList()),
+                List.of(),
+                List.of()));
+        return blocks;
+    }
+
+    private static Block tiles(NetworkReport report) {
+        ReportLine all = report.getOverall();
+        boolean hasPrevious = all.getPrevious().hasAvailabilityRatio() || report.getPreviousIncidentCount() > 0;
+        return new Block.Tiles(List.of(
+                tile("Availability", all, Figures::availability, ink(all)),
+                tile("Coverage", all, Figures::coverage, Ink.TEXT),
+                tile("Median RTT", all, Figures::median, Ink.TEXT),
+                tile("Packet loss", all, Figures::loss, Ink.TEXT),
+                new Tile(
+                        "Incidents",
+                        plain(String.valueOf(report.getIncidentCount())),
+                        "Previous: " + (hasPrevious ? report.getPreviousIncidentCount() : Figures.NO_DATA))));
+    }
+
+    private static Tile tile(String label, ReportLine line, Function<PeriodFigures, String> format, Ink ink) {
+        return new Tile(
+                label, new Cell(format.apply(line.getCurrent()), ink), "Previous: " + format.apply(line.getPrevious()));
+    }
+
+    private static Block charts(NetworkReport report) {
+        return new Block.Charts(
+                "Over time",
+                "All links. Each column is " + Figures.duration(report.getStepMillis() / 1e3)
+                        + "; grey bands have no data.",
+                List.of(
+                        new Chart(
+                                "Downtime (% of measured time)",
+                                report,
+                                new Chart.Series(
+                                        Ink.BAD,
+                                        step -> step.hasAvailabilityRatio()
+                                                ? 100 * (1 - step.getAvailabilityRatio())
+                                                : 0)),
+                        new Chart(
+                                "Packet loss (%)",
+                                report, new Chart.Series(Ink.WARNING, step -> 100 * step.getLossRatio())),
+                        new Chart(
+                                "RTT (ms): median dark, 99th percentile light",
+                                report,
+                                new Chart.Series(Ink.ACCENT_LIGHT, step -> 1000 * step.getRttP99Seconds()),
+                                new Chart.Series(Ink.ACCENT, step -> 1000 * step.getRttP50Seconds())),
+                        new Chart(
+                                "Coverage (%)",
+                                report, new Chart.Series(Ink.ACCENT, step -> 100 * step.getCoverageRatio()))));
+    }
+
+    private static Block objectives(NetworkReport report) {
+        return section(
+                "Availability objectives",
+                "",
+                "",
+                report.getObjectivesList(),
+                headers("Objective", "Goal", "Availability", "Previous", "Coverage", "Result"),
+                line -> List.of(
+                        plain(line.getName()),
+                        plain(Figures.objective(line.getObjectiveRatio())),
+                        availability(line),
+                        muted(Figures.availability(line.getPrevious())),
+                        coverage(line),
+                        new Cell(line.getResult(), ink(line))));
+    }
+
+    private static Block zonePairs(NetworkReport report) {
+        return section(
+                "Zone pairs",
+                "Lowest availability first.",
+                "No data.",
+                report.getZonePairsList(),
+                headers("From → to", "Availability", "Loss", "Previous", "RTT p50", "Previous", "RTT p99", "Coverage"),
+                line -> List.of(
+                        plain(line.getName()),
+                        availability(line),
+                        plain(Figures.loss(line.getCurrent())),
+                        muted(Figures.loss(line.getPrevious())),
+                        plain(Figures.median(line.getCurrent())),
+                        muted(Figures.median(line.getPrevious())),
+                        plain(Figures.p99(line.getCurrent())),
+                        coverage(line)));
+    }
+
+    private static Block worstLinks(NetworkReport report) {
+        return section(
+                "Worst links",
+                "By downtime, then packet loss, then RTT.",
+                "No data.",
+                report.getWorstLinksList(),
+                headers("From → to", "Availability", "Previous", "Down", "Degraded", "Loss", "RTT p50", "Coverage"),
+                line -> List.of(
+                        plain(line.getName()),
+                        availability(line),
+                        muted(Figures.availability(line.getPrevious())),
+                        plain(Figures.duration(line.getCurrent().getDownSeconds())),
+                        plain(Figures.duration(line.getCurrent().getDegradedSeconds())),
+                        plain(Figures.loss(line.getCurrent())),
+                        plain(Figures.median(line.getCurrent())),
+                        coverage(line)));
+    }
+
+    private static Block targets(NetworkReport report) {
+        return section(
+                "Targets",
+                "Lowest availability first, averaged over the nodes that probe each target.",
+                "No targets were measured.",
+                report.getTargetsList(),
+                headers("Target", "Availability", "Previous", "Failed probes", "Response p50", "Coverage"),
+                line -> List.of(
+                        plain(line.getName()),
+                        availability(line),
+                        muted(Figures.availability(line.getPrevious())),
+                        plain(Figures.loss(line.getCurrent())),
+                        plain(Figures.median(line.getCurrent())),
+                        coverage(line)));
+    }
+
+    private static Block services(NetworkReport report) {
+        return section(
+                "Services",
+                "Highest error rate first. From the traces still stored, which may cover only the end of the period.",
+                "No trace data.",
+                report.getServicesList(),
+                headers("Service", "Requests", "Error rate", "Duration p50", "Duration p99"),
+                service -> List.of(
+                        plain(service.getName()),
+                        plain(String.format(Locale.ROOT, "%,d", service.getRequests())),
+                        plain(Figures.percent((double) service.getErrors() / Math.max(1, service.getRequests()))),
+                        plain(Figures.millis(service.getP50Seconds())),
+                        plain(Figures.millis(service.getP99Seconds()))));
+    }
+
+    private static Block incidents(NetworkReport report) {
+        String caption = report.getIncidentsCount() < report.getIncidentCount()
+                ? "The " + report.getIncidentsCount() + " longest of " + report.getIncidentCount() + "."
+                : "";
+        return section(
+                "Incidents",
+                caption,
+                "No incidents were recorded.",
+                report.getIncidentsList(),
+                List.of(
+                        new Header("Start (UTC)", 1.7f, false),
+                        new Header("Severity", 0.9f, false),
+                        new Header("Subject", 1.9f, false),
+                        new Header("Summary", 3.8f, false),
+                        new Header("Duration", 1.2f, true)),
+                incident -> List.of(
+                        plain(Figures.time(incident.getFiringAt(), TIME)),
+                        new Cell(
+                                incident.getSeverity(), incident.getSeverity().equals("critical") ? Ink.BAD : Ink.TEXT),
+                        plain(incident.getSubject()),
+                        plain(incident.getSummary() + (incident.getSilenced() ? " (silenced)" : "")),
+                        plain(Figures.duration(incident, report.getEnd()))));
+    }
+
+    private static <T> Section section(
+            String heading,
+            String caption,
+            String whenEmpty,
+            List<T> items,
+            List<Header> headers,
+            Function<T, List<Cell>> row) {
+        return new Section(
+                heading,
+                items.isEmpty() ? whenEmpty : caption,
+                headers,
+                items.stream().map(row).toList());
+    }
+
+    private static List<Header> headers(String name, String... numbers) {
+        return Stream.concat(
+                        Stream.of(new Header(name, 2.2f, false)),
+                        Stream.of(numbers).map(text -> new Header(text, 1, true)))
+                .toList();
+    }
+
+    private static Cell availability(ReportLine line) {
+        return new Cell(
+                Figures.availability(line.getCurrent()), line.getResult().equals("missed") ? Ink.BAD : Ink.TEXT);
+    }
+
+    private static Cell coverage(ReportLine line) {
+        return new Cell(
+                Figures.coverage(line.getCurrent()), line.getResult().equals("incomplete") ? Ink.WARNING : Ink.TEXT);
+    }
+
+    private static Ink ink(ReportLine line) {
+        return switch (line.getResult()) {
+            case "met" -> Ink.GOOD;
+            case "missed" -> Ink.BAD;
+            default -> Ink.WARNING;
+        };
+    }
+
+    private static Cell plain(String text) {
+        return new Cell(Escape.line(text), Ink.TEXT);
+    }
+
+    private static Cell muted(String text) {
+        return new Cell(text, Ink.MUTED);
+    }
+}

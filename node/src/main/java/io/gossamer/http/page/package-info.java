@@ -1,2 +1,0 @@
-/** The files of the page in the browser: packed when the project is built, found when they are asked for. */
-package io.gossamer.http.page;

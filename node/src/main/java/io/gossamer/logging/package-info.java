@@ -1,5 +1,0 @@
-/** Log output and log levels. */
-@NullMarked
-package io.gossamer.logging;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** What round trips and one-way delays say: distributions, variation, and which way a delay rose. */
-package io.gossamer.measure.delay;

@@ -1,2 +1,0 @@
-/** Which probes were lost, which way, in what order they came, and how sure that is. */
-package io.gossamer.measure.loss;

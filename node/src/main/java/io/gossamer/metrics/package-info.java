@@ -1,2 +1,0 @@
-/** The registry behind {@code /metrics}. */
-package io.gossamer.metrics;

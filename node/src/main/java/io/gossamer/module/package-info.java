@@ -1,5 +1,0 @@
-/** The module lifecycle, and the services and registries that modules are given. */
-@NullMarked
-package io.gossamer.module;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What other monitoring systems read from the mesh: Prometheus series, service discovery and the RFC 8345 topology. */
-@NullMarked
-package io.gossamer.monitoring;
-
-import org.jspecify.annotations.NullMarked;

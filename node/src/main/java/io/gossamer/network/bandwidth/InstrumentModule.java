@@ -1,0 +1,102 @@
+package io.gossamer.network.bandwidth;
+
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.metrics.MetricsRegistry;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.model.MembershipView;
+import io.gossamer.model.NodeId;
+import io.gossamer.network.bandwidth.active.LatestResults;
+import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.network.bandwidth.passive.HostNetwork;
+import io.gossamer.network.bandwidth.passive.PassiveWatch;
+import io.gossamer.network.links.LinksModule;
+import io.gossamer.proto.LinkStatus;
+import io.gossamer.proto.LinksReply;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/** On-demand measurements of bandwidth and latency, and passive readings of the kernel's counters. */
+public final class InstrumentModule implements NodeModule {
+    private static final Duration PASSIVE_PERIOD = Duration.ofSeconds(10);
+
+    private final NodeContext context;
+    private final LinksModule links;
+    private final PassiveWatch passive;
+    private final Instruments instruments;
+
+    public InstrumentModule(
+            NodeContext context, MembershipModule membership, ReplicationModule replication, LinksModule links) {
+        this.context = context;
+        this.links = links;
+        this.passive = new PassiveWatch(context.clock(), () -> hosts(membership.view()));
+        this.instruments = Instruments.of(
+                context.clock(),
+                context.configs(),
+                membership.directory(),
+                replication::raft,
+                membership::view,
+                membership.channels(),
+                membership.orders(),
+                links.meter(),
+                passive,
+                new LatestResults());
+    }
+
+    @Override
+    public void register(Registry registry) {
+        new InstrumentService(instruments).register(registry.rpcs());
+        links.service().decorate(reply -> addTo(reply, context.self()));
+        MetricsRegistry metrics = registry.metrics();
+        metrics.add(passive.tally(), instruments.tally());
+        metrics.beforeScrape(
+                new HostSeries(metrics.meters().getPrometheusRegistry(), new HostNetwork(), metrics.tally())::refresh);
+    }
+
+    @Override
+    public void start() {
+        context.scheduler().every(PASSIVE_PERIOD, "passive measurement", () -> {
+            if (context.config().bandwidth().passive()) {
+                passive.look();
+            }
+        });
+    }
+
+    private static Set<HostAddress> hosts(MembershipView members) {
+        Set<HostAddress> hosts = new HashSet<>();
+        members.members().stream()
+                .filter(member -> !member.id().equals(members.self()))
+                .forEach(member -> Instruments.addressOf(member).ifPresent(hosts::add));
+        return hosts;
+    }
+
+    /** Adds to this node's own links what it knows of their bandwidth. */
+    private LinksReply addTo(LinksReply reply, NodeId self) {
+        // Written once: the leader of 500 tells of 32,000 links.
+        String own = self.toString();
+        if (reply.getLinksList().stream().noneMatch(link -> isFrom(link, own))) {
+            return reply;
+        }
+        BandwidthWords words = new BandwidthWords(instruments);
+        LinksReply.Builder more = reply.toBuilder();
+        for (int i = 0; i < reply.getLinksCount(); i++) {
+            if (isFrom(reply.getLinks(i), own)) {
+                LinkStatus.Builder link = more.getLinksBuilder(i);
+                words.of(NodeId.parse(link.getTo().getId())).ifPresent(link::setBandwidth);
+            }
+        }
+        return more.build();
+    }
+
+    private static boolean isFrom(LinkStatus link, String node) {
+        return link.getFrom().getId().equals(node);
+    }
+
+    @Override
+    public void close() {
+        passive.close();
+    }
+}

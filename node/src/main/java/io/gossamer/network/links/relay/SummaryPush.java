@@ -1,0 +1,167 @@
+package io.gossamer.network.links.relay;
+
+import com.google.protobuf.ByteString;
+import io.gossamer.core.rpc.PeerChannels;
+import io.gossamer.model.NodeId;
+import io.gossamer.model.Tally;
+import io.gossamer.proto.PeerGrpc;
+import io.gossamer.proto.SummaryAck;
+import io.gossamer.proto.SummaryBatch;
+import io.gossamer.time.Clock;
+import io.grpc.Channel;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/** Brings one batch to one voter: directly, or carried by another member where the direct path fails. */
+final class SummaryPush {
+    /** To one voter, until it has answered: one that is dead keeps its own for seconds, and none of the others'. */
+    static final int IN_FLIGHT_MAX = 8;
+
+    static final long DIRECT_MILLIS_MAX = 3_000;
+    /** Longer than direct: the carrier waits for the voter's answer. */
+    static final long CARRIED_MILLIS_MAX = 5_000;
+
+    /** A voter that so many carriers in a row did not reach either is late or gone for everybody: knocking for each other makes it later. */
+    static final int IN_VAIN_MAX = 2;
+
+    /** Then only direct ways are tried for so long. */
+    static final long IN_VAIN_NANOS = 60_000_000_000L;
+
+    private final NodeId self;
+    private final PeerChannels peers;
+    private final Supplier<List<NodeId>> carriers;
+    private final Clock clock;
+    private final Tally tally;
+    private final long directMillisMax;
+    private final long carriedMillisMax;
+    private final AtomicInteger turn = new AtomicInteger();
+    private final Map<NodeId, InVain> inVain = new ConcurrentHashMap<>();
+
+    private final Map<NodeId, Integer> inFlight = new ConcurrentHashMap<>();
+
+    private record InVain(int times, long nanos) {}
+
+    /** @param carriers members that are alive here; this node and the voter meant are left out */
+    SummaryPush(NodeId self, PeerChannels peers, Supplier<List<NodeId>> carriers, Clock clock, Tally tally) {
+        this(self, peers, carriers, clock, tally, DIRECT_MILLIS_MAX, CARRIED_MILLIS_MAX);
+    }
+
+    /** With deadlines of its own, which a test on a busy machine needs. */
+    SummaryPush(
+            NodeId self,
+            PeerChannels peers,
+            Supplier<List<NodeId>> carriers,
+            Clock clock,
+            Tally tally,
+            long directMillisMax,
+            long carriedMillisMax) {
+        this.self = self;
+        this.peers = peers;
+        this.carriers = carriers;
+        this.clock = clock;
+        this.tally = tally;
+        this.directMillisMax = directMillisMax;
+        this.carriedMillisMax = carriedMillisMax;
+    }
+
+    /** Completes with true when the voter has the batch, with false at once when it owes too many answers; never fails. */
+    CompletableFuture<Boolean> to(NodeId voter, SummaryBatch batch) {
+        if (inFlight.merge(voter, 1, Integer::sum) > IN_FLIGHT_MAX) {
+            answered(voter);
+            tally.count("push_failed", "busy");
+            return CompletableFuture.completedFuture(false);
+        }
+        return directlyOrCarried(voter, batch).whenComplete((taken, never) -> answered(voter));
+    }
+
+    private void answered(NodeId voter) {
+        inFlight.computeIfPresent(voter, (same, pushes) -> pushes == 1 ? null : pushes - 1);
+    }
+
+    private CompletableFuture<Boolean> directlyOrCarried(NodeId voter, SummaryBatch batch) {
+        return send(voter, batch, directMillisMax)
+                .thenCompose(taken -> {
+                    if (taken) {
+                        tally.count("pushed", "direct");
+                        return CompletableFuture.completedFuture(true);
+                    }
+                    return carried(voter, batch);
+                })
+                .exceptionally(unexpected -> {
+                    tally.count("push_failed", "unexpected");
+                    return false;
+                });
+    }
+
+    private CompletableFuture<Boolean> carried(NodeId voter, SummaryBatch batch) {
+        InVain before = inVain.getOrDefault(voter, new InVain(0, 0));
+        if (before.times() >= IN_VAIN_MAX && clock.monotonicNanos() - before.nanos() < IN_VAIN_NANOS) {
+            tally.count("push_failed", "direct");
+            return CompletableFuture.completedFuture(false);
+        }
+        List<NodeId> able = carriers.get().stream()
+                .filter(member -> !member.equals(self) && !member.equals(voter))
+                .toList();
+        if (able.isEmpty()) {
+            tally.count("push_failed", "no_carrier");
+            return CompletableFuture.completedFuture(false);
+        }
+        NodeId carrier = able.get(Math.floorMod(turn.getAndIncrement(), able.size()));
+        SummaryBatch addressed =
+                batch.toBuilder().setRelayTo(ByteString.copyFrom(voter.bytes())).build();
+        return send(carrier, addressed, carriedMillisMax).thenApply(taken -> {
+            if (taken) {
+                inVain.remove(voter);
+            } else {
+                long nowNanos = clock.monotonicNanos();
+                // of those that are no voters any more nothing stays
+                inVain.values().removeIf(old -> nowNanos - old.nanos() >= IN_VAIN_NANOS);
+                inVain.put(voter, new InVain(before.times() + 1, nowNanos));
+            }
+            tally.count(taken ? "pushed" : "push_failed", "carried");
+            return taken;
+        });
+    }
+
+    /** One hop. */
+    CompletableFuture<Boolean> send(NodeId peer, SummaryBatch batch, long timeoutMillis) {
+        return acknowledged(peer, batch, timeoutMillis).handle((ack, failure) -> failure == null);
+    }
+
+    CompletableFuture<SummaryAck> acknowledged(NodeId peer, SummaryBatch batch, long timeoutMillis) {
+        CompletableFuture<SummaryAck> answer = new CompletableFuture<>();
+        Optional<Channel> channel = peers.channel(peer);
+        if (channel.isEmpty()) {
+            answer.completeExceptionally(
+                    new IllegalStateException("the gRPC address of " + peer.shortText() + " is unknown"));
+            return answer;
+        }
+        tally.add("pushed_bytes", "", batch.getSerializedSize());
+        PeerGrpc.newStub(channel.get())
+                .withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
+                .pushSummaries(batch, new StreamObserver<>() {
+                    @Override
+                    public void onNext(SummaryAck ack) {
+                        answer.complete(ack);
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        answer.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        answer.completeExceptionally(new IllegalStateException("ended without a response"));
+                    }
+                });
+        return answer;
+    }
+}

@@ -1,0 +1,72 @@
+package io.gossamer.network.targets;
+
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.events.Topic;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.model.LinkSummary;
+import io.gossamer.model.NodeId;
+import io.gossamer.network.links.LinksModule;
+import io.gossamer.proto.TargetsReply;
+import io.gossamer.proto.TargetsRequest;
+import java.util.List;
+
+/** Probes targets outside the mesh, and manages their replicated list. */
+public final class TargetsModule implements NodeModule {
+    private final Topic<MeshPicture> evaluations;
+    private final Topic<List<LinkSummary>> windows = new Topic<>("closed target windows");
+    private final TargetScheduler scheduler;
+    private final TargetCatalog catalog;
+    private final TargetService service;
+
+    public TargetsModule(
+            NodeContext context,
+            MembershipModule membership,
+            ReplicationModule replication,
+            LinksModule links,
+            Topic<MeshPicture> evaluations) {
+        this.evaluations = evaluations;
+        this.scheduler = new TargetScheduler(
+                context.self(),
+                context.environment().epoch(),
+                context.scheduler().apiLoop().next(),
+                context.scheduler().lookups(),
+                context.clock(),
+                links::isSelfImpaired,
+                windows::publish,
+                links.shipper()::shipTargets);
+        this.catalog = new TargetCatalog(
+                links.pictures()::takeOfTargets, replication.control()::view, replication.decisions());
+        this.service = new TargetService(catalog, scheduler, membership.fanout(), replication::votersToAsk);
+    }
+
+    @Override
+    public void register(Registry registry) {
+        service.register(registry.rpcs());
+        registry.metrics().add(scheduler.tally());
+        evaluations.subscribe(scheduler::onLook);
+    }
+
+    /** The id under which a target's windows are stored. Throws if there is no such target. */
+    public NodeId historyId(String name) {
+        return catalog.historyId(name);
+    }
+
+    /** All targets, with the results that this node knows. */
+    public TargetsReply localTargets() {
+        return catalog.targets(TargetsRequest.getDefaultInstance());
+    }
+
+    /** Closed windows of the targets that this node probes, as links to their {@link #historyId}. Published on the API loop. */
+    public Topic<List<LinkSummary>> windows() {
+        return windows;
+    }
+
+    @Override
+    public void close() {
+        scheduler.close();
+    }
+}

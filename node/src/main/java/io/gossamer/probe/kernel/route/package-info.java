@@ -1,4 +1,0 @@
-/**
- * What this host's kernel knows of the way to somebody, asked without sending anything: by which device, and how large a packet may be.
- */
-package io.gossamer.probe.kernel.route;

@@ -1,5 +1,0 @@
-/** Streaming export of history as CSV, JSON Lines and Parquet. */
-@NullMarked
-package io.gossamer.reports.export;
-
-import org.jspecify.annotations.NullMarked;

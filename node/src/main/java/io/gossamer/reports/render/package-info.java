@@ -1,5 +1,0 @@
-/** Turns the figures of a report into HTML or PDF. Both formats are drawn from one list of blocks. */
-@NullMarked
-package io.gossamer.reports.render;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Threads that modules share, and scheduled tasks. */
-@NullMarked
-package io.gossamer.scheduler;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Peer authentication, API tokens, secret rotation, eviction and the audit log. See docs/security.md. */
-@NullMarked
-package io.gossamer.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Certificates, keys and trust decisions shared by the API servers, Raft and the CLI. */
-@NullMarked
-package io.gossamer.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package io.gossamer.alerting.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.gossamer.model.NodeId;
+import io.gossamer.notify.NotifyDriver;
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.NotificationRecord;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DutyTest {
+    @Test
+    void evidenceNamesItsReporterOnce() {
+        AlertRecord.Builder alert = AlertRecord.newBuilder();
+        for (String statement : List.of("gets no answer", "n2 lost 3 probes")) {
+            alert.addEvidenceBuilder()
+                    .setReporter(ByteString.copyFrom(new byte[NodeId.BYTES]))
+                    .setStatement(statement);
+        }
+        AlertNotification sent = new Duty(alert.build(), NotificationRecord.getDefaultInstance())
+                .notification(new NotifyDriver.Sender("test", "n1", node -> "n2"));
+        assertThat(sent.getEvidenceList()).containsExactly("n2: gets no answer", "n2 lost 3 probes");
+    }
+}

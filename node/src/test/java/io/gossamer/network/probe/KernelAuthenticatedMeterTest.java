@@ -1,0 +1,12 @@
+package io.gossamer.network.probe;
+
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(OS.LINUX)
+class KernelAuthenticatedMeterTest extends AuthenticatedMeterContract {
+    @Override
+    String stamps() {
+        return "kernel";
+    }
+}

@@ -1,0 +1,8 @@
+package io.gossamer.network.probe;
+
+class NettyAuthenticatedMeterTest extends AuthenticatedMeterContract {
+    @Override
+    String stamps() {
+        return "user";
+    }
+}

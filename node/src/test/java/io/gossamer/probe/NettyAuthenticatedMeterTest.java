@@ -1,8 +1,0 @@
-package io.gossamer.probe;
-
-class NettyAuthenticatedMeterTest extends AuthenticatedMeterContract {
-    @Override
-    String stamps() {
-        return "user";
-    }
-}
