@@ -19,8 +19,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * {@code bench traces [--n SPANS] [--against none]}: ingest cost, size and query latency of one daemon with the shipped settings, beside
- * Zipkin on the same bytes. Ingest is compared cold (the first 500,000 spans) and warm (from 1.5 to 2.5 million).
+ * {@code bench traces [--n SPANS] [--against 0.2.0|zipkin|none]}: a {@link ReleaseComparison}, and then ingest cost, size and query
+ * latency of one daemon with the shipped settings, beside Zipkin on the same bytes. Ingest is compared cold (the first 500,000 spans) and
+ * warm (from 1.5 to 2.5 million). {@code --against} selects one of the two parts; {@code none} is the second without Zipkin.
  */
 public final class TracesBench {
     private static final int BATCHES_PER_STEP = 500_000 / Workload.SPANS_PER_BATCH;
@@ -39,13 +40,19 @@ public final class TracesBench {
 
     public static boolean run(Call call) throws Exception {
         TracesBench bench = new TracesBench();
+        String against = call.options().get("against");
+        if (against == null || against.equals(ReleaseComparison.RELEASE)) {
+            ReleaseComparison.run(call, bench.figures);
+            if (against != null) {
+                return bench.figures.end();
+            }
+        }
         try (MeshProcesses mesh = new MeshProcesses(call.launcher(), Files.createTempDirectory("gossamer-traces"))) {
             DaemonProcess daemon = mesh.add("n1", List.of(), Map.of()).start();
             TraceServer gossamer = TraceServer.of(daemon);
             bench.servers.put("gossamer", gossamer);
             double lookupMillis;
-            try (ZipkinProcess zipkin =
-                    "none".equals(call.options().get("against")) ? null : new ZipkinProcess(FreePorts.block())) {
+            try (ZipkinProcess zipkin = "none".equals(against) ? null : new ZipkinProcess(FreePorts.block())) {
                 if (zipkin != null) {
                     bench.servers.put("zipkin", zipkin.server());
                 }
