@@ -1,8 +1,7 @@
 package io.gossamer.bench.traces;
 
-import static io.gossamer.storage.trace.Attributes.of;
-
 import com.google.protobuf.ByteString;
+import io.gossamer.storage.trace.Attributes;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -102,9 +101,9 @@ final class AgentWorkload {
                 span.setKind(SpanKind.SPAN_KIND_SERVER)
                         .setName("GET " + route)
                         .addAllAttributes(http(service, error))
-                        .addAttributes(of("http.route", route))
-                        .addAttributes(of("url.path", path))
-                        .addAttributes(of("network.peer.port", 32_768L + random.nextInt(28_000)));
+                        .addAttributes(Attributes.of("http.route", route))
+                        .addAttributes(Attributes.of("url.path", path))
+                        .addAttributes(Attributes.of("network.peer.port", 32_768L + random.nextInt(28_000)));
             } else {
                 service = 1 + (service + random.nextInt(3)) % (SERVICES.size() - 1);
                 route = ROUTES.get(random.nextInt(ROUTES.size()));
@@ -112,13 +111,13 @@ final class AgentWorkload {
                 span.setKind(SpanKind.SPAN_KIND_CLIENT)
                         .setName("GET")
                         .addAllAttributes(http(service, error))
-                        .addAttributes(of("url.full", "http://" + SERVICES.get(service) + ":8080" + path))
-                        .addAttributes(of("network.peer.address", "192.0.2." + (service + 1)))
-                        .addAttributes(of("network.peer.port", 8080L));
+                        .addAttributes(Attributes.of("url.full", "http://" + SERVICES.get(service) + ":8080" + path))
+                        .addAttributes(Attributes.of("network.peer.address", "192.0.2." + (service + 1)))
+                        .addAttributes(Attributes.of("network.peer.port", 8080L));
             }
             int thread = random.nextInt(16);
-            owner.addSpans(span.addAttributes(of("thread.id", 40L + thread))
-                    .addAttributes(of("thread.name", "http-nio-8080-exec-" + thread)));
+            owner.addSpans(span.addAttributes(Attributes.of("thread.id", 40L + thread))
+                    .addAttributes(Attributes.of("thread.name", "http-nio-8080-exec-" + thread)));
             parent = span.getSpanId();
             start += duration / 20;
             duration = duration * (70 + random.nextInt(20)) / 100;
@@ -127,49 +126,53 @@ final class AgentWorkload {
 
     private static List<KeyValue> http(int server, boolean error) {
         return List.of(
-                of("http.request.method", "GET"),
-                of("http.response.status_code", error ? 500L : 200L),
-                of("server.address", SERVICES.get(server)),
-                of("server.port", 8080L),
-                of("network.protocol.version", "1.1"));
+                Attributes.of("http.request.method", "GET"),
+                Attributes.of("http.response.status_code", error ? 500L : 200L),
+                Attributes.of("server.address", SERVICES.get(server)),
+                Attributes.of("server.port", 8080L),
+                Attributes.of("network.protocol.version", "1.1"));
     }
 
     private static List<KeyValue> query() {
         return List.of(
-                of("db.system", "postgresql"),
-                of("db.name", "shop"),
-                of("db.user", "shop"),
-                of("db.operation", "SELECT"),
-                of("db.sql.table", "orders"),
-                of("db.statement", "SELECT id, total, state FROM orders WHERE id = ?"),
-                of("server.address", "db.internal"),
-                of("server.port", 5432L));
+                Attributes.of("db.system", "postgresql"),
+                Attributes.of("db.name", "shop"),
+                Attributes.of("db.user", "shop"),
+                Attributes.of("db.operation", "SELECT"),
+                Attributes.of("db.sql.table", "orders"),
+                Attributes.of("db.statement", "SELECT id, total, state FROM orders WHERE id = ?"),
+                Attributes.of("server.address", "db.internal"),
+                Attributes.of("server.port", 5432L));
     }
 
     private static Resource resource(int service) {
         String name = SERVICES.get(service);
         return Resource.newBuilder()
                 .addAllAttributes(List.of(
-                        of("service.name", name),
-                        of("service.namespace", "shop"),
-                        of("service.version", "1." + service + ".0"),
-                        of("service.instance.id", "5f0c1a52-7d0e-4b7a-9c55-00000000000" + service),
-                        of("deployment.environment.name", "production"),
-                        of("cloud.availability_zone", "zone-" + service % NODES),
-                        of("container.id", Integer.toHexString(name.hashCode()).repeat(8)),
-                        of("host.arch", "amd64"),
-                        of("host.name", "n" + (1 + service % NODES)),
-                        of("os.type", "linux"),
-                        of("os.description", "Linux 6.1.0-18-amd64"),
-                        of("process.pid", 1000L + service),
-                        of("process.command_line", "/opt/java/bin/java -javaagent:agent.jar -jar " + name + ".jar"),
-                        of("process.runtime.name", "OpenJDK Runtime Environment"),
-                        of("process.runtime.version", "21.0.5+11-LTS"),
-                        of("telemetry.distro.name", "opentelemetry-java-instrumentation"),
-                        of("telemetry.distro.version", "2.10.0"),
-                        of("telemetry.sdk.language", "java"),
-                        of("telemetry.sdk.name", "opentelemetry"),
-                        of("telemetry.sdk.version", "1.44.1")))
+                        Attributes.of("service.name", name),
+                        Attributes.of("service.namespace", "shop"),
+                        Attributes.of("service.version", "1." + service + ".0"),
+                        Attributes.of("service.instance.id", "5f0c1a52-7d0e-4b7a-9c55-00000000000" + service),
+                        Attributes.of("deployment.environment.name", "production"),
+                        Attributes.of("cloud.availability_zone", "zone-" + service % NODES),
+                        Attributes.of(
+                                "container.id",
+                                Integer.toHexString(name.hashCode()).repeat(8)),
+                        Attributes.of("host.arch", "amd64"),
+                        Attributes.of("host.name", "n" + (1 + service % NODES)),
+                        Attributes.of("os.type", "linux"),
+                        Attributes.of("os.description", "Linux 6.1.0-18-amd64"),
+                        Attributes.of("process.pid", 1000L + service),
+                        Attributes.of(
+                                "process.command_line",
+                                "/opt/java/bin/java -javaagent:agent.jar -jar " + name + ".jar"),
+                        Attributes.of("process.runtime.name", "OpenJDK Runtime Environment"),
+                        Attributes.of("process.runtime.version", "21.0.5+11-LTS"),
+                        Attributes.of("telemetry.distro.name", "opentelemetry-java-instrumentation"),
+                        Attributes.of("telemetry.distro.version", "2.10.0"),
+                        Attributes.of("telemetry.sdk.language", "java"),
+                        Attributes.of("telemetry.sdk.name", "opentelemetry"),
+                        Attributes.of("telemetry.sdk.version", "1.44.1")))
                 .build();
     }
 }
