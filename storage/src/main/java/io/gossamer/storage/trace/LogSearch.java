@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** One search for the newest log entries that match a filter. */
 final class LogSearch {
     private final LogFilter filter;
+    private final Predicate<LogEntry> condition;
     private final String text;
     private final long to;
     private final int limit;
@@ -20,7 +22,8 @@ final class LogSearch {
     /** Rises to the time of the last entry once there are enough. */
     private long from;
 
-    LogSearch(LogFilter filter, long from, long to, int limit) {
+    LogSearch(LogFilter filter, Predicate<LogEntry> condition, long from, long to, int limit) {
+        this.condition = condition;
         this.filter = filter;
         this.text = filter.text().toLowerCase(Locale.ROOT);
         this.from = from;
@@ -49,7 +52,7 @@ final class LogSearch {
                     && shapeMatches.getAsBoolean()
                     && (filter.traceId() == null || filter.traceId().equals(row.traceId()))) {
                 LogEntry entry = row.log();
-                if (text.isEmpty() || hasText(entry.log())) {
+                if ((text.isEmpty() || hasText(entry.log())) && condition.test(entry)) {
                     candidates.add(entry);
                 }
             }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * The open segment. Every column is append-only, so a record is encoded once: the journal stores what each request added to the
@@ -30,6 +31,7 @@ final class SegmentBuilder {
     private final LongIntMap keyHashes = new LongIntMap(64);
     private final Set<String> names = new HashSet<>();
     private final long[] previousIds = new long[Segment.IDS_PER_ROW];
+    private final LongConsumer nestedTerms = this::addTermOnce;
     private long previousStart;
     private long[] terms = new long[2 * ROWS_MAX];
     private int termCount;
@@ -92,6 +94,7 @@ final class SegmentBuilder {
         for (Span.Event event : row.events) {
             indexKey(Hashes.of(event.getName()));
         }
+        NestedTerms.ofEventsAndLinks(row, nestedTerms);
     }
 
     /** Writes 0 for a new id, 1 for the same id as in the previous row, or else 1 plus the distance back in the id column. */
@@ -148,6 +151,7 @@ final class SegmentBuilder {
             origins.put(key, origins.size());
             columns[Part.ORIGINS].bytes(origin.encode()).string(origin.node());
             origin.resource().getAttributesList().forEach(attribute -> index(EncodedAttribute.of(attribute)));
+            NestedTerms.of(origin.scope().getAttributesList(), nestedTerms);
         }
         return origins.get(key);
     }
@@ -155,6 +159,16 @@ final class SegmentBuilder {
     private void index(EncodedAttribute attribute) {
         indexKey(attribute.keyHash);
         addTerm(attribute.term);
+        if (!attribute.isString()) {
+            NestedTerms.ofElements(attribute.keyHash, attribute.toMessage().getValue(), nestedTerms);
+        }
+    }
+
+    private void addTermOnce(long term) {
+        if (keyHashes.get(term) == LongIntMap.ABSENT) {
+            keyHashes.put(term, 0);
+            addTerm(term);
+        }
     }
 
     private void indexKey(long hash) {
@@ -199,7 +213,7 @@ final class SegmentBuilder {
     }
 
     long[] terms() {
-        return Arrays.copyOf(terms, termCount);
+        return NestedTerms.marked(terms, termCount);
     }
 
     boolean hasTerm(long term) {

@@ -285,8 +285,14 @@ public final class TraceStore implements AutoCloseable {
 
     /** Returns the newest matching log entries, newest first. */
     public List<LogEntry> logs(LogFilter filter, long from, long to, int limit) throws StorageException {
+        return logs(filter, entry -> true, from, to, limit);
+    }
+
+    /** The same, for entries that also meet a condition. */
+    public List<LogEntry> logs(LogFilter filter, Predicate<LogEntry> condition, long from, long to, int limit)
+            throws StorageException {
         TraceId trace = filter.traceId();
-        return call(() -> new LogSearch(filter, from, to, limit)
+        return call(() -> new LogSearch(filter, condition, from, to, limit)
                 .run(
                         trace == null
                                 ? newestFirst(recent.segments(List.of()), kept.segments(List.of()))
@@ -318,6 +324,11 @@ public final class TraceStore implements AutoCloseable {
                 }
             }
         });
+    }
+
+    /** Runs a scan, which can read every field of a span. */
+    public void scan(SpanScan scan) throws StorageException {
+        run(() -> scan.run(recent, kept));
     }
 
     /** Counts recent spans by the epoch minute of their start, for every minute that overlaps the range. Reads no disk. */
