@@ -10,13 +10,14 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.tracing.query.ReadBudget;
+import io.gossamer.tracing.query.ReadMemory;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.BufferedWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStreamWriter;
@@ -24,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
@@ -41,33 +43,52 @@ final class QueryRoutes {
 
     private final Registry registry;
     private final WorkerPool pool;
+    private final ReadMemory memory;
 
-    QueryRoutes(Registry registry, WorkerPool pool) {
+    QueryRoutes(Registry registry, WorkerPool pool, ReadMemory memory) {
         this.registry = registry;
+        this.memory = memory;
         this.pool = pool;
     }
 
     <Q extends Message, A extends Message> void add(
             String path, MethodDescriptor<Q, A> method, Function<Q, A> handler) {
-        registry.rpcs().grpcOnly(method, Permission.READ, compressed(pool, handler));
+        registry.rpcs()
+                .grpcOnly(
+                        method,
+                        Permission.READ,
+                        compressed(
+                                pool,
+                                handler,
+                                send -> memory.with(budget -> {
+                                    send.run();
+                                    return true;
+                                })));
         registry.http().add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
             Q request = QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
-            return pool.submit(() -> json(call, handler.apply(request)));
+            return pool.submit(() -> memory.with(budget -> json(call, handler.apply(request), budget)));
         });
     }
 
     /** Runs a blocking handler on the pool and compresses its reply if the client accepts gzip. */
     static <Q, A extends Message> ServerCallHandler<Q, A> compressed(WorkerPool pool, Function<Q, A> handler) {
+        return compressed(pool, handler, Runnable::run);
+    }
+
+    private static <Q, A extends Message> ServerCallHandler<Q, A> compressed(
+            WorkerPool pool, Function<Q, A> handler, Executor scope) {
         return ServerCalls.asyncUnaryCall((request, observer) -> {
             ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
             call.setCompression("gzip");
             boolean accepted = pool.tryExecute(() -> {
                 try {
                     if (!call.isCancelled()) {
-                        A reply = handler.apply(request);
-                        call.setMessageCompression(reply.getSerializedSize() >= COMPRESS_FROM_BYTES);
-                        call.onNext(reply);
-                        call.onCompleted();
+                        scope.execute(() -> {
+                            A reply = handler.apply(request);
+                            call.setMessageCompression(reply.getSerializedSize() >= COMPRESS_FROM_BYTES);
+                            call.onNext(reply);
+                            call.onCompleted();
+                        });
                     }
                 } catch (RuntimeException thrown) {
                     CallFailure failure = CallFailure.of(thrown);
@@ -85,9 +106,9 @@ final class QueryRoutes {
         });
     }
 
-    private static HttpReply json(HttpCall call, Message reply) {
+    private static HttpReply json(HttpCall call, Message reply, ReadBudget budget) {
         boolean gzip = call.acceptsGzip() && reply.getSerializedSize() >= COMPRESS_FROM_BYTES;
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        ChargedBuffer body = new ChargedBuffer(budget);
         try (Writer text = new BufferedWriter(
                 new OutputStreamWriter(gzip ? new GZIPOutputStream(body) : body, StandardCharsets.UTF_8))) {
             JsonFormat.printer()

@@ -37,7 +37,7 @@ public final class TraceQueryModule implements NodeModule {
 
     @Override
     public void register(Registry registry) {
-        QueryRoutes routes = new QueryRoutes(registry, coordinators);
+        QueryRoutes routes = new QueryRoutes(registry, coordinators, queries.memory());
         routes.add("trace", TraceQueryGrpc.getGetTraceMethod(), queries::getTrace);
         routes.add("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
         routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);

@@ -12,6 +12,7 @@ import io.gossamer.proto.ServiceDependency;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.codec.ZipkinMapper;
 import io.gossamer.tracing.query.AssembledTrace;
+import io.gossamer.tracing.query.HeapSize;
 import io.gossamer.tracing.query.QueryRun;
 import io.gossamer.tracing.query.SearchConditions;
 import io.gossamer.tracing.query.TimeRange;
@@ -31,7 +32,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -39,9 +39,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zipkin2.DependencyLink;
-import zipkin2.Span;
 import zipkin2.codec.DependencyLinkBytesEncoder;
-import zipkin2.codec.SpanBytesEncoder;
 import zipkin2.storage.QueryRequest;
 
 /**
@@ -51,8 +49,7 @@ import zipkin2.storage.QueryRequest;
 final class ZipkinApi {
     private static final long LOOKBACK_MILLIS = Duration.ofDays(1).toMillis();
     private static final int TRACES_MAX = 10_000;
-    private static final int BODY_BYTES_MAX = 15 << 20;
-    private static final int LARGE_BYTES = 2 << 20;
+
     private static final int AUTOCOMPLETE_TRACES = 500;
 
     private final TraceQueries queries;
@@ -124,10 +121,7 @@ final class ZipkinApi {
 
     private static byte[] trace(QueryRun run, HttpCall call) {
         TraceId id = TraceQueries.parseId(call.variable("id"));
-        return encode(
-                run,
-                spans(TraceFetcher.one(run, id).orElseThrow(() -> TraceQueries.notFound(run, id))),
-                new AtomicLong());
+        return new ZipkinTraces(run).whole(TraceFetcher.one(run, id).orElseThrow(() -> TraceQueries.notFound(run, id)));
     }
 
     private static byte[] traceMany(QueryRun run, HttpCall call) {
@@ -136,8 +130,8 @@ final class ZipkinApi {
                 .distinct()
                 .toList();
         List<byte[]> encoded = new ArrayList<>();
-        AtomicLong bytes = new AtomicLong();
-        TraceFetcher.many(run, ids, traces -> traces.forEach(trace -> encoded.add(encode(run, spans(trace), bytes))));
+        ZipkinTraces json = new ZipkinTraces(run);
+        TraceFetcher.many(run, ids, traces -> traces.forEach(trace -> encoded.add(json.whole(trace))));
         return array(encoded);
     }
 
@@ -155,15 +149,13 @@ final class ZipkinApi {
         // These tags are derived from OTLP's status and scope, not stored as attributes.
         indexed.replace("error", "");
         indexed.keySet().removeIf(key -> key.startsWith("otel."));
-        AtomicLong bytes = new AtomicLong();
+        ZipkinTraces json = new ZipkinTraces(run);
         return array(
                 TraceSearch.page(run, SearchConditions.of(search, indexed), range(query), query.limit(), "", traces -> {
                             Map<TraceId, byte[]> matching = new HashMap<>();
                             for (AssembledTrace trace : traces) {
-                                List<Span> spans = spans(trace);
-                                if (query.test(spans)) {
-                                    matching.put(trace.id(), encode(run, spans, bytes));
-                                }
+                                json.searchResult(trace, query::test)
+                                        .ifPresent(bytes -> matching.put(trace.id(), bytes));
                             }
                             return matching;
                         })
@@ -195,9 +187,14 @@ final class ZipkinApi {
         if (!autocompleteKeys.get().contains(key)) {
             return array(List.of());
         }
-        Function<AssembledTrace, List<String>> values = trace -> spans(trace).stream()
+        Function<AssembledTrace, List<String>> values = trace -> trace.records().stream()
+                .map(ZipkinMapper::toZipkin)
                 .flatMap(span -> Stream.ofNullable(span.tags().get(key)))
                 .distinct()
+                .map(value -> {
+                    run.memory().charge(4 * HeapSize.of(value));
+                    return value;
+                })
                 .toList();
         TraceSearch.Results<List<String>> found = TraceSearch.page(
                 run,
@@ -249,24 +246,6 @@ final class ZipkinApi {
         return call.parameter(name)
                 .filter(text -> !text.isEmpty())
                 .orElseThrow(() -> CallFailure.invalid(name + " is required", "add it as a URL parameter"));
-    }
-
-    private static List<Span> spans(AssembledTrace trace) {
-        return trace.records().stream().map(ZipkinMapper::toZipkin).toList();
-    }
-
-    private static byte[] encode(QueryRun run, List<Span> spans, AtomicLong replyBytes) {
-        long bytes = replyBytes.addAndGet(
-                spans.stream().mapToLong(SpanBytesEncoder.JSON_V2::sizeInBytes).sum());
-        if (bytes > BODY_BYTES_MAX) {
-            throw CallFailure.invalid(
-                    "the result exceeds " + (BODY_BYTES_MAX >> 20) + " MiB of JSON",
-                    "ask for fewer traces, or use `gossamer traces export`");
-        }
-        if (bytes > LARGE_BYTES) {
-            run.reserveMemory();
-        }
-        return SpanBytesEncoder.JSON_V2.encodeList(spans);
     }
 
     private static byte[] names(List<String> names) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The spans of one trace from all nodes. A span that several nodes hold is here once. */
@@ -15,6 +16,10 @@ public final class AssembledTrace {
     private final TraceId id;
     private final Map<SpanRecord, String> hosts = new LinkedHashMap<>();
     private @Nullable SpanTree tree;
+    private @Nullable SpanTree outline;
+    private boolean partial;
+    private long arrivalNanos;
+    private long heapBytes;
 
     AssembledTrace(TraceId id) {
         this.id = id;
@@ -35,13 +40,40 @@ public final class AssembledTrace {
         return List.copyOf(hosts.keySet());
     }
 
-    /** The earliest recorded start, or {@code otherwise} if no span has one. */
+    /** Whether the trace is too large to read whole. {@link #records} then has its root, its failures and its longest spans. */
+    public boolean isPartial() {
+        return partial;
+    }
+
+    /** All spans, also of a partial trace, whose nodes then have no records. */
+    public SpanTree outline() {
+        return outline == null ? tree() : outline;
+    }
+
+    void setOutline(List<SpanNode> spans) {
+        partial = true;
+        outline = spans.isEmpty() ? null : new SpanTree(spans);
+    }
+
+    void arrivedAt(long nanos) {
+        arrivalNanos = arrivalNanos == 0 ? nanos : Math.min(arrivalNanos, nanos);
+    }
+
+    /** An estimate for the records, their tree and their summary. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    void addHeapBytes(long bytes) {
+        heapBytes += bytes;
+    }
+
+    /** The earliest recorded start. If no span has one, the arrival time, or {@code otherwise} if that is not known either. */
     long startNanos(long otherwise) {
-        return hosts.keySet().stream()
-                .mapToLong(SpanRecord::startNanos)
-                .filter(start -> start != 0)
-                .min()
-                .orElse(otherwise);
+        LongStream starts = outline == null
+                ? hosts.keySet().stream().mapToLong(SpanRecord::startNanos)
+                : outline.spans().stream().filter(span -> span.timed).mapToLong(span -> span.startNanos);
+        return starts.filter(start -> start != 0).min().orElse(arrivalNanos != 0 ? arrivalNanos : otherwise);
     }
 
     List<SpanNode> newNodes() {

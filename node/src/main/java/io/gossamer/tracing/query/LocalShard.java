@@ -6,17 +6,13 @@ import io.gossamer.proto.ProbeWindow;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.trace.Otlp;
-import io.gossamer.storage.trace.RecordBudget;
+import io.gossamer.storage.trace.SpanFilter;
 import io.gossamer.storage.trace.SpanName;
-import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceHit;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,12 +25,16 @@ public final class LocalShard {
         List<ProbeWindow> read(LinkMinute minute) throws StorageException;
     }
 
+    private interface LargeRead {
+        void run() throws StorageException;
+    }
+
     private static final int LIMIT_MAX = 20_000;
     private static final int NAMES_MAX = 10_000;
 
     private final Supplier<Optional<TraceStore>> store;
     private final LinkWindows links;
-    /** Scans for several coordinators take turns, which bounds their memory. */
+    /** Large reads for several coordinators take turns, which bounds their memory. */
     private final Semaphore scans = new Semaphore(1, true);
 
     public LocalShard(Supplier<Optional<TraceStore>> store, LinkWindows links) {
@@ -70,46 +70,53 @@ public final class LocalShard {
                 .setMaxBytes(Math.max(1, Math.min(TraceFetcher.TRACE_BYTES_MAX, asked.getMaxBytes())))
                 .build();
         switch (request.getReadCase()) {
-            case FETCH -> fetch(open, request, reply);
-            case FIND -> {
-                for (TraceHit hit : open.find(
-                        SearchConditions.filter(request.getFind()),
-                        request.getFromNanos(),
-                        request.getToNanos(),
-                        request.getLimit())) {
-                    reply.addHits(ShardReply.Hit.newBuilder()
-                            .setTraceId(hit.traceId().bytes())
-                            .setStartNanos(hit.startNanos()));
+            case FETCH -> {
+                if (request.getMaxBytes() > TraceFetcher.BATCH_BYTES
+                        || request.getFetch().getImportantFirst()
+                        || request.getFetch().getOutlineRows() > 0) {
+                    inTurn(() -> ShardTraces.fetch(open, request, reply));
+                } else {
+                    ShardTraces.fetch(open, request, reply);
                 }
-                reply.setTruncated(reply.getHitsCount() >= request.getLimit());
             }
+            case FIND -> find(open, request, reply);
             case COUNTS ->
                 reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()));
-            case SCAN -> {
-                QueryRun.acquire(scans);
-                try {
-                    SpanRows.scan(open, request, reply);
-                } finally {
-                    scans.release();
-                }
-            }
+            case SCAN -> inTurn(() -> SpanRows.scan(open, request, reply));
             case NAMES -> names(open, request.getNames().getService(), reply);
             case LOGS -> LogSearch.read(open, request, reply);
             case METRICS -> MetricQuery.read(open, request, asked.getLimit(), reply);
             case LINKS -> {}
-            case READ_NOT_SET -> throw CallFailure.invalid("this node does not support the query", "upgrade it");
+            default -> throw CallFailure.invalid("this node does not support the query", "upgrade it");
         }
     }
 
-    private static void fetch(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
-        // A kept span is stored twice and must not count twice against the budget.
-        Set<SpanRecord> records = new LinkedHashSet<>();
-        RecordBudget budget = new RecordBudget(request.getMaxBytes());
-        open.get(
-                request.getFetch().getTraceIdsList().stream().map(TraceId::of).toList(),
-                record -> !records.add(record) || budget.add(record));
-        Otlp.resourceSpans(List.copyOf(records)).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
-        reply.setTruncated(budget.isExceeded());
+    private void inTurn(LargeRead read) throws StorageException {
+        QueryRun.acquire(scans);
+        try {
+            read.run();
+        } finally {
+            scans.release();
+        }
+    }
+
+    private static void find(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
+        if (!request.getOnlyTraceId().isEmpty()) {
+            ShardTraces.test(open, request, reply);
+            return;
+        }
+        SpanFilter filter = SearchConditions.filter(request.getFind());
+        List<TraceHit> hits = request.getFirstTraceId().isEmpty()
+                ? open.find(filter, request.getFromNanos(), request.getToNanos(), request.getLimit())
+                : open.findPage(
+                        filter,
+                        request.getFromNanos(),
+                        request.getToNanos(),
+                        request.getLimit(),
+                        TraceId.of(request.getFirstTraceId()));
+        hits.forEach(
+                hit -> reply.addHitsBuilder().setTraceId(hit.traceId().bytes()).setStartNanos(hit.startNanos()));
+        reply.setTruncated(hits.size() >= request.getLimit());
     }
 
     private static void names(TraceStore open, String service, ShardReply.Builder reply) throws StorageException {

@@ -105,7 +105,8 @@ final class LogSearch {
         long bytes = 0;
         for (int i = 0; i < entries.size() && bytes < request.getMaxBytes(); i++) {
             AppLog log = describe(entries.get(i));
-            bytes += log.getSerializedSize();
+            // Tiny attributes take far more heap than their encoded size.
+            bytes += Math.max(log.getSerializedSize(), 32L * (log.getAttributesCount() + log.getResourceCount()));
             reply.addLogs(log);
         }
         RecordBudget budget = new RecordBudget(TraceStore.BATCH_BYTES_MAX);

@@ -20,23 +20,25 @@ import java.util.stream.Collectors;
  * The state of one query across its rounds of requests. A node that fails is not asked again, so it costs one timeout per query, and it
  * is named in the reply. Confined to one thread.
  */
-public final class QueryRun implements AutoCloseable {
+public final class QueryRun {
     /** After this long, a query returns what it has, with a warning. */
     static final Duration BUDGET = Duration.ofSeconds(15);
 
+    private static final int WARNINGS_MAX = 100;
+
     private final Shards shards;
-    private final Semaphore largeQueries;
+    private final ReadBudget memory;
     private final LongSupplier nanoTime;
     private final long startedNanos;
     private final Set<String> stores;
     private final Set<String> asked = new HashSet<>();
     private final Map<String, String> missing = new TreeMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
-    private boolean large;
+    private long roundBytes;
 
-    QueryRun(Shards shards, Semaphore largeQueries, LongSupplier nanoTime) {
+    QueryRun(Shards shards, ReadBudget memory, LongSupplier nanoTime) {
         this.shards = shards;
-        this.largeQueries = largeQueries;
+        this.memory = memory;
         this.nanoTime = nanoTime;
         startedNanos = nanoTime.getAsLong();
         stores = new HashSet<>(shards.nodes());
@@ -69,7 +71,7 @@ public final class QueryRun implements AutoCloseable {
         return ask(stores, request);
     }
 
-    /** Returns the answers in order of node name. */
+    /** Returns the answers in order of node name. They are charged to the budget until the next round. */
     Map<String, ShardReply> ask(Collection<String> nodes, ShardRequest.Builder request) {
         Set<String> targets = new HashSet<>(nodes);
         targets.removeAll(missing.keySet());
@@ -78,6 +80,11 @@ public final class QueryRun implements AutoCloseable {
         }
         asked.addAll(targets);
         Shards.Replies replies = shards.ask(targets, request.build());
+        memory.release(roundBytes);
+        roundBytes = 0;
+        long bytes = replies.answers().values().stream().mapToLong(HeapSize::of).sum();
+        memory.charge(bytes);
+        roundBytes = bytes;
         missing.putAll(replies.failures());
         stores.removeAll(replies.failures().keySet());
         replies.answers().forEach((node, reply) -> {
@@ -88,12 +95,14 @@ public final class QueryRun implements AutoCloseable {
         return new TreeMap<>(replies.answers());
     }
 
-    /** Waits for the right to use tens of megabytes, which one query has at a time, and holds it until {@link #close}. */
+    /** The budget to charge for everything that this query keeps. */
+    public ReadBudget memory() {
+        return memory;
+    }
+
+    /** Waits for the right to use tens of megabytes, which one query has at a time, and holds it until the query ends. */
     public void reserveMemory() {
-        if (!large) {
-            acquire(largeQueries);
-            large = true;
-        }
+        memory.reserveLarge();
     }
 
     static void acquire(Semaphore permits) {
@@ -114,8 +123,10 @@ public final class QueryRun implements AutoCloseable {
         return nanoTime.getAsLong() - startedNanos > BUDGET.toNanos();
     }
 
-    void warn(String warning) {
-        warnings.add(warning);
+    public void warn(String warning) {
+        if (warnings.size() < WARNINGS_MAX) {
+            warnings.add(warning);
+        }
     }
 
     Set<String> missingNodes() {
@@ -128,13 +139,5 @@ public final class QueryRun implements AutoCloseable {
         missing.forEach(
                 (node, reason) -> coverage.addMissingBuilder().setNode(node).setReason(reason));
         return coverage.build();
-    }
-
-    @Override
-    public void close() {
-        if (large) {
-            large = false;
-            largeQueries.release();
-        }
     }
 }

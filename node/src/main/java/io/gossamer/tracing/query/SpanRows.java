@@ -23,6 +23,7 @@ final class SpanRows {
     /** The most rows in one reply, at about 60 bytes each. */
     static final int ROWS_MAX = 200_000;
 
+    private static final int NAME_CHARS_MAX = 1 << 20;
     private static final int KIND = 7;
     private static final int SHARED = 8;
     private static final int ERROR = 16;
@@ -37,7 +38,15 @@ final class SpanRows {
     /** The indexes of the service, operation and remote service of each {@link SpanSummary#group}. */
     private final IdentityHashMap<Object, int[]> names = new IdentityHashMap<>();
 
-    private SpanRows() {}
+    private long nameChars;
+
+    boolean hasTooManyNames() {
+        return nameChars > NAME_CHARS_MAX;
+    }
+
+    SpanColumns.Builder columns() {
+        return columns;
+    }
 
     static void scan(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
         SpanRows rows = new SpanRows();
@@ -47,7 +56,7 @@ final class SpanRows {
             if ((((span.traceLow() * 0x9E3779B97F4A7C15L) >>> 32) * partitions) >>> 32 != partition) {
                 return;
             }
-            if (rows.columns.getSpanIdCount() < ROWS_MAX) {
+            if (rows.columns.getSpanIdCount() < ROWS_MAX && !rows.hasTooManyNames()) {
                 rows.add(span);
             } else {
                 reply.setTruncated(true);
@@ -56,7 +65,7 @@ final class SpanRows {
         reply.setColumns(rows.columns);
     }
 
-    private void add(SpanSummary span) {
+    void add(SpanSummary span) {
         int[] indexes = names.get(span.group());
         if (indexes == null) {
             indexes = new int[] {index(span.service()), index(span.operation()), index(span.remoteService())};
@@ -83,6 +92,7 @@ final class SpanRows {
             index = strings.size();
             strings.put(text, index);
             columns.addStrings(text);
+            nameChars += text.length();
         }
         return index;
     }
@@ -129,7 +139,7 @@ final class SpanRows {
         }
     }
 
-    private static SpanNode node(String host, SpanColumns rows, int row) {
+    static SpanNode node(String host, SpanColumns rows, int row) {
         int flags = rows.getFlags(row);
         SpanNode node = new SpanNode();
         node.id = rows.getSpanId(row);

@@ -1,18 +1,21 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.SpanColumns;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,7 +29,13 @@ public final class TraceFetcher {
     /** The budget of a first attempt, for all nodes together. */
     public static final int BATCH_BYTES = 2 << 20;
 
+    /** The most spans that are counted of a trace that exceeds {@link #TRACE_BYTES_MAX}. */
+    static final int OUTLINE_ROWS_MAX = 200_000;
+
     private static final int NODE_BYTES_MIN = 128 << 10;
+
+    /** The heap that a span takes in a tree and its summary. */
+    private static final int TREE_NODE_BYTES = 300;
 
     private TraceFetcher() {}
 
@@ -40,10 +49,11 @@ public final class TraceFetcher {
             found.clear();
             many(run, List.of(id), found::addAll);
         }
+        found.forEach(trace -> run.memory().charge(trace.heapBytes()));
         return found.stream().findFirst();
     }
 
-    /** Passes the traces that exist to the sink, in one or more batches. */
+    /** Passes the traces that exist to the sink, in one or more batches. A batch is charged to the budget until the sink returns. */
     public static void many(QueryRun run, List<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
         if (!ids.isEmpty()) {
             fetch(run, run.stores(), ids, sink);
@@ -67,6 +77,7 @@ public final class TraceFetcher {
             fetch(run, holders, ids.subList(ids.size() / 2, ids.size()), sink);
             return;
         }
+        request.getFetchBuilder().setImportantFirst(true);
         for (String node : cut) {
             run.reserveMemory();
             int others = replies.entrySet().stream()
@@ -76,10 +87,46 @@ public final class TraceFetcher {
             replies.putAll(
                     run.ask(List.of(node), request.setMaxBytes(Math.max(NODE_BYTES_MIN, TRACE_BYTES_MAX - others))));
         }
-        if (replies.values().stream().anyMatch(ShardReply::getTruncated)) {
-            run.warn("Trace " + ids.get(0) + " exceeds " + (TRACE_BYTES_MAX >> 20) + " MiB; some spans are left out.");
+        List<AssembledTrace> traces = assemble(run, replies);
+        Set<String> partial = new HashSet<>(cut);
+        partial.removeIf(node -> !Objects.requireNonNull(replies.get(node)).getTruncated());
+        replies.clear();
+        if (!partial.isEmpty() && !traces.isEmpty()) {
+            addOutline(run, partial, traces.get(0));
         }
-        sink.accept(assemble(run, replies));
+        sink.accept(traces);
+        traces.forEach(trace -> run.memory().release(trace.heapBytes()));
+    }
+
+    /** Reads all spans of a partial trace without their attributes, so that its summary is right. */
+    private static void addOutline(QueryRun run, Set<String> nodes, AssembledTrace trace) {
+        ShardRequest.Builder request = ShardRequest.newBuilder();
+        request.getFetchBuilder()
+                .addTraceIds(trace.id().bytes())
+                .setOutlineRows(Math.max(1, OUTLINE_ROWS_MAX / nodes.size()));
+        List<SpanNode> spans = trace.newNodes();
+        spans.forEach(span -> span.instance >>>= 4); // as in the store's columns, so that repeats are merged
+        boolean whole = true;
+        for (String node : nodes) {
+            ShardReply reply = run.ask(List.of(node), request).getOrDefault(node, ShardReply.getDefaultInstance());
+            SpanColumns rows = reply.getColumns();
+            whole &= rows.getSpanIdCount() > 0 && !reply.getTruncated();
+            charge(run, trace, (long) TREE_NODE_BYTES / 2 * rows.getSpanIdCount());
+            for (int row = 0; row < rows.getSpanIdCount(); row++) {
+                spans.add(SpanRows.node(node, rows, row));
+            }
+        }
+        trace.setOutline(spans);
+        run.warn("Trace " + trace.id() + " exceeds " + (TRACE_BYTES_MAX >> 20) + " MiB; some spans are left out"
+                + (whole
+                        ? ", but its summary covers all "
+                                + trace.outline().spans().size() + "."
+                        : ", and its counts are too low."));
+    }
+
+    private static void charge(QueryRun run, AssembledTrace trace, long bytes) {
+        run.memory().charge(bytes);
+        trace.addHeapBytes(bytes);
     }
 
     private static List<AssembledTrace> assemble(QueryRun run, Map<String, ShardReply> replies) {
@@ -87,12 +134,23 @@ public final class TraceFetcher {
         replies.forEach((node, reply) -> {
             for (ByteString bytes : reply.getResourceSpansList()) {
                 try {
-                    for (SpanRecord record : Otlp.spans(List.of(ResourceSpans.parseFrom(bytes)))) {
-                        traces.computeIfAbsent(record.traceId(), AssembledTrace::new)
-                                .add(record, node);
+                    long parsedBytes = HeapSize.parsed(ResourceSpans.getDescriptor(), bytes);
+                    run.memory().charge(parsedBytes);
+                    List<SpanRecord> records = Otlp.spans(List.of(ResourceSpans.parseFrom(bytes)));
+                    run.memory().release(parsedBytes);
+                    for (SpanRecord record : records) {
+                        AssembledTrace trace = traces.computeIfAbsent(record.traceId(), AssembledTrace::new);
+                        charge(run, trace, parsedBytes / records.size() + TREE_NODE_BYTES);
+                        trace.add(record, node);
                     }
-                } catch (InvalidProtocolBufferException malformed) {
+                } catch (IOException malformed) {
                     run.warn("Spans from " + node + " could not be decoded and are left out.");
+                }
+            }
+            for (ShardReply.Hit arrival : reply.getArrivalsList()) {
+                AssembledTrace trace = traces.get(TraceId.of(arrival.getTraceId()));
+                if (trace != null) {
+                    trace.arrivedAt(arrival.getStartNanos());
                 }
             }
         });

@@ -51,7 +51,7 @@ public final class TraceQueries {
     private final LongSupplier nanoTime;
     private final ServiceQueries services = new ServiceQueries();
     private final Semaphore queries = new Semaphore(4, true);
-    private final Semaphore largeQueries = new Semaphore(1, true);
+    private final ReadMemory memory = new ReadMemory();
 
     public TraceQueries(Shards shards, LongSupplier wallMillis, LongSupplier nanoTime) {
         this.shards = shards;
@@ -59,14 +59,18 @@ public final class TraceQueries {
         this.nanoTime = nanoTime;
     }
 
-    /** Runs one query under this node's concurrency limit. */
+    /** Runs one query under this node's concurrency and memory limits. */
     public <R> R run(Function<QueryRun, R> query) {
         QueryRun.acquire(queries);
-        try (QueryRun run = new QueryRun(shards, largeQueries, nanoTime)) {
-            return query.apply(run);
+        try {
+            return memory.with(budget -> query.apply(new QueryRun(shards, budget, nanoTime)));
         } finally {
             queries.release();
         }
+    }
+
+    public ReadMemory memory() {
+        return memory;
     }
 
     public ServiceQueries services() {
@@ -107,6 +111,7 @@ public final class TraceQueries {
             if (request.getOtlp()) {
                 Otlp.resourceSpans(trace.records()).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
             } else {
+                run.memory().charge(trace.heapBytes() / 2);
                 view.describe(reply);
                 addLogs(run, reply);
             }
@@ -147,6 +152,7 @@ public final class TraceQueries {
                     TraceSearch.page(run, conditions, range, limit, request.getPageToken(), traces -> {
                         Map<TraceId, TraceSummary> summaries = summarize(run, traces, link);
                         summaries.values().removeIf(summary -> !hasVerdict(summary, verdict, link));
+                        summaries.values().forEach(summary -> run.memory().charge(summary.getSerializedSize()));
                         return summaries;
                     });
             return SearchTracesReply.newBuilder()

@@ -2,6 +2,7 @@ package io.gossamer.tracing.query;
 
 import io.gossamer.proto.QueryCursor;
 import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
@@ -32,14 +33,15 @@ public final class TraceSearch<T> {
 
     private record Position(long nanos, TraceId id) {}
 
-    private record Match<T>(T value, long hitNanos) {}
+    private record Match<T>(T value, Position hit) {}
 
-    /** Every hit down to {@code frontierNanos}, newest first. */
-    private record Hits(List<Position> hits, long frontierNanos) {}
+    /** Every hit before {@code frontier}, newest first. */
+    private record Hits(List<Position> hits, Position frontier) {}
 
     private static final Comparator<Position> NEWEST_FIRST =
             Comparator.comparingLong(Position::nanos).reversed().thenComparing(Position::id);
-    private static final long EXHAUSTED = -1;
+    private static final TraceId FIRST_ID = new TraceId(0, 0);
+    private static final Position EXHAUSTED = new Position(-1, FIRST_ID);
     private static final int BATCH_MAX = 256;
     private static final int HITS_MAX = 20_000;
     private static final int CHECKED_MAX = 100_000;
@@ -56,7 +58,7 @@ public final class TraceSearch<T> {
 
     private final NavigableMap<Position, Match<T>> matches = new TreeMap<>(NEWEST_FIRST);
     /** The newest hit among matches that did not fit on this page. */
-    private long overflowNanos = EXHAUSTED;
+    private Position overflow = EXHAUSTED;
 
     private TraceSearch(
             QueryRun run,
@@ -91,7 +93,10 @@ public final class TraceSearch<T> {
         int batch = Math.min(BATCH_MAX, limit + 2);
         Hits round = firstPage
                 ? chooseDriver(wanted)
-                : find(conditions.get(cursor.getDriver()), cursor.getResumeNanos(), wanted);
+                : find(
+                        conditions.get(cursor.getDriver()),
+                        new Position(cursor.getResumeNanos() - 1, TraceId.of(cursor.getResumeTraceId())),
+                        wanted);
         for (int rounds = 1; ; rounds++) {
             List<Position> candidates = round.hits().stream()
                     .filter(hit -> complete.values().stream().allMatch(ids -> ids.contains(hit.id())))
@@ -102,11 +107,9 @@ public final class TraceSearch<T> {
                 check(candidates.subList(next, end));
                 next = end;
                 batch = Math.min(BATCH_MAX, 2 * batch);
-                long unchecked = next < candidates.size()
-                        ? candidates.get(next).nanos()
-                        : Math.max(EXHAUSTED, round.frontierNanos() - 1);
-                if (unchecked == EXHAUSTED
-                        || (matches.size() == limit && matches.lastKey().nanos() > unchecked)) {
+                Position unchecked = next < candidates.size() ? candidates.get(next) : round.frontier();
+                if (unchecked.equals(EXHAUSTED)
+                        || (matches.size() == limit && isBefore(matches.lastKey(), unchecked))) {
                     return results(unchecked);
                 }
                 if (run.isOverdue() || checked.size() > CHECKED_MAX) {
@@ -121,18 +124,18 @@ public final class TraceSearch<T> {
                 conditions.stream()
                         .filter(other -> !other.equals(driver) && !complete.containsKey(other))
                         .toList()
-                        .forEach(other -> find(other, range.toNanos(), most));
+                        .forEach(other -> find(other, top(), most));
             }
             wanted = Math.min(most, 4 * wanted);
-            round = find(driver, round.frontierNanos(), wanted);
+            round = find(driver, round.frontier(), wanted);
         }
     }
 
     private Hits chooseDriver(int wanted) {
-        Hits best = find(conditions.get(0), range.toNanos(), wanted);
-        for (int i = 1; i < conditions.size() && best.frontierNanos() != EXHAUSTED; i++) {
-            Hits hits = find(conditions.get(i), range.toNanos(), wanted);
-            if (hits.frontierNanos() < best.frontierNanos()) {
+        Hits best = find(conditions.get(0), top(), wanted);
+        for (int i = 1; i < conditions.size() && !best.frontier().equals(EXHAUSTED); i++) {
+            Hits hits = find(conditions.get(i), top(), wanted);
+            if (isBefore(best.frontier(), hits.frontier())) {
                 best = hits;
                 cursor.setDriver(i);
             }
@@ -140,30 +143,51 @@ public final class TraceSearch<T> {
         return best;
     }
 
-    private Hits find(Find condition, long belowNanos, int wanted) {
+    private Position top() {
+        return new Position(range.toNanos() - 1, FIRST_ID);
+    }
+
+    private static boolean isBefore(Position a, Position b) {
+        return NEWEST_FIRST.compare(a, b) < 0;
+    }
+
+    private static Position earlier(Position a, Position b) {
+        return isBefore(a, b) ? a : b;
+    }
+
+    /** Nodes before 0.3.0 return every hit that ties with the first or last, which is merely more than is needed. */
+    private Hits find(Find condition, Position from, int wanted) {
         List<Position> hits = new ArrayList<>();
-        long frontier = EXHAUSTED;
-        int perNode = Math.min(wanted, run.share(HITS_MAX, 100));
-        for (ShardReply reply : run.askAll(range.request()
-                        .setToNanos(belowNanos)
-                        .setFind(condition)
-                        .setLimit(perNode))
-                .values()) {
+        Position frontier = EXHAUSTED;
+        ShardRequest.Builder request = range.request()
+                .setToNanos(from.nanos() + 1)
+                .setFirstTraceId(from.id().bytes())
+                .setFind(condition)
+                .setLimit(Math.min(wanted, run.share(HITS_MAX, 100)));
+        for (ShardReply reply : run.askAll(request).values()) {
             reply.getHitsList()
                     .forEach(hit -> hits.add(new Position(hit.getStartNanos(), TraceId.of(hit.getTraceId()))));
             if (reply.getTruncated()) {
-                frontier = Math.max(
-                        frontier, reply.getHits(reply.getHitsCount() - 1).getStartNanos());
+                frontier = earlier(frontier, successor(hits.get(hits.size() - 1), from));
             }
         }
-        long known = frontier;
+        Position known = frontier;
         Set<TraceId> ids = new HashSet<>();
         hits.sort(NEWEST_FIRST);
-        hits.removeIf(hit -> hit.nanos() < known || !ids.add(hit.id()));
-        if (frontier == EXHAUSTED && belowNanos == range.toNanos()) {
+        hits.removeIf(hit -> isBefore(hit, from) || !isBefore(hit, known) || !ids.add(hit.id()));
+        if (frontier.equals(EXHAUSTED) && from.equals(top())) {
             complete.put(condition, ids);
         }
         return new Hits(hits, frontier);
+    }
+
+    /** The first position after a node's last hit. */
+    private static Position successor(Position last, Position from) {
+        TraceId id = last.id();
+        TraceId next = new TraceId(id.high() + (id.low() == -1 ? 1 : 0), id.low() + 1);
+        return isBefore(last, from) || next.compareTo(id) < 0
+                ? new Position(last.nanos() - 1, FIRST_ID)
+                : new Position(last.nanos(), next);
     }
 
     private void check(List<Position> candidates) {
@@ -177,11 +201,11 @@ public final class TraceSearch<T> {
                 long hit = hitNanos.getOrDefault(trace.id(), 0L);
                 Position position = new Position(Math.min(hit, trace.startNanos(hit)), trace.id());
                 if (value != null && !wasReturned(position)) {
-                    matches.put(position, new Match<>(value, hit));
+                    matches.put(position, new Match<>(value, new Position(hit, trace.id())));
                 }
                 if (matches.size() > limit) {
-                    overflowNanos = Math.max(
-                            overflowNanos, matches.pollLastEntry().getValue().hitNanos());
+                    overflow =
+                            earlier(overflow, matches.pollLastEntry().getValue().hit());
                 }
             }
         });
@@ -192,7 +216,15 @@ public final class TraceSearch<T> {
                 .filter(span -> span.startNanos() == 0 || range.contains(span.startNanos()))
                 .toList();
         return conditions.stream()
-                .allMatch(condition -> spans.stream().anyMatch(span -> SearchConditions.matches(condition, span)));
+                .allMatch(condition -> spans.stream().anyMatch(span -> SearchConditions.matches(condition, span))
+                        || (trace.isPartial() && holdersMatch(trace.id(), condition)));
+    }
+
+    /** The span that meets a condition may be among those left out of a large trace. */
+    private boolean holdersMatch(TraceId id, Find condition) {
+        return run.askAll(range.request().setFind(condition).setOnlyTraceId(id.bytes())).values().stream()
+                .flatMap(reply -> reply.getHitsList().stream())
+                .anyMatch(hit -> hit.getTraceId().equals(id.bytes()));
     }
 
     private boolean wasReturned(Position position) {
@@ -203,16 +235,19 @@ public final class TraceSearch<T> {
     }
 
     /** A search that stopped early also returns matches whose position is not final; a later page may repeat those. */
-    private Results<T> results(long uncheckedNanos) {
+    private Results<T> results(Position unchecked) {
         for (Position position : matches.keySet()) {
-            if (position.nanos() > uncheckedNanos) {
+            if (isBefore(position, unchecked)) {
                 cursor.setLastStartNanos(position.nanos())
                         .setLastTraceId(position.id().bytes());
             }
         }
-        long resume = Math.max(uncheckedNanos, overflowNanos);
+        Position resume = earlier(unchecked, overflow);
         return new Results<>(
                 matches.values().stream().map(Match::value).toList(),
-                resume == EXHAUSTED ? "" : PageTokens.write(cursor.setResumeNanos(resume + 1)));
+                resume.nanos() < 0
+                        ? ""
+                        : PageTokens.write(cursor.setResumeNanos(resume.nanos() + 1)
+                                .setResumeTraceId(resume.id().bytes())));
     }
 }

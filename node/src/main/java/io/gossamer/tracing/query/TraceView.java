@@ -25,16 +25,19 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** A trace as the API presents it: on one clock, with its critical path and a verdict on each cross-host call. */
 final class TraceView {
     private static final int ANCESTORS_MAX = 100;
+    private static final int SERVICES_MAX = 1_000;
     private static final Comparator<CallAttribution> WORST =
             Comparator.comparing(Attribution::isFault).thenComparingDouble(CallAttribution::getNetworkSeconds);
 
@@ -109,25 +112,41 @@ final class TraceView {
         return offsets.getOrDefault(span, 0L);
     }
 
+    private long durationNanos() {
+        long read = spans.stream()
+                .mapToLong(span -> offset(span) + span.durationNanos)
+                .max()
+                .orElse(0);
+        if (!trace.isPartial()) {
+            return read;
+        }
+        LongSummaryStatistics times = trace.outline().spans().stream()
+                .filter(span -> span.timed)
+                .flatMapToLong(span -> LongStream.of(
+                        corrected(span, span.startNanos), corrected(span, span.startNanos) + span.durationNanos))
+                .summaryStatistics();
+        return times.getCount() == 0 ? read : Math.max(read, times.getMax() - times.getMin());
+    }
+
     /** The verdict covers the calls between the two nodes of {@code link}, or all calls if that is empty. */
     TraceSummary summary(Set<String> link) {
-        SpanNode root = trace.tree().root();
+        SpanNode root = trace.outline().root();
+        List<SpanNode> all = trace.outline().spans();
         TraceSummary.Builder summary = TraceSummary.newBuilder()
                 .setTraceId(trace.id().toString())
                 .setService(root.service)
                 .setOperation(root.operation)
-                .setDurationSeconds(spans.stream()
-                                .mapToLong(span -> offset(span) + span.durationNanos)
-                                .max()
-                                .orElse(0)
-                        / 1e9)
+                .setDurationSeconds(durationNanos() / 1e9)
                 .setStart(Timestamps.fromNanos(trace.startNanos(0)))
-                .setSpans(spans.size())
-                .setErrors((int) spans.stream().filter(span -> span.error).count())
+                .setSpans(all.size())
+                .setErrors((int) all.stream().filter(span -> span.error).count())
                 .setMissingParents(
-                        (int) spans.stream().filter(SpanNode::isParentMissing).count())
-                .addAllServices(
-                        spans.stream().map(span -> span.service).distinct().toList())
+                        (int) all.stream().filter(SpanNode::isParentMissing).count())
+                .addAllServices(all.stream()
+                        .map(span -> span.service)
+                        .distinct()
+                        .limit(SERVICES_MAX)
+                        .toList())
                 .addAllNodes(spans.stream().map(span -> span.host).distinct().toList());
         Map<String, List<CallAttribution>> byVerdict = calls.values().stream()
                 .filter(call -> link.isEmpty() || (link.contains(call.getFrom()) && link.contains(call.getTo())))

@@ -26,6 +26,7 @@ final class TestMesh implements Shards, AutoCloseable {
     final Set<String> down = new HashSet<>();
     final TraceQueries queries = new TraceQueries(this, () -> NOW_MILLIS, () -> 0);
     int scans;
+    int fetchedIds;
 
     TestMesh(Path directory, int nodes) throws StorageException {
         for (int i = 1; i <= nodes; i++) {
@@ -61,6 +62,7 @@ final class TestMesh implements Shards, AutoCloseable {
     @Override
     public Replies ask(Set<String> nodes, ShardRequest request) {
         scans += request.hasScan() ? 1 : 0;
+        fetchedIds += request.getFetch().getTraceIdsCount();
         Replies replies = new Replies(new HashMap<>(), new HashMap<>());
         for (String node : nodes) {
             if (down.contains(node)) {

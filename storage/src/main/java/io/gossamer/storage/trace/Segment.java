@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A forward-only cursor over the rows of a segment. Attributes and other details are loaded only if asked for. Not thread-safe. */
-final class Segment implements SpanSummary {
+final class Segment implements StoredSpan {
     static final int IDS_PER_ROW = 4;
 
     /** What many rows have in common. */
@@ -111,7 +111,8 @@ final class Segment implements SpanSummary {
         return isLog() ? log() : span();
     }
 
-    SpanRecord span() throws IOException {
+    @Override
+    public SpanRecord span() throws IOException {
         SegmentDetails found = details();
         long rawStart = timed() ? start : 0;
         return new SpanRecord(

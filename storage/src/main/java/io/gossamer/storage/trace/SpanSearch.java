@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** One search for the newest traces that have a span matching a filter. */
 final class SpanSearch {
@@ -22,7 +23,14 @@ final class SpanSearch {
     /** Rises to the start of the last hit once there are enough. */
     private long from;
 
-    SpanSearch(SpanFilter filter, long from, long to, int limit) {
+    /** Null if all hits that tie with the last are wanted. */
+    private final @Nullable TraceId firstId;
+
+    /** When paging, the last hit once there are enough. */
+    private @Nullable TraceHit last;
+
+    SpanSearch(SpanFilter filter, long from, long to, int limit, @Nullable TraceId firstId) {
+        this.firstId = firstId;
         this.filter = filter;
         this.from = from;
         this.to = to;
@@ -50,6 +58,10 @@ final class SpanSearch {
                 ref.readIfIndexed(terms, this::search);
             }
         }
+        return sortedHits();
+    }
+
+    private List<TraceHit> sortedHits() {
         return hits.entrySet().stream()
                 .map(hit -> new TraceHit(hit.getKey(), hit.getValue()))
                 .sorted(NEWEST_FIRST)
@@ -70,6 +82,7 @@ final class SpanSearch {
             if (row.startNanos() >= from
                     && row.startNanos() < to
                     && namesMatch.getAsBoolean()
+                    && isOnPage(row)
                     && (!filter.error() || row.error())
                     && row.durationNanos() >= filter.minDurationNanos()
                     && (filter.maxDurationNanos() == 0 || row.durationNanos() <= filter.maxDurationNanos())
@@ -78,12 +91,24 @@ final class SpanSearch {
             }
             candidate = tests.isEmpty() ? 0 : tests.get(0).nextCandidate(row.row() + 1);
         }
-        if (hits.size() >= limit) {
+        if (firstId != null && hits.size() > limit) {
+            List<TraceHit> sorted = sortedHits();
+            sorted.subList(limit, sorted.size()).forEach(hit -> hits.remove(hit.traceId()));
+            last = sorted.get(limit - 1);
+            from = last.startNanos();
+        } else if (hits.size() >= limit) {
             long[] starts =
                     hits.values().stream().mapToLong(Long::longValue).sorted().toArray();
             from = starts[starts.length - limit];
             hits.values().removeIf(start -> start < from);
         }
+    }
+
+    private boolean isOnPage(Segment row) {
+        return (firstId == null || row.startNanos() < to - 1 || row.traceId().compareTo(firstId) >= 0)
+                && (last == null
+                        || row.startNanos() > last.startNanos()
+                        || row.traceId().compareTo(last.traceId()) < 0);
     }
 
     static boolean nameMatches(String wanted, String name) {

@@ -191,11 +191,16 @@ public final class TraceStore implements AutoCloseable {
 
     /** Streams the spans of the traces until the sink returns false. A span that is in both tiers is passed twice. */
     public void get(Collection<TraceId> traces, Predicate<SpanRecord> sink) throws StorageException {
+        visit(traces, span -> sink.test(span.span()));
+    }
+
+    /** Like {@link #get(Collection, Predicate)}, but loads the details only of those spans that the visitor asks for. */
+    public void visit(Collection<TraceId> traces, StoredSpan.Visitor visitor) throws StorageException {
         AtomicBoolean wanted = new AtomicBoolean(true);
         for (Tier tier : Tier.values()) {
             run(() -> forEachRow(log(tier), traces, row -> {
                 if (wanted.get() && !row.isLog()) {
-                    wanted.set(sink.test(row.span()));
+                    wanted.set(visitor.visit(row));
                 }
             }));
         }
@@ -279,7 +284,19 @@ public final class TraceStore implements AutoCloseable {
 
     /** Returns the newest {@code limit} traces with a matching span that starts in the range, and any that tie with the last. */
     public List<TraceHit> find(SpanFilter filter, long from, long to, int limit) throws StorageException {
-        SpanSearch search = new SpanSearch(filter, from, to, limit);
+        return find(new SpanSearch(filter, from, to, limit, null));
+    }
+
+    /**
+     * Returns at most {@code limit} traces, ordered by time and then by id, so that any number with one timestamp can be paged through.
+     * At the last nanosecond of the range, ids below {@code firstId} are left out.
+     */
+    public List<TraceHit> findPage(SpanFilter filter, long from, long to, int limit, TraceId firstId)
+            throws StorageException {
+        return find(new SpanSearch(filter, from, to, limit, firstId));
+    }
+
+    private List<TraceHit> find(SpanSearch search) throws StorageException {
         return call(() -> search.run(newestFirst(recent.segments(search.terms()), kept.segments(search.terms()))));
     }
 
