@@ -167,6 +167,8 @@ api:
   # link_metrics: false                 # true or false
   # Require TLS and a token on gRPC, HTTP, ingest and the web UI. Needs network.secret.
   # authentication: false               # true or false
+  # Accept telemetry without a token or TLS from this host (local), or also from tracing.allow_from.
+  # anonymous_ingest: off               # one of off, local, allow_from
   # Without authentication, let requests forwarded by a proxy on this host make changes.
   # trust_proxy: false                  # true or false
   # Write the local CLI's admin credential here, readable by the file's group, instead of in the data directory.

@@ -26,12 +26,23 @@ final class CommandIndex {
 
     /** The command with this name, if its class is named after it. Loads few classes, which keeps startup short. */
     Optional<Verb> find(String name) {
-        String stem = "." + name.replace("-", "");
+        String stem = "." + name.replace("-", "").replaceFirst("^targets$", "target");
         return load(classNames.stream()
                         .filter(type -> type.toLowerCase(Locale.ROOT).startsWith(stem, type.lastIndexOf('.'))))
-                .filter(type -> nameOf(type).equals(name))
+                .filter(type -> nameOf(type).equals(name)
+                        || List.of(type.getAnnotation(Command.class).aliases()).contains(name))
                 .findFirst()
                 .map(CommandIndex::create);
+    }
+
+    /** The command with this name, whatever its class is called. */
+    Verb require(String name) {
+        return find(name)
+                .or(() -> load(classNames.stream())
+                        .filter(type -> nameOf(type).equals(name))
+                        .findFirst()
+                        .map(CommandIndex::create))
+                .orElseThrow();
     }
 
     /** All commands, by group and then by name. */
@@ -42,7 +53,7 @@ final class CommandIndex {
                 .toList();
     }
 
-    static TopLevel.Group groupOf(Class<?> type) {
+    private static TopLevel.Group groupOf(Class<?> type) {
         return type.getAnnotation(TopLevel.class).value();
     }
 

@@ -1,17 +1,31 @@
 package io.gossamer.cli;
 
-import io.gossamer.cli.command.TopLevel;
-import java.util.EnumMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Renders the commands of {@code gossamer --help} under a heading for each group. */
+/** Renders the commands of {@code gossamer --help}: the everyday ones, then the nouns, then whatever neither covers. */
 final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
-    private static final int NAME_WIDTH = 15;
+    private static final int NAME_WIDTH = 13;
+    private static final List<String> EVERYDAY = List.of(
+            "status",
+            "diagnose",
+            "alerts",
+            "nodes",
+            "links",
+            "services",
+            "traces",
+            "logs",
+            "targets",
+            "init",
+            "invite",
+            "connect");
 
     private GroupedCommandList() {}
 
@@ -23,20 +37,42 @@ final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
 
     @Override
     public String render(Help help) {
-        Map<TopLevel.Group, TextTable> groups = new EnumMap<>(TopLevel.Group.class);
-        for (Help command : help.subcommands().values()) {
-            String firstSentence =
-                    command.commandSpec().usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
-            groups.computeIfAbsent(
-                            CommandIndex.groupOf(
-                                    command.commandSpec().userObject().getClass()),
-                            group -> table(help))
-                    .addRowValues(command.commandSpec().name(), firstSentence);
+        Set<String> shown = new HashSet<>();
+        TextTable everyday = table(help);
+        for (String name : EVERYDAY) {
+            CommandLine command =
+                    Objects.requireNonNull(help.commandSpec().subcommands().get(name), name);
+            everyday.addRowValues(name, firstSentence(command));
+            shown.add(command.getCommandName());
         }
-        StringBuilder text = new StringBuilder();
-        groups.forEach((group, table) -> text.append(help.createHeading("%n@|bold " + group.title() + ":|@%n"))
-                .append(table));
-        return text.toString();
+        TextTable nouns = table(help);
+        for (CommandNoun noun : CommandNoun.values()) {
+            nouns.addRowValues(noun.word(), String.join(", ", noun.commands().keySet()));
+            shown.add(noun.word());
+            shown.addAll(noun.commands().values());
+        }
+        TextTable others = table(help);
+        for (Help command : help.subcommands().values()) {
+            if (shown.add(command.commandSpec().name())) {
+                others.addRowValues(
+                        command.commandSpec().name(),
+                        firstSentence(command.commandSpec().commandLine()));
+            }
+        }
+        return heading(help, "Everyday commands")
+                + everyday
+                + heading(help, "Groups, as in `gossamer nodes drain`")
+                + nouns
+                + heading(help, "Other commands")
+                + others;
+    }
+
+    private static String firstSentence(CommandLine command) {
+        return command.getCommandSpec().usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
+    }
+
+    private static String heading(Help help, String title) {
+        return help.createHeading("%n@|bold " + title + ":|@%n");
     }
 
     private static TextTable table(Help help) {

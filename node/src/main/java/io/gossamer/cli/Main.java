@@ -8,8 +8,11 @@ import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.ExitCode;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -19,7 +22,13 @@ import picocli.CommandLine.Help.Ansi;
         name = "gossamer",
         synopsisSubcommandLabel = "COMMAND",
         description = {"A peer-to-peer mesh for network monitoring and distributed tracing.", ""},
-        footer = {"", "Run `gossamer COMMAND --help` for options and an example.", "", "Exit codes:"})
+        footer = {
+            "",
+            "Run `gossamer COMMAND --help` for options and an example. Queries take",
+            "--since, --until, -n (--limit) and -o (--output) wherever they apply.",
+            "",
+            "Exit codes:"
+        })
 public final class Main extends Verb {
     private Main() {}
 
@@ -48,7 +57,10 @@ public final class Main extends Verb {
         if (first.equals("help")) {
             return run(terminal, helpFor(args));
         }
-        return commandLine(terminal, first).execute(literalValues(args));
+        String[] words = CommandNoun.named(first)
+                .map(noun -> withSubcommandSecond(noun, args))
+                .orElse(args);
+        return commandLine(terminal, first, words.length > 1 ? words[1] : "").execute(literalValues(words));
     }
 
     /** Picocli replaces {@code @FILE} with the arguments in that file. An option's value, as in {@code -m @oncall}, stays text. */
@@ -69,21 +81,63 @@ public final class Main extends Verb {
         return words;
     }
 
+    /** {@code nodes -o json} is {@code nodes ls -o json}, and {@code nodes --at HOST drain} is {@code nodes drain --at HOST}. */
+    private static String[] withSubcommandSecond(CommandNoun noun, String[] args) {
+        if (args.length > 1 && (!args[1].startsWith("-") || args[1].matches("-h|--help"))) {
+            return args;
+        }
+        List<String> words = new ArrayList<>(List.of(args));
+        for (int i = 2; i < args.length; i++) {
+            boolean isValue = args[i - 1].matches("-[^=]+");
+            if (!isValue && noun.commands().containsKey(args[i])) {
+                words.add(1, words.remove(i));
+                return words.toArray(String[]::new);
+            }
+        }
+        if (noun.commands().containsKey(CommandNoun.DEFAULT)) {
+            words.add(1, CommandNoun.DEFAULT);
+        }
+        return words.toArray(String[]::new);
+    }
+
     /** All verbs, for completion. */
     public static CommandLine whole(Terminal terminal) {
-        return commandLine(terminal, "");
+        return commandLine(terminal, "", "");
     }
 
     /** Only the verb that is asked for is loaded; help, completion and a misspelt verb need them all. */
-    private static CommandLine commandLine(Terminal terminal, String first) {
+    private static CommandLine commandLine(Terminal terminal, String first, String second) {
         CommandLine root = command(new Main(), terminal);
         CommandIndex index = new CommandIndex();
-        for (Verb verb : index.find(first).map(List::of).orElseGet(index::all)) {
-            root.addSubcommand(command(verb, terminal));
+        Optional<CommandNoun> noun = CommandNoun.named(first);
+        Optional<Verb> asked = noun.isPresent() ? Optional.empty() : index.find(first);
+        if (noun.isPresent()) {
+            addNoun(root, noun.get(), second, index, terminal);
+        } else if (asked.isPresent()) {
+            root.addSubcommand(command(asked.get(), terminal));
+        } else {
+            index.all().forEach(verb -> root.addSubcommand(command(verb, terminal)));
+            Arrays.stream(CommandNoun.values()).forEach(each -> addNoun(root, each, "", index, terminal));
         }
         GroupedCommandList.install(root);
         root.setExecutionStrategy(new GroupOptions());
         return root;
+    }
+
+    private static void addNoun(
+            CommandLine root, CommandNoun noun, String asked, CommandIndex index, Terminal terminal) {
+        CommandLine group = command(new NounGroup(), terminal);
+        Map<String, String> commands = noun.commands();
+        String example = "Example: gossamer " + noun.word() + " "
+                + commands.keySet().iterator().next();
+        group.getCommandSpec().name(noun.word()).usageMessage().description(noun.description(), "", example, "");
+        commands.forEach((name, topLevelName) -> {
+            if (name.equals(asked) || !commands.containsKey(asked)) {
+                CommandLine command = command(index.require(topLevelName), terminal);
+                group.addSubcommand(name, command.setCommandName(name));
+            }
+        });
+        root.addSubcommand(group);
     }
 
     private static CommandLine command(Verb verb, Terminal terminal) {
@@ -113,7 +167,7 @@ public final class Main extends Verb {
     }
 
     private static String[] footer(String[] own) {
-        List<String> lines = new java.util.ArrayList<>(List.of(own));
+        List<String> lines = new ArrayList<>(List.of(own));
         if (own.length > 0) {
             for (ExitCode each : ExitCode.values()) {
                 lines.add("  " + each.code() + "  " + each.meaning());

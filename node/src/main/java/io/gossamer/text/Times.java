@@ -2,6 +2,7 @@ package io.gossamer.text;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -31,6 +32,11 @@ public final class Times {
     /** Parses a time; a plain duration means that long ago. {@code zone} applies to text without an offset. */
     public static Instant parse(String text, Instant now, ZoneId zone) {
         return read(text.strip(), now, zone, false);
+    }
+
+    /** Parses the start of a range, which may also be {@code all}: ten years ago, the longest retention of any store. */
+    public static Instant parseStart(String text, Instant now, ZoneId zone) {
+        return text.strip().equalsIgnoreCase("all") ? now.minus(Duration.ofDays(3650)) : parse(text, now, zone);
     }
 
     /** Parses a time; a plain duration means that long from now. */

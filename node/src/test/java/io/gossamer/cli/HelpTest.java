@@ -23,7 +23,48 @@ class HelpTest {
         terminal.run("--help");
 
         assertThat(terminal.out())
-                .containsSubsequence("Setup:", "  agent ", "Network state:", "  links ", "Administration:", "  raft ");
+                .containsSubsequence(
+                        "Everyday commands:",
+                        "  status ",
+                        "  targets ",
+                        "Groups",
+                        "  nodes ",
+                        "drain",
+                        "  admin ",
+                        "raft",
+                        "Other commands:",
+                        "  agent ");
+        assertThat(terminal.out()
+                        .split("Everyday commands:")[1]
+                        .split("Groups")[0]
+                        .lines()
+                        .filter(line -> line.matches("  \\w.*")))
+                .hasSize(12);
+    }
+
+    @Test
+    void aCommandUnderANounHasTheOptionsOfItsTopLevelSpelling() {
+        CommandLine root = Main.whole(new Terminal(System.out, System.err, Map.of(), false, Instant::now));
+        for (CommandNoun noun : CommandNoun.values()) {
+            noun.commands().forEach((name, topLevelName) -> assertThat(root.getSubcommands()
+                            .get(noun.word())
+                            .getSubcommands()
+                            .get(name)
+                            .getCommandSpec()
+                            .optionsMap()
+                            .keySet())
+                    .isEqualTo(root.getSubcommands()
+                            .get(topLevelName)
+                            .getCommandSpec()
+                            .optionsMap()
+                            .keySet()));
+        }
+        assertThat(new RecordingTerminal().run("nodes", "drian").err()).contains("unknown command 'drian'", "drain");
+        assertThat(new RecordingTerminal()
+                        .run("nodes", "--at", "h", "drain", "--help")
+                        .out())
+                .contains("gossamer nodes drain");
+        assertThat(new RecordingTerminal().run("archive").code()).isEqualTo(2);
     }
 
     @Test

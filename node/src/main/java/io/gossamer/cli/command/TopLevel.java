@@ -11,24 +11,14 @@ import java.lang.annotation.Target;
 public @interface TopLevel {
     Group value();
 
-    /** The sections of {@code gossamer --help}, in order. */
+    /** The order of commands in the help and the man page. */
     enum Group {
-        SETUP("Setup"),
-        NETWORK("Network state"),
-        MEASURE("Measurements"),
-        TRACING("Tracing"),
-        ALERTING("Alerting"),
-        HISTORY("History and reports"),
-        ADMIN("Administration");
-
-        private final String title;
-
-        Group(String title) {
-            this.title = title;
-        }
-
-        public String title() {
-            return title;
-        }
+        SETUP,
+        NETWORK,
+        MEASURE,
+        TRACING,
+        ALERTING,
+        HISTORY,
+        ADMIN
     }
 }

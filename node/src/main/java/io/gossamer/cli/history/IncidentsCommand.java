@@ -35,7 +35,10 @@ public final class IncidentsCommand extends ReadVerb<PastIncidentsReply> {
     @Mixin
     RangeOptions range = new RangeOptions();
 
-    @Option(names = "--limit", paramLabel = "N", description = "Number of incidents, up to 1000 (default: 100).")
+    @Option(
+            names = {"-n", "--limit"},
+            paramLabel = "N",
+            description = "Number of incidents, up to 1000 (default: 100).")
     int limit = 100;
 
     @Override

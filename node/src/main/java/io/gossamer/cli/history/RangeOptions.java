@@ -25,7 +25,10 @@ final class RangeOptions {
 
     private static String resolve(String option, String text, Instant now) {
         try {
-            return Times.parse(text, now, ZoneId.systemDefault()).toString();
+            return (option.equals("--since")
+                            ? Times.parseStart(text, now, ZoneId.systemDefault())
+                            : Times.parse(text, now, ZoneId.systemDefault()))
+                    .toString();
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, option + ": " + e.getMessage(), e);
         }

@@ -40,7 +40,10 @@ public final class TimelineCommand extends ReadVerb<TimelineReply> {
             description = "Only kinds that start with this, such as link. or member.")
     String kind = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "Number of events, up to 1000 (default: 100).")
+    @Option(
+            names = {"-n", "--limit"},
+            paramLabel = "N",
+            description = "Number of events, up to 1000 (default: 100).")
     int limit = 100;
 
     @Override

@@ -8,15 +8,18 @@ import io.gossamer.cli.security.SecretFile;
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.security.JoinLines;
 import io.gossamer.control.security.Secrets;
 import io.gossamer.core.environment.OwnAddress;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.model.Endpoint;
+import io.gossamer.proto.InviteReply;
 import io.gossamer.text.Escape;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +37,13 @@ import picocli.CommandLine.Option;
         description = {
             "Write a secure configuration, and print the command to run on other hosts.",
             "The file is --config, $GOSSAMER_CONFIG or ~/.config/gossamer/gossamer.yaml.",
-            "For the systemd service, follow 'Run as a service' in docs/install.md.",
+            "As root with the package installed, it is the service's /etc/gossamer/gossamer.yaml.",
             "",
             "Example:",
             "  gossamer init --zone eu/fra && gossamer agent",
             ""
         })
 public final class InitCommand extends Verb {
-    private static final Path SYSTEM_FILE = Path.of("/etc/gossamer/gossamer.yaml");
-
     @Mixin
     SettingOptions settings;
 
@@ -55,8 +56,11 @@ public final class InitCommand extends Verb {
     @Option(names = "--force", description = "Replace an existing configuration, including its secret.")
     boolean force;
 
+    @Option(names = "--service", description = "Set up the systemd service and its user, and start it. Needs root.")
+    boolean service;
+
     @Override
-    protected ExitCode run() throws IOException {
+    protected ExitCode run() throws IOException, InterruptedException {
         Path file = destination();
         if (hasSettings(file) && !force) {
             throw new CommandException(
@@ -70,31 +74,65 @@ public final class InitCommand extends Verb {
         } catch (ConfigException invalid) {
             throw new CommandException(ExitCode.USAGE, String.join("\ngossamer: ", invalid.problems()), invalid);
         }
-        String joinCommand = settings.join.isEmpty() ? joinCommand(config, values) : "";
+        boolean forService = service || (file.equals(SystemService.CONFIG) && managesService());
+        Optional<InviteReply> invite = settings.join.isEmpty() ? Optional.of(invite(config)) : Optional.empty();
+        if (service && !SystemService.isInstalled()) {
+            SystemService.install();
+        }
+        Optional<UserPrincipal> owner = forService ? Optional.of(SystemService.user()) : Optional.empty();
         SecretFile.write(
                 file,
                 "# Written by `gossamer init`. Contains the mesh secret: keep it private.\n# `gossamer config dump` lists all settings.\n"
                         + yaml(values));
-        PrintStream out = terminal().out();
-        out.println("Wrote " + file + "\n\nStart this node:\n  gossamer agent"
-                + (settings.file == null ? "" : " --config " + Escape.shell(file.toString())));
-        if (!joinCommand.isEmpty()) {
-            out.println("\nRun this on every other host. It contains the secret:\n  " + joinCommand);
-            out.println("\nTo sign in at https://localhost:"
-                    + config.network().ports().http()
-                    + ", create a token:\n  gossamer token create NAME --role operator");
+        if (owner.isPresent()) {
+            SystemService.grantConfig(owner.get());
         }
+        PrintStream out = terminal().out();
+        out.println("Wrote " + file + "\n");
+        if (service && SystemService.start()) {
+            out.println("Started the service. `gossamer status --wait` shows when it is ready.");
+        } else if (forService) {
+            out.println("Start this node:\n  systemctl enable --now gossamer");
+        } else {
+            out.println("Start this node:\n  gossamer agent"
+                    + (settings.file == null ? "" : " --config " + Escape.shell(file.toString())));
+        }
+        invite.ifPresent(lines -> printNextSteps(lines, forService, config));
         return ExitCode.OK;
     }
 
+    private void printNextSteps(InviteReply invite, boolean forService, GossamerConfig config) {
+        PrintStream out = terminal().out();
+        out.println("\nRun this on every other host. It contains the secret; `gossamer invite` prints it again:\n  "
+                + (forService ? invite.getServiceCommand() : invite.getCommand()));
+        invite.getNotesList().forEach(out::println);
+        out.println("\nTo send an application's traces:\n  eval \"$(gossamer connect NAME)\"");
+        out.println("\nTo sign in at https://localhost:"
+                + config.network().ports().http() + ", create a token:\n  gossamer token create NAME --role admin");
+    }
+
+    private static boolean managesService() {
+        return SystemService.isRoot() && SystemService.isInstalled();
+    }
+
     private Path destination() {
+        if (service) {
+            if (!SystemService.isRoot()) {
+                throw new CommandException(ExitCode.REFUSED, "--service needs root; run it with sudo");
+            }
+            if (settings.file != null && !settings.file.equals(SystemService.CONFIG)) {
+                throw new CommandException(
+                        ExitCode.USAGE, "the service reads " + SystemService.CONFIG + "; leave out --config");
+            }
+            return SystemService.CONFIG;
+        }
         if (settings.file != null) {
             return settings.file;
         }
         String home = terminal().environment().getOrDefault("HOME", "");
         return ConfigLoader.find(terminal().environment())
-                .filter(found -> !found.equals(SYSTEM_FILE) || hasSettings(found))
-                .orElse(home.isBlank() ? SYSTEM_FILE : Path.of(home, ".config/gossamer/gossamer.yaml"));
+                .filter(found -> !found.equals(SystemService.CONFIG) || hasSettings(found) || managesService())
+                .orElse(home.isBlank() ? SystemService.CONFIG : Path.of(home, ".config/gossamer/gossamer.yaml"));
     }
 
     /** False for the sample that packages install, which has only comments and empty sections. */
@@ -107,8 +145,7 @@ public final class InitCommand extends Verb {
     }
 
     private Map<String, String> values() {
-        Map<String, String> values = new TreeMap<>(Map.of(
-                "api.authentication", "true", "probe.authentication.stage", "require", "tls.peer.mode", "required"));
+        Map<String, String> values = new TreeMap<>(JoinLines.SECURE_DEFAULTS);
         values.putAll(settings.flags());
         // A flag's path is relative to the working directory; in the file it would be relative to the file.
         values.replaceAll(
@@ -122,22 +159,19 @@ public final class InitCommand extends Verb {
             if (!settings.join.isEmpty()) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "--join needs the mesh's secret: pass --secret-file, or run the command that `gossamer init` printed on the first host");
+                        "--join needs the mesh's secret: pass --secret-file, or run the line that `gossamer invite` prints on a member");
             }
             values.put("network.secret", Secrets.generate());
         }
         return values;
     }
 
-    /** The secret goes through a shell built-in and a pipe, so it does not appear in the process list. */
-    private static String joinCommand(GossamerConfig config, Map<String, String> values) throws IOException {
+    private static InviteReply invite(GossamerConfig config) throws IOException {
         GossamerConfig.Network network = config.network();
         Endpoint seed = new Endpoint(
                 OwnAddress.find(network.advertise(), network.bind(), List.of()),
                 network.ports().gossip());
-        String cluster = values.containsKey("network.cluster") ? " --cluster " + Escape.shell(network.cluster()) : "";
-        return "printf %s " + Escape.shell(network.secret()) + " | gossamer init --secret-file - --join "
-                + Escape.shell(seed.toString()) + cluster + " && gossamer agent";
+        return JoinLines.of(config, network.secret(), List.of(seed));
     }
 
     /** Nests the sorted, dotted keys. */

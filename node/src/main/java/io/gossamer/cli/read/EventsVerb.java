@@ -50,7 +50,7 @@ public final class EventsVerb extends Verb {
     boolean follow;
 
     @Option(
-            names = {"-n", "--lines"},
+            names = {"-n", "--limit", "--lines"},
             paramLabel = "N",
             defaultValue = "50",
             description = "Number of past events (default: 50).")

@@ -78,7 +78,7 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
     Duration step;
 
     @Option(
-            names = "--limit",
+            names = {"-n", "--limit"},
             paramLabel = "N",
             defaultValue = "1000",
             description = "Maximum number of lines (default: 1000).")
@@ -111,7 +111,9 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
 
     private static Instant moment(String option, String text, Instant now) {
         try {
-            return Times.parse(text, now, ZoneId.systemDefault());
+            return (option.equals("--since")
+                    ? Times.parseStart(text, now, ZoneId.systemDefault())
+                    : Times.parse(text, now, ZoneId.systemDefault()));
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, option + ": " + e.getMessage(), e);
         }

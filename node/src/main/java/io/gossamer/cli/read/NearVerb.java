@@ -49,7 +49,7 @@ public final class NearVerb extends ReadVerb<NearReply> {
     Duration within;
 
     @Option(
-            names = "--limit",
+            names = {"-n", "--limit"},
             paramLabel = "N",
             defaultValue = "100",
             description = "Maximum number of nodes (default: 100).")

@@ -44,7 +44,7 @@ public final class AuditCommand extends ReadVerb<AuditReply> {
     String contains = "";
 
     @Option(
-            names = "--limit",
+            names = {"-n", "--limit"},
             paramLabel = "N",
             description = "Show the newest N entries (default: 100, at most 1000).")
     int limit;
@@ -61,8 +61,10 @@ public final class AuditCommand extends ReadVerb<AuditReply> {
         try {
             return text.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            Units.timestamp(Times.parse(text, terminal().now().get(), ZoneId.systemDefault())));
+                    : Optional.of(Units.timestamp(
+                            (option.equals("--since")
+                                    ? Times.parseStart(text, terminal().now().get(), ZoneId.systemDefault())
+                                    : Times.parse(text, terminal().now().get(), ZoneId.systemDefault()))));
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(ExitCode.USAGE, option + ": " + invalid.getMessage(), invalid);
         }

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.MEASURE)
 @Command(
         name = "target",
+        aliases = "targets",
         description = {
             "Monitor web sites, ports, DNS servers and other services.",
             "Without a subcommand, list the targets. Exit code 1: at least one is failing.",

@@ -166,6 +166,10 @@ final class Certificates {
         return authorities.stream().map(MeshAuthority::certificate).toList();
     }
 
+    String authorityPem() {
+        return authorityCertificates().stream().map(Pem::encode).collect(Collectors.joining());
+    }
+
     private void export(SecurityConfig config) throws IOException {
         Path credential = config.credentialPath(context.dataDirectory());
         List<Object> inputs = List.of(authorities, credential);
@@ -173,12 +177,7 @@ final class Certificates {
             return;
         }
         Path ca = context.dataDirectory().resolve("security/ca.pem");
-        PrivateFiles.write(
-                ca,
-                authorityCertificates().stream()
-                        .map(Pem::encode)
-                        .collect(Collectors.joining())
-                        .getBytes(UTF_8));
+        PrivateFiles.write(ca, authorityPem().getBytes(UTF_8));
         Files.setPosixFilePermissions(ca, PosixFilePermissions.fromString("rw-r--r--"));
         String token = LocalCredential.TOKEN_PREFIX
                 + IdentityProof.LOCAL_CREDENTIAL.sign(

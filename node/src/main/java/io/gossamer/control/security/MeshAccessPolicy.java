@@ -58,6 +58,9 @@ final class MeshAccessPolicy implements AccessPolicy {
         if (!SecurityConfig.of(configs.get()).authentication()) {
             return withoutAuthentication(caller, permission);
         }
+        if (permission == Permission.INGEST && mayIngestAnonymously(caller)) {
+            return caller;
+        }
         if (identity.isPresent() || member.isPresent()) {
             String roles = Arrays.stream(Role.values())
                     .filter(role -> role.allows(permission))
@@ -71,6 +74,15 @@ final class MeshAccessPolicy implements AccessPolicy {
                     "use a token with the role " + roles);
         }
         throw unauthenticated(caller);
+    }
+
+    /** The receivers check {@code tracing.allow_from} for every caller that has no principal. */
+    private boolean mayIngestAnonymously(Caller caller) {
+        return switch (SecurityConfig.of(configs.get()).anonymousIngest()) {
+            case OFF -> false;
+            case LOCAL -> caller.isLocal() && !caller.isForwarded();
+            case ALLOW_FROM -> true;
+        };
     }
 
     private Caller withoutAuthentication(Caller caller, Permission permission) {

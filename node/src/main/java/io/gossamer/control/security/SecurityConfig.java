@@ -18,6 +18,7 @@ import java.util.Set;
 /** The {@code tls} section, and the keys under {@code api} and {@code network} that control access. */
 public record SecurityConfig(
         boolean authentication,
+        AnonymousIngest anonymousIngest,
         boolean trustProxy,
         Optional<Path> credentialFile,
         PeerMode peerMode,
@@ -34,6 +35,13 @@ public record SecurityConfig(
         OPTIONAL
     }
 
+    /** Who may send telemetry without a token while authentication is on. */
+    public enum AnonymousIngest {
+        OFF,
+        LOCAL,
+        ALLOW_FROM
+    }
+
     /** A certificate chain and its key. */
     public record KeyFiles(Path certificate, Path key) {}
 
@@ -42,6 +50,12 @@ public record SecurityConfig(
                     Scalars.toggle(),
                     "false",
                     "Require TLS and a token on gRPC, HTTP, ingest and the web UI. Needs network.secret.")
+            .reloadable();
+    private static final ConfigKey<String> ANONYMOUS_INGEST = ConfigKey.of(
+                    "api.anonymous_ingest",
+                    Scalars.word(List.of("off", "local", "allow_from")),
+                    "off",
+                    "Accept telemetry without a token or TLS from this host (local), or also from tracing.allow_from.")
             .reloadable();
     private static final ConfigKey<Boolean> TRUST_PROXY = ConfigKey.of(
                     "api.trust_proxy",
@@ -90,6 +104,7 @@ public record SecurityConfig(
     public static final ConfigSection<SecurityConfig> SECTION = ConfigSection.of(
             List.of(
                     AUTHENTICATION,
+                    ANONYMOUS_INGEST,
                     TRUST_PROXY,
                     CREDENTIAL_FILE,
                     PEER_SOURCES,
@@ -110,6 +125,7 @@ public record SecurityConfig(
     private static SecurityConfig bind(ConfigValues values, ConfigSection.Context context) throws WrongValueException {
         SecurityConfig config = new SecurityConfig(
                 values.get(AUTHENTICATION),
+                AnonymousIngest.valueOf(values.get(ANONYMOUS_INGEST).toUpperCase(Locale.ROOT)),
                 values.get(TRUST_PROXY),
                 values.find(CREDENTIAL_FILE),
                 PeerMode.valueOf(values.get(PEER_MODE).toUpperCase(Locale.ROOT)),

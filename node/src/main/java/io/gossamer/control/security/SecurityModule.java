@@ -73,7 +73,9 @@ public final class SecurityModule implements NodeModule {
     public void register(Registry registry) {
         RpcRegistry rpcs = registry.rpcs();
         new SessionService(context, security, authenticator).register(registry);
-        new TokenService(context.clock(), log, security.replica).register(rpcs);
+        TokenService tokens = new TokenService(context.clock(), log, security.replica);
+        tokens.register(rpcs);
+        new OnboardingService(context, membership, security, tokens).register(rpcs);
         new RotationService(context, membership, security, () -> {
                     installDatagramKeys();
                     refreshCertificates();

@@ -45,7 +45,7 @@ final class TokenService {
                         .build());
     }
 
-    private CompletableFuture<CreateTokenReply> create(CreateTokenRequest request, Caller caller) {
+    CompletableFuture<CreateTokenReply> create(CreateTokenRequest request, Caller caller) {
         String creator = MeshAccessPolicy.requireCredential(caller);
         if (!request.getName().matches("[\\p{L}\\p{N}][\\p{L}\\p{N}_.@+-]{0,63}")) {
             throw CallFailure.invalid(

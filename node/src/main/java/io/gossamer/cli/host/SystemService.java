@@ -1,0 +1,112 @@
+package io.gossamer.cli.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.exit.ExitCode;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Sets up the systemd service: its unit, its user, and that user's access to the private configuration. */
+@NullMarked
+final class SystemService {
+    static final Path CONFIG = Path.of("/etc/gossamer/gossamer.yaml");
+
+    private static final String USER = "gossamer";
+    private static final String UNIT = "gossamer.service";
+    private static final Path LOCAL_UNITS = Path.of("/etc/systemd/system");
+
+    private SystemService() {}
+
+    static boolean isRoot() {
+        return System.getProperty("user.name").equals("root");
+    }
+
+    static boolean isInstalled() {
+        return Stream.of(LOCAL_UNITS, Path.of("/lib/systemd/system"), Path.of("/usr/lib/systemd/system"))
+                .anyMatch(directory -> Files.exists(directory.resolve(UNIT)));
+    }
+
+    /** Installs the distribution's unit, for an unpacked tarball. */
+    static void install() throws IOException {
+        Path home = distribution();
+        if (Stream.of("/home", "/root", "/tmp", "/var/tmp").anyMatch(home::startsWith)
+                || !home.toString().matches("[\\w./+@-]+")) {
+            throw new CommandException(
+                    ExitCode.REFUSED, "the service cannot run from " + home + "; unpack the distribution under /opt");
+        }
+        Path link = Path.of("/opt/gossamer");
+        Path stable = Files.exists(link) && Files.isSameFile(link, home) ? link : home;
+        String unit = Files.readString(home.resolve("config").resolve(UNIT));
+        Path file = Files.createDirectories(LOCAL_UNITS).resolve(UNIT);
+        Files.writeString(file, unit.substring(unit.indexOf("[Unit]")).replace(link + "/bin", stable + "/bin"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+
+    /** Creates the system user if it is missing. systemd prefers it to a dynamic user of the same name. */
+    static UserPrincipal user() throws IOException, InterruptedException {
+        try {
+            return lookUpUser();
+        } catch (UserPrincipalNotFoundException missing) {
+            run(
+                    "useradd",
+                    "--system",
+                    "--user-group",
+                    "--home-dir",
+                    "/var/lib/gossamer",
+                    "--shell",
+                    "/usr/sbin/nologin",
+                    USER);
+            return lookUpUser();
+        }
+    }
+
+    static void grantConfig(UserPrincipal user) throws IOException {
+        Files.setPosixFilePermissions(CONFIG.resolveSibling("."), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setOwner(CONFIG, user);
+    }
+
+    /** Returns false where systemd is not running, as in an image build. */
+    static boolean start() throws IOException, InterruptedException {
+        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+            return false;
+        }
+        run("systemctl", "daemon-reload");
+        run("systemctl", "enable", UNIT);
+        run("systemctl", "restart", UNIT);
+        return true;
+    }
+
+    private static UserPrincipal lookUpUser() throws IOException {
+        return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(USER);
+    }
+
+    private static Path distribution() throws IOException {
+        try {
+            Path jar = Path.of(SystemService.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            return jar.resolveSibling("..").toRealPath();
+        } catch (URISyntaxException invalid) {
+            throw new IOException("cannot find the distribution's directory", invalid);
+        }
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+        if (process.waitFor() != 0) {
+            throw new CommandException(ExitCode.FAILED, "`" + String.join(" ", command) + "` failed: " + output);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.gossamer.control.security;
+
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.model.Endpoint;
+import io.gossamer.proto.InviteReply;
+import io.gossamer.text.Escape;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Builds the shell lines that join another host, with the settings that must be the same on every node. */
+public final class JoinLines {
+    /** What {@code gossamer init} writes unless it is told otherwise. */
+    public static final Map<String, String> SECURE_DEFAULTS =
+            Map.of("api.authentication", "true", "probe.authentication.stage", "require", "tls.peer.mode", "required");
+
+    private static final String DEFAULT_CLUSTER = "gossamer";
+    private static final Duration DEFAULT_PROBE_PERIOD = Duration.ofSeconds(1);
+    private static final int DEFAULT_FULL_MESH_MAX = 64;
+
+    private JoinLines() {}
+
+    /** The secret goes through a shell built-in and a pipe, so it does not appear in the process list. */
+    public static InviteReply of(GossamerConfig config, String secret, List<Endpoint> seeds) {
+        String flags =
+                " --join " + Escape.shell(seeds.stream().map(Endpoint::toString).collect(Collectors.joining(",")))
+                        + sharedFlags(config, !secret.isEmpty());
+        InviteReply.Builder reply = InviteReply.newBuilder().setContainsSecret(!secret.isEmpty());
+        if (secret.isEmpty()) {
+            reply.setCommand("gossamer agent" + flags)
+                    .addNotes(
+                            "This mesh has no secret, so any host can join. For the service, set network.join in its file.");
+        } else {
+            String pipe = "printf %s " + Escape.shell(secret) + " | ";
+            reply.setCommand(pipe + "gossamer init --secret-file -" + flags + " && gossamer agent")
+                    .setServiceCommand(pipe + "sudo gossamer init --service --secret-file -" + flags);
+        }
+        if (!config.probe().authentication().key().isEmpty()) {
+            reply.addNotes("Also set probe.authentication.key on the new host.");
+        }
+        if (SecurityConfig.of(config).peerCa().isPresent()) {
+            reply.addNotes("Also set tls.peer.ca_file, and the new host's own certificate.");
+        }
+        return reply.build();
+    }
+
+    private static String sharedFlags(GossamerConfig config, boolean throughInit) {
+        SecurityConfig security = SecurityConfig.of(config);
+        Map<String, String> settings = new LinkedHashMap<>();
+        if (throughInit) {
+            settings.put("api.authentication", String.valueOf(security.authentication()));
+            settings.put(
+                    "probe.authentication.stage",
+                    config.probe().authentication().stage());
+            settings.put("tls.peer.mode", security.peerMode().name().toLowerCase(Locale.ROOT));
+            settings.entrySet().removeAll(SECURE_DEFAULTS.entrySet());
+        } else if (!config.probe().authentication().stage().equals("off")) {
+            settings.put(
+                    "probe.authentication.stage",
+                    config.probe().authentication().stage());
+        }
+        if (!config.membership().probePeriod().equals(DEFAULT_PROBE_PERIOD)) {
+            settings.put(
+                    "membership.probe_period", config.membership().probePeriod().toMillis() + "ms");
+        }
+        if (config.probe().fullMeshMax() != DEFAULT_FULL_MESH_MAX) {
+            settings.put("probe.full_mesh_max", String.valueOf(config.probe().fullMeshMax()));
+        }
+        String cluster = config.network().cluster();
+        StringBuilder flags =
+                new StringBuilder(cluster.equals(DEFAULT_CLUSTER) ? "" : " --cluster " + Escape.shell(cluster));
+        settings.forEach(
+                (key, value) -> flags.append(" --set ").append(key).append('=').append(value));
+        return flags.toString();
+    }
+}
