@@ -288,6 +288,16 @@ analysis:
   # Trace each probe flow in the background, so that alerts can name a router.
   # route_survey: true                  # true or false
 
+host:
+  # Sample this host's CPU, memory, disks and TCP every 10 s.
+  # enabled: true                       # true or false
+  # Where the host's /proc is mounted.
+  # procfs: /proc                       # a path
+  # Where the host's /sys is mounted, with its control groups.
+  # sysfs: /sys                         # a path
+  # The control group that stands for this host, where several hosts share a kernel.
+  # cgroup: machine                     # machine, or a path such as /lxc/web
+
 reports:
   # Availability objective for all links and targets.
   # availability: 0.999                 # a ratio from 0 to 1, or a percentage

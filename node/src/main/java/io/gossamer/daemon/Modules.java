@@ -30,6 +30,7 @@ import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.HistoryStore;
+import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.history.reports.ReportsModule;
 import io.gossamer.history.reports.TraceSource;
 import io.gossamer.model.Tally;
@@ -109,9 +110,10 @@ final class Modules implements AutoCloseable {
 
         LinksModule links = add(new LinksModule(context, membership, replication, store.spool(), store::onDisk));
         add(new SecurityModule(context, security, membership, replication, links.meter()::use));
-        add(new InstrumentModule(context, membership, replication, links));
+        InstrumentModule instruments = add(new InstrumentModule(context, membership, replication, links));
         TracingModule tracing =
                 add(new TracingModule(context, membership, registry.metrics().meters()));
+        add(new HostsModule(context, store, membership, links, instruments, tracing.spans()));
         TraceQueryModule traceQuery = add(new TraceQueryModule(context, membership, tracing, store.reader()));
         add(new PathsModule(context, membership, links));
 

@@ -21,7 +21,9 @@ public enum Capability {
     /** Trace ingestion and storage. */
     TRACE_INGEST(5),
     /** Trace queries. */
-    TRACE_QUERY(6);
+    TRACE_QUERY(6),
+    /** Samples of host resources. */
+    HOST_EVIDENCE(14);
 
     private final int bit;
 

@@ -6,6 +6,8 @@ import io.gossamer.core.metrics.MetricsRegistry;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.bandwidth.active.LatestResults;
@@ -15,8 +17,13 @@ import io.gossamer.network.bandwidth.passive.PassiveWatch;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.LinkStatus;
 import io.gossamer.proto.LinksReply;
+import io.gossamer.proto.PeerTcpSample;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** On-demand measurements of bandwidth and latency, and passive readings of the kernel's counters. */
@@ -24,6 +31,7 @@ public final class InstrumentModule implements NodeModule {
     private static final Duration PASSIVE_PERIOD = Duration.ofSeconds(10);
 
     private final NodeContext context;
+    private final MembershipModule membership;
     private final LinksModule links;
     private final PassiveWatch passive;
     private final Instruments instruments;
@@ -31,6 +39,7 @@ public final class InstrumentModule implements NodeModule {
     public InstrumentModule(
             NodeContext context, MembershipModule membership, ReplicationModule replication, LinksModule links) {
         this.context = context;
+        this.membership = membership;
         this.links = links;
         this.passive = new PassiveWatch(context.clock(), () -> hosts(membership.view()));
         this.instruments = Instruments.of(
@@ -63,6 +72,30 @@ public final class InstrumentModule implements NodeModule {
                 passive.look();
             }
         });
+    }
+
+    /** TCP traffic since the last call, to each member that has an address of its own. For one reader. */
+    public List<PeerTcpSample> takePeerTraffic() {
+        Map<HostAddress, PassiveWatch.Segments> sent = passive.takeSegments();
+        Map<HostAddress, Set<String>> names = new HashMap<>();
+        for (Member member : membership.view().members()) {
+            Instruments.addressOf(member)
+                    .filter(address -> sent.containsKey(address) && member.state() != MemberState.LEFT)
+                    .ifPresent(address -> names.computeIfAbsent(address, absent -> new HashSet<>())
+                            .add(member.name()));
+        }
+        List<PeerTcpSample> peers = new ArrayList<>();
+        sent.forEach((address, segments) -> {
+            Set<String> members = names.getOrDefault(address, Set.of());
+            if (members.size() == 1 && segments.sent() > 0) {
+                peers.add(PeerTcpSample.newBuilder()
+                        .setNode(members.iterator().next())
+                        .setSegments(segments.sent())
+                        .setRetransmits(segments.retransmitted())
+                        .build());
+            }
+        });
+        return peers;
     }
 
     private static Set<HostAddress> hosts(MembershipView members) {

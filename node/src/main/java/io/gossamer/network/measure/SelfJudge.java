@@ -2,6 +2,8 @@ package io.gossamer.network.measure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Was this node itself well in a window, so that what it measured is evidence about the network? One thread; times are arguments.
@@ -11,12 +13,16 @@ import java.util.List;
  * the probing thread was late                     as {@link LoopLag} says
  * the kernel dropped replies for want of room     the first: they would be counted as lost
  * probes were not sent in their time              {@value #SKIPPED_PERCENT_MIN} % of the window's
+ * the kernel denied the daemon CPU time           a timer was {@value #STARVED_LATE_MILLIS} ms late as well
  * </pre>
  *
  * <p>Garbage collections stop the probing thread and show as its lateness; they are named where they took most of a stall.
  */
 public final class SelfJudge {
     static final int SKIPPED_PERCENT_MIN = 5;
+    /** A CPU limit stalls a process for less than a scheduler period at a time, which is too short for {@link LoopLag}. */
+    static final int STARVED_LATE_MILLIS = 20;
+
     private static final long MILLI = 1_000_000;
 
     private final LoopLag lag = new LoopLag();
@@ -25,6 +31,7 @@ public final class SelfJudge {
     private long sent;
     private long skipped;
     private Health latest = Health.WELL;
+    private volatile Supplier<Optional<String>> starvation = Optional::empty;
 
     /**
      * What a window was.
@@ -41,6 +48,11 @@ public final class SelfJudge {
         public String words() {
             return String.join("; ", impairments);
         }
+    }
+
+    /** Sets the source of the reason why the daemon is denied CPU time, if it is. Any thread. */
+    public void setStarvation(Supplier<Optional<String>> source) {
+        starvation = source;
     }
 
     /** A timer fired, so much later than asked for. */
@@ -65,6 +77,9 @@ public final class SelfJudge {
         List<String> impairments = new ArrayList<>();
         if (lag.isWindowImpaired()) {
             impairments.add(late(collectionMillis));
+        }
+        if (worstNanos >= STARVED_LATE_MILLIS * MILLI) {
+            starvation.get().ifPresent(impairments::add);
         }
         if (repliesDropped > 0) {
             impairments.add("the kernel dropped " + repliesDropped + " probe packets (buffer full)");

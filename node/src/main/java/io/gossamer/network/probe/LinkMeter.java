@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -351,6 +352,11 @@ public final class LinkMeter implements AutoCloseable {
     /** Sets who receives each closed window with its single probes by peer. Called on the probing thread; must not block. */
     public void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
         prober.onSamples(receiver);
+    }
+
+    /** Sets the source of the reason why the daemon is denied CPU time, if it is. The source must not block. */
+    public void setStarvation(Supplier<Optional<String>> source) {
+        prober.setStarvation(source);
     }
 
     /** Ordered by target. */

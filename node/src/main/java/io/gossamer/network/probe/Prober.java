@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -340,6 +341,10 @@ final class Prober {
     }
 
     /** Of the last window. */
+    void setStarvation(Supplier<Optional<String>> source) {
+        self.setStarvation(source);
+    }
+
     SelfJudge.Health health() {
         return health;
     }

@@ -2,6 +2,7 @@ package io.gossamer.network.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SelfJudgeTest {
@@ -59,6 +60,17 @@ class SelfJudgeTest {
         ticks(100, 1);
         judge.sent(6);
         assertThat(judge.closeWindow(0).words()).isEqualTo("6 of its 107 probes were not sent in time");
+    }
+
+    @Test
+    void aThrottledDaemonIsImpairedOnlyWhileItsTimersAreLate() {
+        ticks(100, 60);
+        assertThat(judge.closeWindow(0).isImpaired()).isFalse();
+        judge.setStarvation(() -> Optional.of("throttled"));
+        ticks(100, 60);
+        assertThat(judge.closeWindow(0).words()).isEqualTo("throttled");
+        ticks(100, 5);
+        assertThat(judge.closeWindow(0).isImpaired()).isFalse();
     }
 
     @Test

@@ -36,7 +36,8 @@ public final class HistoryArchive implements AutoCloseable {
             Family.REPLICA_HOURS,
             Family.EVENTS,
             Family.INCIDENTS,
-            Family.CATALOG);
+            Family.CATALOG,
+            Family.HOST_SAMPLES);
 
     final Table metadata;
     private final RocksStore store;
@@ -44,6 +45,7 @@ public final class HistoryArchive implements AutoCloseable {
     private final TieredHistory replicas;
     private final RecordLog events;
     private final RecordLog incidents;
+    private final RecordLog hostSamples;
     private final Catalog catalog;
     private final Pruner pruner;
 
@@ -64,8 +66,9 @@ public final class HistoryArchive implements AutoCloseable {
                 metadata);
         events = new RecordLog(new Table("events", store, Family.EVENTS, DAY_MILLIS));
         incidents = new RecordLog(new Table("incidents", store, Family.INCIDENTS, DAY_MILLIS));
+        hostSamples = new RecordLog(new Table("host_samples", store, Family.HOST_SAMPLES, DAY_MILLIS));
         catalog = new Catalog(new Table("catalog", store, Family.CATALOG, 1));
-        pruner = new Pruner(own, replicas, events.table, incidents.table, metadata);
+        pruner = new Pruner(own, replicas, events.table, incidents.table, hostSamples.table, metadata);
     }
 
     /** Opens or creates the archive and takes over the retention of the raw rows in {@code local}. */
@@ -90,6 +93,11 @@ public final class HistoryArchive implements AutoCloseable {
 
     public RecordLog incidents() {
         return incidents;
+    }
+
+    /** Samples of this host's resources, which are kept as long as raw rows. */
+    public RecordLog hostSamples() {
+        return hostSamples;
     }
 
     public Catalog catalog() {

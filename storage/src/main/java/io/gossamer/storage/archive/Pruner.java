@@ -31,20 +31,29 @@ final class Pruner {
     private final TieredHistory own;
     private final TieredHistory replicas;
     private final List<Table> longTerm;
+    private final Table hostSamples;
     private final Table metadata;
     private final Clock clock;
     private final Retention evenClock = new Retention(0);
     private OptionalLong trustedOffsetMillis = OptionalLong.empty();
 
-    Pruner(TieredHistory own, TieredHistory replicas, Table events, Table incidents, Table metadata) {
+    Pruner(
+            TieredHistory own,
+            TieredHistory replicas,
+            Table events,
+            Table incidents,
+            Table hostSamples,
+            Table metadata) {
         this.own = own;
         this.replicas = replicas;
+        this.hostSamples = hostSamples;
         this.metadata = metadata;
         this.clock = metadata.store().clock();
         this.longTerm = List.of(own.minutes.table(), own.hours.table(), events, incidents);
         this.finestFirst = List.of(
                 replicas.raw.table(),
                 own.raw.table(),
+                hostSamples,
                 replicas.minutes.table(),
                 own.minutes.table(),
                 events,
@@ -66,6 +75,7 @@ final class Pruner {
     void prune(RetentionPolicy policy, boolean awaitRollups) throws StorageException {
         long now = trustedMillis();
         drop(own.raw.table(), Math.min(now - policy.raw().toMillis(), awaitRollups ? own.watermarkMillis() : now));
+        drop(hostSamples, now - policy.raw().toMillis());
         for (Table table : longTerm) {
             drop(table, now - policy.rollups().toMillis());
         }

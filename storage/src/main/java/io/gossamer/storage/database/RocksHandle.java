@@ -63,7 +63,8 @@ public final class RocksHandle implements AutoCloseable {
         REPLICA_MINUTES,
         REPLICA_HOURS,
         INCIDENTS,
-        CATALOG;
+        CATALOG,
+        HOST_SAMPLES;
 
         /** The families of the history database. Do not add any: version 0.1 quarantines a database that has others. */
         static final List<Family> HISTORY = List.of(DEFAULT, LINKS, LINK_NAMES, SPOOL, EVENTS);

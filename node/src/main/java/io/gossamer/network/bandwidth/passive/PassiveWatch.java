@@ -5,6 +5,7 @@ import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -29,6 +30,11 @@ public final class PassiveWatch implements AutoCloseable {
     private String unavailable = "";
     private OptionalLong lookedNanos = OptionalLong.empty();
     private boolean closed;
+
+    /** TCP segments with data. Those sent include the retransmitted. */
+    public record Segments(long sent, long retransmitted) {
+        static final Segments NONE = new Segments(0, 0);
+    }
 
     /** @param peers the addresses of other members' hosts, asked at each look */
     public PassiveWatch(Clock clock, Supplier<Set<HostAddress>> peers) {
@@ -104,6 +110,11 @@ public final class PassiveWatch implements AutoCloseable {
     /** Of the host at this address; empty where no connection was seen lately. */
     public synchronized Optional<PeerTraffic> traffic(HostAddress address) {
         return book.of(address);
+    }
+
+    /** What was sent to each host since the last call. For one reader. */
+    public synchronized Map<HostAddress, Segments> takeSegments() {
+        return book.takeSegments();
     }
 
     /** Why the last look saw nothing, in a sentence; empty: it worked. */

@@ -42,6 +42,7 @@ final class TrafficBook {
         final Deque<Rate> rates = new ArrayDeque<>();
         List<TcpConnection> connections = List.of();
         long seenNanos;
+        PassiveWatch.Segments untaken = PassiveWatch.Segments.NONE;
     }
 
     TrafficBook(Tally tally) {
@@ -102,6 +103,8 @@ final class TrafficBook {
         }
         host.connections = connections;
         host.seenNanos = nowNanos;
+        host.untaken =
+                new PassiveWatch.Segments(host.untaken.sent() + segments, host.untaken.retransmitted() + retransmitted);
         if (sinceNanos > 0 && (segments > 0 || !host.intervals.isEmpty() || !connections.isEmpty())) {
             host.intervals.addLast(new Interval(nowNanos, sinceNanos, segments, retransmitted));
         }
@@ -126,6 +129,16 @@ final class TrafficBook {
             host.intervals.clear();
             host.rates.clear();
         }
+    }
+
+    /** What was sent to each host since the last call. */
+    Map<HostAddress, PassiveWatch.Segments> takeSegments() {
+        Map<HostAddress, PassiveWatch.Segments> taken = new HashMap<>();
+        hosts.forEach((address, host) -> {
+            taken.put(address, host.untaken);
+            host.untaken = PassiveWatch.Segments.NONE;
+        });
+        return taken;
     }
 
     /** Empty where no connection was seen lately. */

@@ -1,0 +1,155 @@
+package io.gossamer.core.os;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads control groups of version 1 or 2, without privileges. Groups are named by their path, such as {@code /system.slice}. */
+@NullMarked
+public final class Cgroups {
+    /** A full Kubernetes node has about 1,000. The deepest are left out. */
+    private static final int GROUPS_MAX = 4096;
+
+    private static final int PIDS_MAX = 8;
+
+    private final Path proc;
+    private final Path mount;
+
+    /**
+     * A group that has hit its CPU limit.
+     *
+     * @param periods in which it did, since the group was created
+     */
+    public record Throttling(long periods, long periodMicros, OptionalDouble limitCores) {}
+
+    public Cgroups(Path proc, Path sys) {
+        this.proc = proc;
+        this.mount = sys.resolve("fs/cgroup");
+    }
+
+    /** Whether a group is {@code ancestor} or lies below it. */
+    public static boolean isWithin(String group, String ancestor) {
+        return ancestor.equals("/") || group.equals(ancestor) || group.startsWith(ancestor + "/");
+    }
+
+    private boolean isVersion1(String controller) {
+        return !Files.exists(mount.resolve("cgroup.controllers")) && Files.isDirectory(mount.resolve(controller));
+    }
+
+    private Path directory(String controller, String group) {
+        return isVersion1(controller) ? mount.resolve(controller + group) : unified(group);
+    }
+
+    /** The group's directory in the version 2 hierarchy, which alone has pressure files. */
+    Path unified(String group) {
+        return (isVersion1("unified") ? mount.resolve("unified") : mount).resolve(group.substring(1));
+    }
+
+    public boolean exists(String group) {
+        return Files.isDirectory(directory("cpu", group));
+    }
+
+    /** The groups from {@code top} down that have ever been throttled. */
+    Map<String, Throttling> throttling(String top) {
+        Map<String, Throttling> found = new HashMap<>();
+        walk("cpu", top).forEach((group, directory) -> {
+            long periods = KernelFiles.pair(directory.resolve("cpu.stat"), "nr_throttled")
+                    .orElse(0);
+            if (periods > 0) {
+                periodMicros(directory)
+                        .ifPresent(period -> found.put(group, new Throttling(periods, period, limitCores(group))));
+            }
+        });
+        return found;
+    }
+
+    private OptionalLong periodMicros(Path directory) {
+        return isVersion1("cpu")
+                ? KernelFiles.number(directory.resolve("cpu.cfs_period_us"), 0)
+                : KernelFiles.number(directory.resolve("cpu.max"), 1);
+    }
+
+    OptionalDouble limitCores(String group) {
+        Path directory = directory("cpu", group);
+        long quota = KernelFiles.number(directory.resolve(isVersion1("cpu") ? "cpu.cfs_quota_us" : "cpu.max"), 0)
+                .orElse(0);
+        long period = periodMicros(directory).orElse(0);
+        return quota > 0 && period > 0 ? OptionalDouble.of((double) quota / period) : OptionalDouble.empty();
+    }
+
+    /** The groups from {@code top} down that have had OOM kills. In version 2 a count includes the groups below. */
+    Map<String, Long> oomKills(String top) {
+        String file = isVersion1("memory") ? "memory.oom_control" : "memory.events";
+        Map<String, Long> found = new HashMap<>();
+        walk("memory", top).forEach((group, directory) -> KernelFiles.pair(directory.resolve(file), "oom_kill").stream()
+                .filter(kills -> kills > 0)
+                .forEach(kills -> found.put(group, kills)));
+        return found;
+    }
+
+    /** The group of a process, for the controller {@code cpu} or {@code memory}. */
+    public Optional<String> groupOf(long pid, String controller) {
+        String listed = isVersion1(controller) ? controller : "";
+        return KernelFiles.lines(proc.resolve(pid + "/cgroup")).stream()
+                .map(line -> line.split(":", 3))
+                .filter(parts ->
+                        parts.length == 3 && List.of(parts[1].split(",", -1)).contains(listed))
+                .map(parts -> parts[2])
+                .findFirst();
+    }
+
+    /** A few of the processes that are directly in a group. */
+    public List<Integer> pids(String group, String controller) {
+        return KernelFiles.rows(directory(controller, group).resolve("cgroup.procs")).stream()
+                .flatMapToLong(row -> KernelFiles.number(row, 0, 10).stream())
+                .filter(pid -> pid > 0)
+                .limit(PIDS_MAX)
+                .mapToObj(pid -> (int) pid)
+                .toList();
+    }
+
+    private Map<String, Path> walk(String controller, String top) {
+        Map<String, Path> directories = new HashMap<>(Map.of(top, directory(controller, top)));
+        List<Map.Entry<String, Path>> queue = new ArrayList<>(directories.entrySet());
+        for (int i = 0; i < queue.size(); i++) {
+            String parent = queue.get(i).getKey();
+            // Interface files, which are most entries, are told by name to save a system call each.
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(
+                    queue.get(i).getValue(),
+                    entry -> !isInterfaceFile(entry) && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))) {
+                for (Path child : entries) {
+                    if (queue.size() < GROUPS_MAX) {
+                        String group = (parent.equals("/") ? "/" : parent + "/") + child.getFileName();
+                        directories.put(group, child);
+                        queue.add(Map.entry(group, child));
+                    }
+                }
+            } catch (IOException | DirectoryIteratorException removed) {
+                directories.remove(parent);
+            }
+        }
+        return directories;
+    }
+
+    private static boolean isInterfaceFile(Path entry) {
+        String name = entry.getFileName().toString();
+        int dot = name.indexOf('.');
+        return dot > 0
+                && !name.endsWith(".service")
+                && !name.endsWith(".slice")
+                && !name.endsWith(".scope")
+                && List.of("cgroup", "cpu", "cpuacct", "cpuset", "memory", "io", "pids", "hugetlb")
+                        .contains(name.substring(0, dot));
+    }
+}

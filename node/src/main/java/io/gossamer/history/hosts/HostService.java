@@ -1,0 +1,222 @@
+package io.gossamer.history.hosts;
+
+import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.history.series.TimeRange;
+import io.gossamer.model.Capability;
+import io.gossamer.model.Member;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.HostFinding;
+import io.gossamer.proto.HostFindingsReply;
+import io.gossamer.proto.HostFindingsRequest;
+import io.gossamer.proto.HostHistoryReply;
+import io.gossamer.proto.HostHistoryRequest;
+import io.gossamer.proto.HostSample;
+import io.gossamer.proto.HostsGrpc;
+import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.Unreached;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+
+/** Answers questions about hosts. Each node reads only its own samples; a question about another is passed to it. */
+final class HostService implements HostEvidence {
+    private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+    private static final Duration DEFAULT_BASELINE = Duration.ofMinutes(15);
+    private static final int DEFAULT_STEPS = 360;
+    /** Six hours at full resolution. */
+    private static final int STEPS_MAX = 2200;
+
+    private static final int FINDINGS_MAX = 1000;
+
+    private final Clock clock;
+    private final MemberDirectory members;
+    private final Fanout fanout;
+    private final WorkerPool readers;
+    private final HostLog log;
+
+    HostService(Clock clock, MemberDirectory members, Fanout fanout, WorkerPool readers, HostLog log) {
+        this.clock = clock;
+        this.members = members;
+        this.fanout = fanout;
+        this.readers = readers;
+        this.log = log;
+    }
+
+    void register(RpcRegistry rpcs) {
+        rpcs.async(HostsGrpc.getHostHistoryMethod(), Permission.READ, (request, caller) -> history(request));
+        rpcs.async(HostsGrpc.getHostFindingsMethod(), Permission.READ, (request, caller) -> {
+            request.getNodesList().forEach(members::resolve);
+            long now = clock.wallMillis();
+            TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), DEFAULT_RANGE, now);
+            String baselineEnd = request.getBaselineUntil().isEmpty() ? range.since() : request.getBaselineUntil();
+            return findings(
+                    request.getNodesList(),
+                    range,
+                    TimeRange.parse(request.getBaselineSince(), baselineEnd, DEFAULT_BASELINE, now));
+        });
+    }
+
+    private CompletableFuture<HostHistoryReply> history(HostHistoryRequest request) {
+        NodeRef node = members.resolveOrSelf(request.getNode());
+        TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), DEFAULT_RANGE, clock.wallMillis());
+        long step = request.getStep().isEmpty() ? step(range, DEFAULT_STEPS) : TimeRange.parseStep(request.getStep());
+        if (range.steps(step) > STEPS_MAX) {
+            throw CallFailure.invalid(
+                    "the range has more than " + STEPS_MAX + " steps", "use a longer step or a shorter range");
+        }
+        if (members.isSelf(node)) {
+            TimeRange baseline = TimeRange.parse("", range.since(), DEFAULT_BASELINE, clock.wallMillis());
+            return read(() -> HostHistoryReply.newBuilder()
+                    .setNode(node)
+                    .setStepSeconds((int) (step / 1000))
+                    .addAllSamples(log.read(range, step))
+                    .addAllFindings(localFindings(range, baseline))
+                    .build());
+        }
+        obstacle(node).ifPresent(reason -> {
+            throw new CallFailure(
+                    CallFailure.Kind.UNAVAILABLE,
+                    node.getName() + " cannot be queried: " + reason,
+                    "only a host itself stores its samples");
+        });
+        return fanout.one(
+                        node,
+                        Fanout.call(
+                                HostsGrpc.getHostHistoryMethod(),
+                                request.toBuilder().setNode(node.getId()).build()))
+                .exceptionally(failure -> {
+                    throw fanout.refused(node, failure);
+                });
+    }
+
+    @Override
+    public CompletableFuture<HostFindingsReply> findings(
+            Collection<String> nodes, TimeRange range, TimeRange baseline) {
+        HostFindingsReply.Builder reply = HostFindingsReply.newBuilder();
+        Set<NodeRef> wanted = new LinkedHashSet<>();
+        if (nodes.isEmpty()) {
+            wanted.add(self());
+            wanted.addAll(members.others());
+        }
+        for (String name : nodes) {
+            members.find(name)
+                    .ifPresentOrElse(
+                            wanted::add,
+                            () -> reply.addUnreached(
+                                    unreached(NodeRef.newBuilder().setName(name).build(), "it is not a member")));
+        }
+        CompletableFuture<HostFindingsReply> own = wanted.removeIf(members::isSelf)
+                ? read(() -> localReply(range, baseline)).exceptionally(failure -> HostFindingsReply.newBuilder()
+                        .addUnreached(fanout.unreached(self(), failure))
+                        .build())
+                : CompletableFuture.completedFuture(HostFindingsReply.getDefaultInstance());
+        List<NodeRef> peers = new ArrayList<>();
+        for (NodeRef node : wanted) {
+            obstacle(node)
+                    .ifPresentOrElse(reason -> reply.addUnreached(unreached(node, reason)), () -> peers.add(node));
+        }
+        HostFindingsRequest request = HostFindingsRequest.newBuilder()
+                .setSince(range.since())
+                .setUntil(range.until())
+                .setBaselineSince(baseline.since())
+                .setBaselineUntil(baseline.until())
+                .build();
+        return fanout.each(
+                        peers,
+                        node -> Fanout.call(
+                                HostsGrpc.getHostFindingsMethod(),
+                                request.toBuilder().addNodes(node.getId()).build()),
+                        (node, answer) -> reply.mergeFrom(answer))
+                .thenCombine(own, (silent, local) -> {
+                    List<HostFinding> ranked = reply.mergeFrom(local).getFindingsList().stream()
+                            .sorted(HostFindings.MOST_SEVERE_FIRST)
+                            .limit(FINDINGS_MAX)
+                            .toList();
+                    return reply.clearFindings()
+                            .addAllFindings(ranked)
+                            .addAllUnreached(silent)
+                            .build();
+                });
+    }
+
+    private HostFindingsReply localReply(TimeRange range, TimeRange baseline) throws StorageException {
+        List<HostSample> samples = localSamples(range);
+        HostFindingsReply.Builder reply = HostFindingsReply.newBuilder();
+        return samples.isEmpty()
+                ? reply.addUnreached(unreached(self(), "it has no samples for this range"))
+                        .build()
+                : reply.addAllFindings(HostFindings.of(self().getName(), samples, localSamples(baseline)))
+                        .build();
+    }
+
+    @Override
+    public List<HostFinding> localFindings(TimeRange range, TimeRange baseline) throws StorageException {
+        return localReply(range, baseline).getFindingsList();
+    }
+
+    @Override
+    public List<HostSample> localSamples(TimeRange range) throws StorageException {
+        return log.read(range, step(range, STEPS_MAX));
+    }
+
+    /** Why a member is not worth asking. */
+    private Optional<String> obstacle(NodeRef node) {
+        Optional<Member> member = members.view().member(NodeId.parse(node.getId()));
+        if (member.isEmpty()) {
+            return Optional.of("it is not a member");
+        }
+        if (!member.get().profile().supports(Capability.HOST_EVIDENCE)) {
+            return Optional.of("its version does not collect host evidence");
+        }
+        return member.filter(each -> !each.state().isCounted())
+                .map(each -> "it is " + each.state().name().toLowerCase(Locale.ROOT));
+    }
+
+    private static long step(TimeRange range, int stepsMax) {
+        return LongStream.of(10, 30, 60, 300, 900, 3600, 3 * 3600, 6 * 3600, 86_400)
+                .map(seconds -> seconds * 1000)
+                .filter(step -> range.lengthMillis() <= stepsMax * step)
+                .findFirst()
+                .orElse(30 * TimeRange.DAY_MILLIS);
+    }
+
+    private NodeRef self() {
+        return members.ref(members.self());
+    }
+
+    private static Unreached unreached(NodeRef node, String reason) {
+        return Unreached.newBuilder().setNode(node).setReason(reason).build();
+    }
+
+    private interface Read<T> {
+        T get() throws StorageException;
+    }
+
+    private <T> CompletableFuture<T> read(Read<T> work) {
+        return readers.submit(() -> {
+            try {
+                return work.get();
+            } catch (StorageException failed) {
+                throw new CallFailure(
+                        CallFailure.Kind.UNAVAILABLE,
+                        "failed to read host history: " + failed.getMessage(),
+                        "see the node's log",
+                        failed);
+            }
+        });
+    }
+}

@@ -1,0 +1,109 @@
+package io.gossamer.history.hosts;
+
+import io.gossamer.core.events.Topic;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Cgroups;
+import io.gossamer.history.HistoryStore;
+import io.gossamer.model.Tally;
+import io.gossamer.network.bandwidth.InstrumentModule;
+import io.gossamer.network.links.LinksModule;
+import io.gossamer.storage.archive.HistoryArchive;
+import io.gossamer.storage.trace.SpanRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+
+/** Samples this host every 10 s, stores the samples in history and exports the counters to Prometheus. */
+public final class HostsModule implements NodeModule {
+    private final NodeContext context;
+    private final LinksModule links;
+    private final Topic<List<SpanRecord>> spans;
+    private final HostsConfig config;
+    private final Tally tally = new Tally("host");
+    private final LocalServices services;
+    private final HostSampler sampler;
+    private final HostLog log;
+    private final HostService service;
+    private volatile List<String> problems = List.of();
+
+    public HostsModule(
+            NodeContext context,
+            HistoryStore store,
+            MembershipModule membership,
+            LinksModule links,
+            InstrumentModule instruments,
+            Topic<List<SpanRecord>> spans) {
+        this.context = context;
+        this.links = links;
+        this.spans = spans;
+        config = context.config().section(HostsConfig.SECTION);
+        String kernelName = kernelHostName(config);
+        services = new LocalServices(
+                new Cgroups(config.procfs(), config.sysfs()),
+                name -> name.equalsIgnoreCase(context.config().node().name()) || name.equalsIgnoreCase(kernelName));
+        sampler = new HostSampler(
+                context.clock(),
+                config,
+                services,
+                instruments::takePeerTraffic,
+                ProcessHandle.current().pid());
+        log = new HostLog(store.archive().map(HistoryArchive::hostSamples), store::onDisk, tally);
+        service = new HostService(
+                context.clock(),
+                membership.directory(),
+                membership.fanout(),
+                context.scheduler().readers(),
+                log);
+    }
+
+    private static String kernelHostName(HostsConfig config) {
+        try {
+            return Files.readString(config.procfs().resolve("sys/kernel/hostname"))
+                    .strip();
+        } catch (IOException notLinux) {
+            return "";
+        }
+    }
+
+    @Override
+    public void register(Registry registry) {
+        service.register(registry.rpcs());
+        if (config.enabled()) {
+            registry.metrics().add(tally);
+            registry.addProblems(() -> problems);
+            new HostMetrics(registry.metrics().meters().getPrometheusRegistry(), sampler::counters).register();
+            spans.subscribe(services::observe);
+            links.meter().setStarvation(sampler::starvation);
+        }
+    }
+
+    @Override
+    public void start() {
+        if (config.enabled()) {
+            context.scheduler().soon("host sampling", this::sample);
+            context.scheduler().every(Duration.ofMillis(HostLog.PERIOD_MILLIS), "host sampling", this::sample);
+        }
+    }
+
+    private void sample() {
+        sampler.sample().ifPresent(log::add);
+        if (sampler.counters().values().isEmpty()
+                && System.getProperty("os.name", "").equals("Linux")) {
+            problems = List.of("No host evidence: nothing is readable in " + config.procfs() + ". Check host.procfs.");
+        } else if (!config.cgroup().isEmpty()
+                && !new Cgroups(config.procfs(), config.sysfs()).exists(config.cgroup())) {
+            problems = List.of("Host evidence is incomplete: there is no control group " + config.cgroup()
+                    + ". Check host.cgroup and host.sysfs.");
+        } else {
+            problems = List.of();
+        }
+    }
+
+    public HostEvidence evidence() {
+        return service;
+    }
+}
