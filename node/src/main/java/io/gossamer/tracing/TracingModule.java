@@ -200,6 +200,7 @@ public final class TracingModule implements NodeModule {
         repeat(SECOND, "Trace log sync", TraceStore::sync);
         repeat(SECOND, "Trace sampling", sampler::run);
         repeat(SECOND, "Copying kept traces", copies::run);
+        repeat(SECOND, "Span summaries", store -> store.summaries().update());
         repeat(SECOND, "Span forwarding", forwarder::run);
         repeat(Duration.ofSeconds(3), "Trace retention", store -> {
             store.maintain(limits());

@@ -105,8 +105,14 @@ public record TraceServer(long pid, int port) {
     }
 
     static long storeBytes(DaemonProcess daemon) {
-        File[] files = daemon.dataDir().resolve("traces").toFile().listFiles();
-        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+        return bytes(daemon.dataDir().resolve("traces").toFile());
+    }
+
+    private static long bytes(File file) {
+        File[] files = file.listFiles();
+        return files == null
+                ? file.length()
+                : Arrays.stream(files).mapToLong(TraceServer::bytes).sum();
     }
 
     private HttpURLConnection open(String path) throws IOException {

@@ -1,5 +1,8 @@
 package io.gossamer.tracing.tree;
 
+import io.gossamer.storage.trace.Deployment;
+import io.gossamer.storage.trace.Peer;
+import io.gossamer.storage.trace.SpanLink;
 import io.gossamer.storage.trace.SpanRecord;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
@@ -31,6 +34,11 @@ public final class SpanNode {
     public String host = "";
     /** The stored parts of the span; empty where only statistics are computed. */
     public List<SpanRecord> records = List.of();
+    /** This and the next two are filled in only for service statistics and the map. */
+    public Deployment deployment = Deployment.NONE;
+
+    public Peer peer = Peer.NONE;
+    public List<SpanLink> links = List.of();
 
     @Nullable
     SpanNode parent;
@@ -117,6 +125,7 @@ public final class SpanNode {
         service = service.isEmpty() ? part.service : service;
         operation = operation.isEmpty() ? part.operation : operation;
         remoteService = remoteService.isEmpty() ? part.remoteService : remoteService;
+        peer = peer.name().isEmpty() ? part.peer : peer;
         if (!records.isEmpty()) {
             records.addAll(part.records);
         }

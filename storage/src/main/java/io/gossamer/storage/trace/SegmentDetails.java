@@ -151,7 +151,35 @@ final class SegmentDetails {
                 && (value.isEmpty() || value.equals(Attributes.text(attribute.getValue())));
     }
 
-    private KeyValue entry(int index) throws IOException {
+    int attributeCount() {
+        return referenceCount;
+    }
+
+    /** The dictionary index of one of the current row's attributes. */
+    int attributeEntry(int position) {
+        return references[position];
+    }
+
+    /** Returns which of the keys, each under 128 bytes, a dictionary entry has, or -1. The entry is not parsed. */
+    int keyAmong(int entry, byte[][] keys) {
+        int start = entryOffsets[entry];
+        while (dictionary[start] < 0) {
+            start++;
+        }
+        if (start + 2 >= dictionary.length || dictionary[start + 1] != EncodedAttribute.KEY_TAG) {
+            return -1;
+        }
+        for (int i = 0; i < keys.length; i++) {
+            if (dictionary[start + 2] == keys[i].length
+                    && start + 3 + keys[i].length <= dictionary.length
+                    && sameRange(start + 3, keys[i], 0, keys[i].length)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    KeyValue entry(int index) throws IOException {
         KeyValue entry = entries[index];
         if (entry == null) {
             ByteSource encoded = new ByteSource(dictionary, entryOffsets[index], dictionary.length);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class TraceRetention {
     private final Set<TraceId> pinned;
     private long flushedMillis;
     private volatile long checkedAtBytes;
+    private volatile LongSupplier summaryBytes = () -> 0;
     private volatile @Nullable String shortage;
 
     TraceRetention(
@@ -43,6 +45,11 @@ final class TraceRetention {
         this.metrics = metrics;
         this.pinned = pinned;
         this.flushedMillis = nowMillis;
+    }
+
+    /** Summaries are outside the database, but within its budget. */
+    void alsoCount(LongSupplier bytes) {
+        summaryBytes = bytes;
     }
 
     /** Runs on the writer's thread, so that no rate of writing can outrun deletion. */
@@ -73,7 +80,7 @@ final class TraceRetention {
             database.flush();
         }
         // Leaves room for two write-ahead logs, the tables being flushed, and compaction.
-        long tableBudget = limits.diskBytes() - 8 * database.walBytes;
+        long tableBudget = limits.diskBytes() - 8 * database.walBytes - summaryBytes.getAsLong();
         metrics.trim(nowMillis - limits.retention().toMillis(), tableBudget / 5);
         shrink(kept, tableBudget / 4, nowMillis);
         shrink(recent, tableBudget - kept.diskBytes() - metrics.diskBytes(), nowMillis);
@@ -91,7 +98,7 @@ final class TraceRetention {
 
     long diskBytes() {
         File[] files = directory.listFiles();
-        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum() + summaryBytes.getAsLong();
     }
 
     private void expire(SegmentLog log, Duration retention, long nowMillis) throws IOException {

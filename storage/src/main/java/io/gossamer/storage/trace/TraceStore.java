@@ -70,6 +70,7 @@ public final class TraceStore implements AutoCloseable {
     private final SegmentLog recent;
     private final SegmentLog kept;
     private final MetricStore metrics;
+    private final SpanSummaries summaries;
     private final TraceRetention retention;
     private final Set<TraceId> pinned = ConcurrentHashMap.newKeySet();
     private volatile StoreLimits limits;
@@ -83,8 +84,10 @@ public final class TraceStore implements AutoCloseable {
         recent = new SegmentLog(database, Tier.RECENT);
         kept = new SegmentLog(database, Tier.KEPT);
         metrics = new MetricStore(database);
+        summaries = new SpanSummaries(directory.resolve("summaries"), recent, work -> call(work::run));
         readState(database, PIN_PREFIX).keySet().forEach(id -> pinned.add(TraceId.parse(id)));
         retention = new TraceRetention(directory, database, recent, kept, metrics, pinned, wallMillis.getAsLong());
+        retention.alsoCount(summaries::diskBytes);
         retention.enforce(limits, wallMillis.getAsLong());
     }
 
@@ -346,6 +349,10 @@ public final class TraceStore implements AutoCloseable {
     /** Runs a scan, which can read every field of a span. */
     public void scan(SpanScan scan) throws StorageException {
         run(() -> scan.run(recent, kept));
+    }
+
+    public SpanSummaries summaries() {
+        return summaries;
     }
 
     /** Counts recent spans by the epoch minute of their start, for every minute that overlaps the range. Reads no disk. */
