@@ -187,6 +187,8 @@ debug:
 config:
   # Replace ${NAME} and ${NAME:-default} in this file's values with environment variables. $${ is a literal ${.
   # expand_env: false                   # true or false
+  # Directory of the files that the mesh-wide configuration may name, as in password_file. Unset: it may name none.
+  # files_dir:                          # a path
 
 plugins:
   # Directory of plug-in JARs, loaded at startup. Unset: no plug-ins.

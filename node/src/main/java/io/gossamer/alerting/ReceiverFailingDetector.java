@@ -72,6 +72,7 @@ final class ReceiverFailingDetector implements Detector {
             }
         });
         errors.putAll(health.errors());
+        errors.putAll(receivers.unavailable());
         List<Detection> found = new ArrayList<>();
         errors.forEach((name, error) -> {
             if (!error.isEmpty() && receivers.entries().containsKey(name)) {

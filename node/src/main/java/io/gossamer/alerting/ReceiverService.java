@@ -117,6 +117,7 @@ final class ReceiverService {
         errors.entrySet()
                 .removeIf(error -> error.getValue().isEmpty()
                         || parts.get().receivers().notifier(error.getKey()).isEmpty());
+        errors.putAll(parts.get().receivers().unavailable());
         ReceiverFailingDetector.open(replication.control().view())
                 .forEach((name, alert) -> errors.putIfAbsent(name, ReceiverFailingDetector.cause(alert)));
         return errors;

@@ -12,6 +12,7 @@ import io.gossamer.notify.Digest;
 import io.gossamer.notify.LogNotifier;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.WebhookNotifier;
+import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.notify.receiver.PluginNotifier;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +79,7 @@ public final class ReceiverSet implements AutoCloseable {
 
     private void add(ReceiverSettings settings, ReceiverContext context, Grouping defaults) throws WrongValueException {
         Notifier notifier = settings.type().factory().create(settings, context);
-        if (NotificationConfig.takesAlerts(settings)) {
+        if (NotificationConfig.takesAlerts(settings) && !(notifier instanceof InertNotifier)) {
             // An alert that joins an open PagerDuty incident pages nobody, so grouping there is left to the user.
             List<String> by = notifier instanceof PagerDutyNotifier ? Grouping.EACH_ALERT : defaults.by();
             Grouping grouping =
@@ -121,6 +123,18 @@ public final class ReceiverSet implements AutoCloseable {
 
     public Optional<Notifier> notifier(String name) {
         return Optional.ofNullable(entries.get(name)).map(Entry::notifier);
+    }
+
+    /** By name: why this host cannot set up a receiver of the mesh-wide configuration. */
+    Map<String, String> unavailable() {
+        Map<String, String> reasons = new TreeMap<>();
+        entries.forEach((name, entry) -> {
+            if (entry.notifier() instanceof InertNotifier inert
+                    && !inert.answer().cause().isEmpty()) {
+                reasons.put(name, inert.answer().cause());
+            }
+        });
+        return reasons;
     }
 
     /** Empty for an unknown receiver. */

@@ -122,7 +122,7 @@ final class ConfigCoherence {
         }
     }
 
-    private void webhooks() {
+    void webhooks() {
         int count = config.alerting().webhooks().size();
         if (count > WEBHOOKS_MAX) {
             wrong(

@@ -97,7 +97,7 @@ public final class ConfigLoader {
         return places.stream().filter(Files::isRegularFile).findFirst();
     }
 
-    private void flatten(String path, Mapping mapping, Map<String, RawValue> raw, Problems problems) {
+    void flatten(String path, Mapping mapping, Map<String, RawValue> raw, Problems problems) {
         mapping.fields().forEach((name, value) -> {
             String key = path.isEmpty() ? name : path + "." + name;
             if (isKey(key)) {

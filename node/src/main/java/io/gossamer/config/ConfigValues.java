@@ -22,6 +22,7 @@ public final class ConfigValues {
 
     private final Map<String, Object> values = new HashMap<>();
     private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, RawValue> written = new HashMap<>();
     private final Place place;
 
     /** Reads all keys and reports each invalid one to {@code errors}. */
@@ -79,6 +80,25 @@ public final class ConfigValues {
         return new WrongValueException(place, "", message);
     }
 
+    /** What the user wrote for a key, with placeholders expanded. */
+    Optional<RawValue> written(ConfigKey<?> key) {
+        return Optional.ofNullable(written.get(key.path()));
+    }
+
+    /** These values, with {@code keys} taken from {@code upper}. */
+    ConfigValues with(ConfigValues upper, List<ConfigKey<?>> keys) {
+        ConfigValues merged = new ConfigValues(List.of(), Map.of(), place, wrong -> {});
+        merged.values.putAll(values);
+        merged.places.putAll(places);
+        for (ConfigKey<?> key : keys) {
+            merged.values.remove(key.path());
+            merged.places.remove(key.path());
+        }
+        merged.values.putAll(upper.values);
+        merged.places.putAll(upper.places);
+        return merged;
+    }
+
     <T> void setIfAbsent(ConfigKey<T> key, Supplier<T> value) {
         values.computeIfAbsent(key.path(), path -> value.get());
     }
@@ -107,7 +127,11 @@ public final class ConfigValues {
             throw error(key, "is the mask printed by `config dump`; replace it with the real value");
         }
         try {
-            values.put(key.path(), key.type().read(key.type().isCollection() ? YamlSource.inline(raw) : raw));
+            RawValue parsed = key.type().isCollection() ? YamlSource.inline(raw) : raw;
+            values.put(key.path(), key.type().read(parsed));
+            if (given.isPresent()) {
+                written.put(key.path(), parsed);
+            }
         } catch (WrongValueException wrong) {
             throw key.secret() ? error(key, "expected " + key.type().describe()) : wrong.within(key.path());
         }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The bound feature sections of a {@link GossamerConfig}. Two are equal when every key has the same value. */
 public final class FeatureSettings {
@@ -23,10 +25,12 @@ public final class FeatureSettings {
 
     private final Map<ConfigSection<?>, Object> bound;
     private final Map<ConfigKey<?>, Optional<?>> nonDefault = new LinkedHashMap<>();
+    private final ConfigValues values;
     private final List<String> warnings;
 
     FeatureSettings(Map<ConfigSection<?>, Object> bound, ConfigValues values, List<String> warnings) {
         this.bound = Map.copyOf(bound);
+        this.values = values;
         this.warnings = List.copyOf(warnings);
         for (ConfigSection<?> section : bound.keySet()) {
             ConfigValues defaults = defaults(section.keys());
@@ -48,6 +52,29 @@ public final class FeatureSettings {
         } catch (WrongValueException wrong) {
             throw invalidDefault(wrong);
         }
+    }
+
+    ConfigValues values() {
+        return bound.isEmpty() ? defaults(ConfigRegistry.INSTALLED.declared()) : values;
+    }
+
+    /** Binds again the sections that read {@code changed}, or may depend on them. Earlier warnings about those keys no longer apply. */
+    FeatureSettings rebind(List<ConfigKey<?>> changed, ConfigValues merged, GossamerConfig core, Problems problems) {
+        List<String> next = new ArrayList<>(warnings);
+        next.removeIf(warning -> changed.stream().anyMatch(key -> warning.contains(key.path())));
+        Set<String> roots = changed.stream().map(ConfigKey::section).collect(Collectors.toSet());
+        Map<ConfigSection<?>, Object> sections = new LinkedHashMap<>(bound);
+        for (ConfigSection<?> section : ConfigRegistry.INSTALLED.sections()) {
+            try {
+                if (!bound.containsKey(section)
+                        || section.keys().stream().anyMatch(key -> roots.contains(key.section()))) {
+                    sections.put(section, section.bind(merged, new Binding(core, next)));
+                }
+            } catch (WrongValueException wrong) {
+                problems.add(wrong);
+            }
+        }
+        return new FeatureSettings(sections, merged, next.stream().distinct().toList());
     }
 
     List<String> warnings() {

@@ -67,6 +67,12 @@ final class YamlSource {
         }
     }
 
+    /** The same for a document that is already in memory. */
+    static Optional<Mapping> read(String text, String name, Problems problems) {
+        YamlSource yaml = new YamlSource(new Place(Origin.FILE, name), problems);
+        return yaml.parse(text).flatMap(yaml::rootMapping);
+    }
+
     /** Parses a list or mapping that a flag, variable or default gives as one line of YAML. Other values pass through. */
     static RawValue inline(RawValue raw) throws WrongValueException {
         if (raw.place().origin() == Origin.FILE

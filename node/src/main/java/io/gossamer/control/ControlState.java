@@ -7,6 +7,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.ControlSnapshot;
+import io.gossamer.proto.MeshConfigState;
 import io.gossamer.proto.RuleSet;
 import io.gossamer.proto.SecurityState;
 import io.gossamer.proto.StateMoment;
@@ -35,6 +36,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
     private final Tally tally;
     private final List<Consumer<ControlView>> listeners = new ArrayList<>();
     private volatile SecurityState security = SecurityState.getDefaultInstance();
+    private volatile MeshConfigState meshConfig = MeshConfigState.getDefaultInstance();
     private long index;
     private long restores;
     private long stateNanos;
@@ -57,6 +59,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
     /** Tokens and evictions after the last command; never blocks. */
     public SecurityState security() {
         return security;
+    }
+
+    /** The mesh-wide configuration after the last command, with its credentials; never blocks. */
+    public MeshConfigState meshConfig() {
+        return meshConfig;
     }
 
     /** Called on the applying thread after each command and restore; must be quick and must not throw. */
@@ -109,6 +116,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case CHANGE_TARGETS -> targets.change(command.getChangeTargets(), now);
             case REMOVE_TARGET -> targets.remove(command.getRemoveTarget().getName());
             case SECURITY -> security = SecurityTable.apply(security, command.getSecurity());
+            case MESH_CONFIG -> meshConfig = MeshConfigTable.apply(meshConfig, command.getMeshConfig());
             case TICK -> {
                 // its stamp was the message
             }
@@ -141,6 +149,9 @@ public final class ControlState implements CommandLog.ReplicatedState {
                 .setUsesTargetChanges(targets.usesChanges())
                 .addAllTargets(targets.byName().values())
                 .build();
+        if (meshConfig.getVersionsCount() > 0) {
+            snapshot = snapshot.toBuilder().setMeshConfig(meshConfig).build();
+        }
         return deterministicBytes(
                 security.getRevision() == 0
                         ? snapshot
@@ -172,6 +183,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
         index = snapshotIndex;
         restores++;
         security = snapshot.getSecurity();
+        meshConfig = snapshot.getMeshConfig();
         stateNanos = snapshot.getStateNanos();
         wallUnixMillis = snapshot.getWallUnixMillis();
         counts.restore(new TreeMap<>(snapshot.getCountsMap()));

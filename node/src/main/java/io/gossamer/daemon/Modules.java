@@ -24,6 +24,8 @@ import io.gossamer.core.os.DatagramChannels;
 import io.gossamer.core.rpc.AccessPolicy;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.scheduler.Scheduler;
+import io.gossamer.daemon.config.MeshConfigModule;
+import io.gossamer.daemon.config.MeshConfigReplica;
 import io.gossamer.daemon.exporters.MonitoringModule;
 import io.gossamer.daemon.status.EventsModule;
 import io.gossamer.daemon.status.SelfHealthModule;
@@ -100,6 +102,10 @@ final class Modules implements AutoCloseable {
         store.follow(events);
         SelfWatch disk = new SelfWatch(environment.directory(), config.history().diskFreeMinBytes(), store::isFailing);
         disk.refresh();
+        GossamerConfig local = config;
+        MeshConfigReplica meshConfig =
+                new MeshConfigReplica(environment.directory().path());
+        config = meshConfig.over(local);
         context = new NodeContext(clock, () -> config, environment, scheduler, events, disk, plugins, apiTally);
 
         add(new LoggingModule());
@@ -137,6 +143,7 @@ final class Modules implements AutoCloseable {
         add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
+        add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));
         add(new StatusModule(context, membership, replication, links, alerting));
     }
 
@@ -200,7 +207,7 @@ final class Modules implements AutoCloseable {
 
     /** Applies a new configuration to all modules or to none, and describes the result. */
     String reload(GossamerConfig wanted) {
-        return reload.use(wanted);
+        return get(MeshConfigModule.class).reload(wanted);
     }
 
     private Runnable prepareReload(GossamerConfig wanted) {

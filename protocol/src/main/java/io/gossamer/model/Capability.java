@@ -20,6 +20,10 @@ public enum Capability {
     REPORTS(4),
     /** Trace ingestion and storage. */
     TRACE_INGEST(5),
+    /** The mesh-wide configuration. */
+    MESH_CONFIG(7),
+    /** Delivery state per recipient, and silences that keep their stated times across an outage. */
+    RECIPIENT_STATE(12),
     /** Trace queries. */
     TRACE_QUERY(6),
     /** Samples of host resources. */

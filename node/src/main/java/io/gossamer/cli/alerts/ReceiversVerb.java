@@ -53,7 +53,7 @@ public final class ReceiversVerb extends ReadVerb<ReceiversReply> {
         }
         if (table.isEmpty()) {
             page.line(
-                    "No receivers: alerts go only to the log. Add one under alerting.receivers (see docs/notifications.md).");
+                    "No receivers: alerts go only to the log. Add one with `gossamer config apply FILE` (see docs/notifications.md).");
         } else {
             page.table(table);
             page.line("Counted on " + reply.getSource() + " since it started.");

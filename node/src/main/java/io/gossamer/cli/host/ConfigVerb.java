@@ -29,12 +29,23 @@ import picocli.CommandLine.Parameters;
 @TopLevel(TopLevel.Group.SETUP)
 @Command(
         name = "config",
-        description = {"Validate or show this host's configuration.", "Example: gossamer config check"},
-        subcommands = {ConfigVerb.Check.class, ConfigVerb.Dump.class})
+        description = {"Apply the mesh-wide configuration, or check this host's own.", "Example: gossamer config check"
+        },
+        subcommands = {
+            MeshConfigCommands.Apply.class,
+            MeshConfigCommands.Show.class,
+            MeshConfigCommands.History.class,
+            MeshConfigCommands.Rollback.class,
+            MeshConfigCommands.Unset.class,
+            ConfigVerb.Check.class,
+            ConfigVerb.Dump.class
+        })
 public final class ConfigVerb extends Verb {
     @Override
     protected ExitCode run() {
-        throw new CommandException(ExitCode.USAGE, "config requires `check` or `dump`; see `gossamer config --help`");
+        throw new CommandException(
+                ExitCode.USAGE,
+                "config requires a subcommand such as `apply`, `show`, `check` or `dump`; see `gossamer config --help`");
     }
 
     /** {@code config check}: every problem, each with its place. */

@@ -26,7 +26,9 @@ public final class CapabilityGuard {
             new Fields(80, 89, Capability.ANALYSIS),
             new Fields(90, 99, Capability.REPORTS),
             new Fields(100, 109, Capability.TRACE_INGEST),
-            new Fields(110, 119, Capability.TRACE_QUERY));
+            new Fields(110, 119, Capability.TRACE_QUERY),
+            new Fields(120, 124, Capability.MESH_CONFIG),
+            new Fields(125, 129, Capability.RECIPIENT_STATE));
 
     private CapabilityGuard() {}
 

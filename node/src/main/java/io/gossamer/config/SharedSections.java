@@ -1,0 +1,55 @@
+package io.gossamer.config;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** The parts of the configuration that can be applied mesh-wide. Keys that refer to each other form one section and are replaced together. */
+@NullMarked
+public final class SharedSections {
+
+    /** A key that ends in a dot stands for the reloadable keys below it. */
+    private static final Map<String, List<String>> KEYS = new TreeMap<>(Map.of(
+            "receivers", List.of("alerting.receivers", "alerting.route", "alerting.time_intervals"),
+            "inhibit_rules", List.of("alerting.inhibit_rules"),
+            "webhooks", List.of("alerting.webhooks"),
+            "rules", List.of("alerting.rules"),
+            "thresholds", List.of("alerting.thresholds"),
+            "external_url", List.of("alerting.external_url"),
+            "timers", List.of("alerting.repeat_after", "alerting.receiver_failing_after"),
+            "service_alerts", List.of("tracing.alerts."),
+            "redaction", List.of("tracing.redact."),
+            "reports",
+                    List.of(
+                            "reports.availability",
+                            "reports.min_coverage",
+                            "reports.objectives",
+                            "reports.schedules")));
+
+    private SharedSections() {}
+
+    public static List<String> names() {
+        return List.copyOf(KEYS.keySet());
+    }
+
+    /** Empty for a key that stays with each host. */
+    static Optional<String> of(ConfigKey<?> key) {
+        return KEYS.entrySet().stream()
+                .filter(section -> section.getValue().stream()
+                        .anyMatch(path -> path.endsWith(".")
+                                ? key.isReloadable() && key.path().startsWith(path)
+                                : path.equals(key.path())))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** The keys of these sections, in document order. */
+    static List<ConfigKey<?>> keys(Collection<String> sections) {
+        return ConfigRegistry.INSTALLED.writable().stream()
+                .filter(key -> of(key).filter(sections::contains).isPresent())
+                .toList();
+    }
+}

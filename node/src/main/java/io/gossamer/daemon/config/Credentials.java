@@ -1,0 +1,184 @@
+package io.gossamer.daemon.config;
+
+import io.gossamer.alerting.config.ReceiverSchema;
+import io.gossamer.config.SharedConfig;
+import io.gossamer.config.value.RawValue;
+import io.gossamer.config.value.RawValue.Mapping;
+import io.gossamer.config.value.RawValue.Scalar;
+import io.gossamer.config.value.RawValue.Sequence;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces the credentials of receivers and webhooks by masks, and masks by the stored credentials. */
+final class Credentials {
+
+    static final String MASK = "********";
+
+    private static final String CHANGED = MASK + " (changed)";
+    private static final String WEBHOOKS = "alerting.webhooks";
+    private static final List<String> LISTS = List.of(HostView.RECEIVERS, WEBHOOKS);
+    /** The settings that decide who is sent a credential. */
+    private static final List<String> ADDRESS =
+            List.of("type", "url", "url_file", "smtp", "starttls", "smpp", "server", "plugin", "oauth2_token_url");
+
+    private Credentials() {}
+
+    static SharedConfig masked(SharedConfig config) {
+        return masked(config, config);
+    }
+
+    /** A credential that differs from the one in {@code before} gets another mask, so that a diff shows the change. */
+    static SharedConfig masked(SharedConfig config, SharedConfig before) {
+        SharedConfig masked = config;
+        for (String key : LISTS) {
+            List<RawValue> items = new ArrayList<>();
+            for (Mapping item : items(config, key)) {
+                Map<String, RawValue> earlier =
+                        find(items(before, key), item).orElse(item).fields();
+                Map<String, RawValue> fields = new LinkedHashMap<>(item.fields());
+                fields.replaceAll((name, value) ->
+                        isSecret(key, item, name) ? mask(value, earlier.getOrDefault(name, value)) : value);
+                items.add(new Mapping(fields, item.place()));
+            }
+            if (config.get(key).isPresent()) {
+                masked = masked.put(
+                        key, new Sequence(items, config.get(key).get().place()));
+            }
+        }
+        return masked;
+    }
+
+    private static RawValue mask(RawValue value, RawValue earlier) {
+        if (value instanceof Mapping mapping) {
+            Map<String, RawValue> old = earlier instanceof Mapping before ? before.fields() : Map.of();
+            Map<String, RawValue> fields = new LinkedHashMap<>(mapping.fields());
+            fields.replaceAll((name, part) -> mask(part, old.getOrDefault(name, part)));
+            return new Mapping(fields, value.place());
+        }
+        return text(value).isEmpty() && !(value instanceof Sequence)
+                ? value
+                : new Scalar(text(value).equals(text(earlier)) ? MASK : CHANGED, value.place());
+    }
+
+    /** Of a type or setting that only a newer version knows, everything may be secret. */
+    private static boolean isSecret(String key, Mapping item, String field) {
+        if (key.equals(WEBHOOKS)) {
+            return !List.of("name", "timeout", "send_resolved").contains(field);
+        }
+        String type = text(item.fields().get("type"));
+        return !field.endsWith("_file")
+                && Stream.concat(
+                                ReceiverSettings.COMMON.stream(),
+                                ReceiverSchema.TYPES.stream()
+                                        .filter(each -> each.name().equalsIgnoreCase(type))
+                                        .flatMap(each -> each.fields().stream()))
+                        .noneMatch(known -> known.path().equals(field) && !known.secret());
+    }
+
+    /** Puts the credentials of {@code stored} in the place of masks. */
+    static SharedConfig unmasked(SharedConfig config, SharedConfig stored) throws WrongValueException {
+        SharedConfig unmasked = config;
+        for (String key : LISTS) {
+            if (config.get(key).orElse(null) instanceof Sequence sequence) {
+                List<Mapping> removed = items(stored, key).stream()
+                        .filter(old -> find(items(config, key), old).isEmpty())
+                        .toList();
+                List<RawValue> items = new ArrayList<>();
+                for (RawValue item : sequence.items()) {
+                    items.add(
+                            item instanceof Mapping mapping
+                                    ? unmask(
+                                            key,
+                                            mapping,
+                                            find(items(stored, key), mapping).or(() -> renamed(mapping, removed)))
+                                    : item);
+                }
+                unmasked = unmasked.put(key, new Sequence(items, sequence.place()));
+            }
+        }
+        return unmasked;
+    }
+
+    private static Optional<Mapping> renamed(Mapping item, List<Mapping> removed) {
+        List<Mapping> candidates = removed.stream()
+                .filter(old -> isSame(old.fields(), item.fields(), "type"))
+                .toList();
+        return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
+    }
+
+    private static Mapping unmask(String key, Mapping item, Optional<Mapping> stored) throws WrongValueException {
+        Map<String, RawValue> old = stored.map(Mapping::fields).orElse(Map.of());
+        Map<String, RawValue> fields = new LinkedHashMap<>(item.fields());
+        List<String> kept = fields.keySet().stream()
+                .filter(name ->
+                        isSecret(key, item, name) && hasMask(item.fields().get(name)))
+                .toList();
+        kept.forEach(
+                name -> fields.compute(name, (same, value) -> restore(Objects.requireNonNull(value), old.get(name))));
+        Optional<String> moved =
+                ADDRESS.stream().filter(name -> !isSame(old, fields, name)).findFirst();
+        for (String name : kept) {
+            String part = key + "." + text(fields.get("name")) + "." + name;
+            if (hasMask(fields.get(name))) {
+                throw new WrongValueException(
+                        item.place(), part, "is a mask, but no value is stored for it; give the real value");
+            }
+            if (moved.isPresent()) {
+                throw new WrongValueException(
+                        item.place(), part, "must be given again, because " + moved.get() + " has changed");
+            }
+        }
+        return new Mapping(fields, item.place());
+    }
+
+    private static RawValue restore(RawValue value, @Nullable RawValue stored) {
+        if (value instanceof Mapping mapping && stored instanceof Mapping old) {
+            Map<String, RawValue> fields = new LinkedHashMap<>(mapping.fields());
+            fields.replaceAll((name, part) -> restore(part, old.fields().get(name)));
+            return new Mapping(fields, value.place());
+        }
+        return stored != null && text(value).equals(MASK) ? stored : value;
+    }
+
+    private static boolean hasMask(@Nullable RawValue value) {
+        return value instanceof Mapping mapping
+                ? mapping.fields().values().stream().anyMatch(Credentials::hasMask)
+                : text(value).startsWith(MASK);
+    }
+
+    /** Whether the document itself holds a credential, as opposed to naming a file. */
+    static boolean anyIn(SharedConfig config) {
+        return !masked(config).yaml().equals(config.yaml());
+    }
+
+    private static List<Mapping> items(SharedConfig config, String key) {
+        return config.get(key).orElse(null) instanceof Sequence sequence
+                ? sequence.items().stream()
+                        .filter(Mapping.class::isInstance)
+                        .map(Mapping.class::cast)
+                        .toList()
+                : List.of();
+    }
+
+    private static Optional<Mapping> find(List<Mapping> items, Mapping named) {
+        return items.stream()
+                .filter(item -> isSame(item.fields(), named.fields(), "name"))
+                .findFirst();
+    }
+
+    private static boolean isSame(Map<String, RawValue> one, Map<String, RawValue> other, String field) {
+        return text(one.get(field)).equals(text(other.get(field)));
+    }
+
+    private static String text(@Nullable RawValue value) {
+        return value instanceof Scalar scalar ? scalar.text() : "";
+    }
+}

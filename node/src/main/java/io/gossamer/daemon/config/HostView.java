@@ -1,0 +1,128 @@
+package io.gossamer.daemon.config;
+
+import io.gossamer.alerting.config.ReceiverSchema;
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.SharedConfig;
+import io.gossamer.config.SharedFilesConfig;
+import io.gossamer.config.value.RawValue;
+import io.gossamer.config.value.RawValue.Mapping;
+import io.gossamer.config.value.RawValue.Scalar;
+import io.gossamer.config.value.RawValue.Sequence;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The mesh-wide configuration as one host can use it.
+ *
+ * @param config the host's own, with the usable sections in place
+ * @param problems why a section is not in force here
+ */
+record HostView(GossamerConfig config, List<String> sections, List<String> problems) {
+
+    static final String RECEIVERS = "alerting.receivers";
+
+    /** For a new version: any fault refuses it. */
+    static GossamerConfig validate(SharedConfig shared, GossamerConfig local)
+            throws ConfigException, WrongValueException {
+        if (!(shared.get(RECEIVERS).orElse(null) instanceof Sequence receivers)) {
+            return shared.over(local);
+        }
+        List<RawValue> items = new ArrayList<>();
+        for (RawValue receiver : receivers.items()) {
+            items.add(receiver instanceof Mapping mapping ? withFiles(mapping, local) : receiver);
+        }
+        return shared.put(RECEIVERS, new Sequence(items, receivers.place())).over(local);
+    }
+
+    /** For the version in force: a receiver or section that does not work on this host does not take the others with it. */
+    static HostView of(SharedConfig shared, GossamerConfig local) {
+        SharedConfig wanted = shared;
+        if (shared.get(RECEIVERS).orElse(null) instanceof Sequence receivers) {
+            wanted = shared.put(
+                    RECEIVERS,
+                    new Sequence(
+                            receivers.items().stream()
+                                    .map(item -> usable(item, local))
+                                    .toList(),
+                            receivers.place()));
+        }
+        try {
+            return new HostView(wanted.over(local), wanted.sections(), List.of());
+        } catch (ConfigException whole) {
+            return bySection(wanted, local);
+        }
+    }
+
+    private static HostView bySection(SharedConfig wanted, GossamerConfig local) {
+        SharedConfig accepted = SharedConfig.EMPTY;
+        GossamerConfig config = local;
+        List<String> problems = new ArrayList<>();
+        for (String section : wanted.sections()) {
+            try {
+                config = accepted.with(wanted.only(section)).over(local);
+                accepted = accepted.with(wanted.only(section));
+            } catch (ConfigException wrong) {
+                problems.add("The mesh-wide section '" + section
+                        + "' is not in force on this node, which uses its own file instead: "
+                        + wrong.problems().get(0));
+            }
+        }
+        return new HostView(config, accepted.sections(), problems);
+    }
+
+    private static RawValue usable(RawValue receiver, GossamerConfig local) {
+        if (!(receiver instanceof Mapping mapping)) {
+            return receiver;
+        }
+        try {
+            Mapping resolved = withFiles(mapping, local);
+            new ReceiverSchema().read(resolved);
+            return resolved;
+        } catch (WrongValueException wrong) {
+            return ReceiverSchema.unavailable(
+                    mapping,
+                    "it cannot be set up on " + local.node().name() + ": " + wrong.part() + ": " + wrong.getMessage());
+        }
+    }
+
+    private static Mapping withFiles(Mapping receiver, GossamerConfig local) throws WrongValueException {
+        Map<String, RawValue> fields = new LinkedHashMap<>(receiver.fields());
+        for (Map.Entry<String, RawValue> field : fields.entrySet()) {
+            if (field.getKey().endsWith("_file")
+                    && field.getValue() instanceof Scalar name
+                    && !name.text().isBlank()) {
+                try {
+                    field.setValue(new Scalar(resolve(name.text().trim(), local).toString(), name.place()));
+                } catch (IOException | InvalidPathException unusable) {
+                    throw new WrongValueException(name.place(), field.getKey(), String.valueOf(unusable.getMessage()));
+                }
+            }
+        }
+        return new Mapping(fields, receiver.place());
+    }
+
+    /** Links are followed, but must not lead out of the directory. */
+    private static Path resolve(String name, GossamerConfig local) throws IOException {
+        Path directory = local.section(SharedFilesConfig.SECTION)
+                .directory()
+                .orElseThrow(() -> new IOException(
+                        "files can be named only if each host sets config.files_dir; set it, or give the value itself"))
+                .normalize();
+        Path file = directory.resolve(name).normalize();
+        if (file.startsWith(directory) && !Files.exists(file)) {
+            throw new IOException("cannot read " + file + ": no such file");
+        }
+        if (!file.startsWith(directory) || !file.toRealPath().startsWith(directory.toRealPath())) {
+            throw new IOException("must be inside config.files_dir, which is " + directory);
+        }
+        return file.toRealPath();
+    }
+}

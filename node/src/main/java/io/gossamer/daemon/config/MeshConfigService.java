@@ -1,0 +1,318 @@
+package io.gossamer.daemon.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.alerting.config.ReceiverSchema;
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.SharedConfig;
+import io.gossamer.config.SharedSections;
+import io.gossamer.config.value.Nearest;
+import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlState;
+import io.gossamer.control.MeshConfigTable;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Caller;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.proto.ApplyConfigReply;
+import io.gossamer.proto.ApplyConfigRequest;
+import io.gossamer.proto.Command;
+import io.gossamer.proto.ConfigHistoryReply;
+import io.gossamer.proto.MeshConfigRecord;
+import io.gossamer.proto.MeshConfigReply;
+import io.gossamer.proto.MeshConfigRequest;
+import io.gossamer.proto.MeshConfigurationGrpc;
+import io.gossamer.proto.ReceiverTypeInfo;
+import io.gossamer.proto.RollbackConfigRequest;
+import io.gossamer.text.Escape;
+import io.gossamer.text.TextFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The RPCs that show and change the mesh-wide configuration. */
+final class MeshConfigService {
+
+    private static final int CONTEXT_LINES = 3;
+
+    private final NodeContext context;
+    private final ReplicationModule replication;
+    private final MeshConfigReplica replica;
+    private final Supplier<GossamerConfig> local;
+    private final Runnable catchUp;
+
+    /** {@code catchUp} puts the newest version in force on this node. */
+    MeshConfigService(
+            NodeContext context,
+            ReplicationModule replication,
+            MeshConfigReplica replica,
+            Supplier<GossamerConfig> local,
+            Runnable catchUp) {
+        this.context = context;
+        this.replication = replication;
+        this.replica = replica;
+        this.local = local;
+        this.catchUp = catchUp;
+    }
+
+    void register(RpcRegistry rpcs) {
+        rpcs.unary(MeshConfigurationGrpc.getMeshConfigMethod(), Permission.READ, (request, caller) -> show(request));
+        rpcs.unary(MeshConfigurationGrpc.getConfigHistoryMethod(), Permission.READ, (request, caller) -> history());
+        rpcs.async(
+                MeshConfigurationGrpc.getApplyConfigMethod(),
+                Permission.ADMIN,
+                (request, caller) -> onFilesThread(() -> apply(request, caller)));
+        rpcs.async(
+                MeshConfigurationGrpc.getRollbackConfigMethod(),
+                Permission.ADMIN,
+                (request, caller) -> onFilesThread(() -> rollBack(request, caller)));
+    }
+
+    /** Validation reads the files that the document names. */
+    private <T> CompletableFuture<T> onFilesThread(Supplier<CompletableFuture<T>> work) {
+        return CompletableFuture.supplyAsync(work, context.scheduler().files()).thenCompose(reply -> reply);
+    }
+
+    private MeshConfigRecord current() {
+        MeshConfigRecord applied = MeshConfigTable.current(replication.control().meshConfig());
+        return applied.getVersion() > replica.current().getVersion() ? applied : replica.current();
+    }
+
+    private MeshConfigReply show(MeshConfigRequest request) {
+        MeshConfigRecord record = request.getVersion() == 0 ? current() : version(request.getVersion());
+        SharedConfig config = read(record);
+        SharedConfig shown = Credentials.masked(
+                request.getWithLocal() ? SharedConfig.of(local.get()).with(config) : config);
+        MeshConfigReply.Builder reply = MeshConfigReply.newBuilder()
+                .setVersion(record.getVersion())
+                .addAllSections(config.sections())
+                .setYaml(shown.yaml())
+                .setJson(shown.json())
+                .addAllWarnings(exposure(config).stream().toList());
+        for (ReceiverType type : ReceiverSchema.TYPES) {
+            ReceiverTypeInfo.Builder info = reply.addReceiverTypesBuilder().setName(type.name());
+            Stream.concat(type.fields().stream(), ReceiverSettings.COMMON.stream())
+                    .forEach(field -> info.addFieldsBuilder()
+                            .setName(field.path())
+                            .setDescription(field.type().describe())
+                            .setDefaultValue(field.defaultText())
+                            .setSecret(field.secret())
+                            .setCollection(field.type().isCollection()));
+        }
+        return reply.build();
+    }
+
+    private ConfigHistoryReply history() {
+        ConfigHistoryReply.Builder reply = ConfigHistoryReply.newBuilder();
+        for (MeshConfigRecord record : replication.control().meshConfig().getVersionsList()) {
+            reply.addVersionsBuilder(0)
+                    .setVersion(record.getVersion())
+                    .setAppliedAt(Timestamps.fromMillis(record.getUnixMillis()))
+                    .setBy(record.getBy())
+                    .setComment(record.getComment())
+                    .addAllChanged(record.getChangedList());
+        }
+        return reply.build();
+    }
+
+    private CompletableFuture<ApplyConfigReply> apply(ApplyConfigRequest request, Caller caller) {
+        MeshConfigRecord base = current();
+        if (request.hasExpectedVersion() && request.getExpectedVersion() != base.getVersion()) {
+            throw changedMeanwhile();
+        }
+        for (String section : request.getUnsetList()) {
+            if (!SharedSections.names().contains(section)) {
+                throw CallFailure.invalid(
+                        "there is no section '" + section + "'" + Nearest.hint(section, SharedSections.names()),
+                        "the sections are " + String.join(", ", SharedSections.names()));
+            }
+        }
+        if (request.getDocument().length() > TextFiles.BYTES_MAX) {
+            throw CallFailure.invalid("the document is larger than 1MiB", "");
+        }
+        List<String> warnings = new ArrayList<>();
+        SharedConfig before = read(base);
+        SharedConfig after = checked(() -> {
+            String source =
+                    request.getSource().isBlank() ? "document" : Escape.truncate(Escape.line(request.getSource()), 200);
+            SharedConfig given = SharedConfig.parse(request.getDocument(), source, request.getVariablesMap(), warnings);
+            if (given.sections().isEmpty() && request.getUnsetCount() == 0) {
+                throw CallFailure.invalid(
+                        source + " has nothing that can be applied mesh-wide",
+                        "expected keys such as alerting.receivers; see docs/configuration.md");
+            }
+            return before.without(request.getUnsetList())
+                    .with(Credentials.unmasked(
+                            given, SharedConfig.of(local.get()).with(before)));
+        });
+        return change(
+                base,
+                after,
+                author(request.getBy(), caller).setComment(request.getComment()),
+                request.getDryRun(),
+                warnings);
+    }
+
+    private CompletableFuture<ApplyConfigReply> rollBack(RollbackConfigRequest request, Caller caller) {
+        MeshConfigRecord base = current();
+        if (base.getVersion() == 0) {
+            throw new CallFailure(CallFailure.Kind.CONFLICT, "no mesh-wide configuration was ever applied", "");
+        }
+        long wanted = request.getVersion() == 0 ? base.getVersion() - 1 : request.getVersion();
+        SharedConfig after = wanted == 0 ? SharedConfig.EMPTY : read(version(wanted));
+        return change(
+                base,
+                after,
+                author(request.getBy(), caller).setComment("rollback to version " + wanted),
+                request.getDryRun(),
+                new ArrayList<>());
+    }
+
+    private MeshConfigRecord.Builder author(String by, Caller caller) {
+        return MeshConfigRecord.newBuilder()
+                .setUnixMillis(context.clock().wallMillis())
+                .setBy(ControlLimits.shortened(caller.principal()
+                        .filter(name -> by.isEmpty() || !caller.isLocal())
+                        .orElse(by)));
+    }
+
+    private CompletableFuture<ApplyConfigReply> change(
+            MeshConfigRecord base,
+            SharedConfig after,
+            MeshConfigRecord.Builder record,
+            boolean dryRun,
+            List<String> warnings) {
+        SharedConfig before = read(base);
+        String document = after.yaml();
+        if (document.getBytes(UTF_8).length > MeshConfigTable.DOCUMENT_BYTES_MAX) {
+            throw CallFailure.invalid(
+                    "the mesh-wide configuration would exceed " + (MeshConfigTable.DOCUMENT_BYTES_MAX >> 10) + " KiB",
+                    "");
+        }
+        if (record.getComment().length() > ControlLimits.SILENCE_COMMENT_MAX) {
+            throw CallFailure.invalid(
+                    "the comment is longer than " + ControlLimits.SILENCE_COMMENT_MAX + " characters", "");
+        }
+        GossamerConfig own = local.get();
+        checked(() -> HostView.validate(after, own)).warnings().stream()
+                .filter(warning -> !own.warnings().contains(warning))
+                .forEach(warnings::add);
+        exposure(after).ifPresent(warnings::add);
+        List<String> changed = SharedSections.names().stream()
+                .filter(section ->
+                        !before.only(section).yaml().equals(after.only(section).yaml()))
+                .toList();
+        SharedConfig.of(own).sections().stream()
+                .filter(section ->
+                        changed.contains(section) && !before.sections().contains(section))
+                .forEach(section -> warnings.add("The section '" + section + "' in the file of "
+                        + own.node().name() + ", and of any other host, is no longer used"));
+        ApplyConfigReply.Builder reply = ApplyConfigReply.newBuilder()
+                .setVersion(base.getVersion())
+                .setChanged(!changed.isEmpty())
+                .setDryRun(dryRun)
+                .addAllDiff(diff(before, after))
+                .addAllWarnings(warnings)
+                .addAllSections(after.sections());
+        if (dryRun || changed.isEmpty()) {
+            return CompletableFuture.completedFuture(reply.build());
+        }
+        MeshConfigRecord next = record.setVersion(base.getVersion() + 1)
+                .setDocument(document)
+                .addAllChanged(changed)
+                .build();
+        return replication
+                .decisions()
+                .decide(stamp -> Command.newBuilder()
+                        .setVersion(ControlState.VERSION)
+                        .setStamp(stamp)
+                        .setMeshConfig(next)
+                        .build())
+                .thenApplyAsync(
+                        view -> {
+                            if (!replication
+                                    .control()
+                                    .meshConfig()
+                                    .getVersionsList()
+                                    .contains(next)) {
+                                throw changedMeanwhile();
+                            }
+                            catchUp.run();
+                            context.events()
+                                    .add(
+                                            "config.applied",
+                                            "version " + next.getVersion(),
+                                            "Mesh-wide configuration version " + next.getVersion() + " changed "
+                                                    + String.join(", ", changed));
+                            return reply.setVersion(next.getVersion()).build();
+                        },
+                        context.scheduler().files());
+    }
+
+    private static List<String> diff(SharedConfig before, SharedConfig after) {
+        List<String> old = Credentials.masked(before).yaml().lines().toList();
+        List<String> next = Credentials.masked(after, before).yaml().lines().toList();
+        return UnifiedDiffUtils.generateUnifiedDiff("", "", old, DiffUtils.diff(old, next), CONTEXT_LINES).stream()
+                .skip(3)
+                .map(line -> line.startsWith("@@") ? " ..." : line)
+                .toList();
+    }
+
+    private Optional<String> exposure(SharedConfig config) {
+        return Credentials.anyIn(config) && context.config().network().secret().isEmpty()
+                ? Optional.of(
+                        "Every member holds the credentials in this configuration, and this mesh has no TLS: anyone who can reach its ports can read them. Set network.secret on every host, or use *_file settings")
+                : Optional.empty();
+    }
+
+    private MeshConfigRecord version(long version) {
+        return replication.control().meshConfig().getVersionsList().stream()
+                .filter(record -> record.getVersion() == version)
+                .findFirst()
+                .orElseThrow(() -> new CallFailure(
+                        CallFailure.Kind.NOT_FOUND,
+                        "version " + version + " is not in the history",
+                        "`gossamer config history` lists the versions"));
+    }
+
+    private static CallFailure changedMeanwhile() {
+        return new CallFailure(
+                CallFailure.Kind.CONFLICT,
+                "the mesh-wide configuration was changed meanwhile",
+                "read it again and repeat the change");
+    }
+
+    private static SharedConfig read(MeshConfigRecord record) {
+        return checked(() -> SharedConfig.stored(record.getDocument()));
+    }
+
+    private interface Reading<T> {
+        T get() throws ConfigException, WrongValueException;
+    }
+
+    private static <T> T checked(Reading<T> reading) {
+        try {
+            return reading.get();
+        } catch (ConfigException wrong) {
+            throw new CallFailure(CallFailure.Kind.INVALID, String.join("\n", wrong.problems()), "", wrong);
+        } catch (WrongValueException wrong) {
+            throw new CallFailure(
+                    CallFailure.Kind.INVALID,
+                    Escape.line(wrong.place().where() + ": " + wrong.part() + ": " + wrong.getMessage()),
+                    "",
+                    wrong);
+        }
+    }
+}

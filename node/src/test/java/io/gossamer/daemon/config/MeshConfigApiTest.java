@@ -1,0 +1,95 @@
+package io.gossamer.daemon.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossamer.alerting.config.NotificationConfig;
+import io.gossamer.daemon.EmbeddedNode;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.proto.ApplyConfigReply;
+import io.gossamer.proto.ApplyConfigRequest;
+import io.gossamer.proto.AuditRequest;
+import io.gossamer.proto.ConfigHistoryReply;
+import io.gossamer.proto.ConfigHistoryRequest;
+import io.gossamer.proto.ConfigVersionInfo;
+import io.gossamer.proto.MeshConfigRequest;
+import io.gossamer.proto.MeshConfigurationGrpc;
+import io.gossamer.proto.RollbackConfigRequest;
+import io.gossamer.proto.SecurityGrpc;
+import io.gossamer.proto.StatusRequest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MeshConfigApiTest {
+
+    private static ApplyConfigRequest.Builder chat(String secret) {
+        return ApplyConfigRequest.newBuilder()
+                .setBy("me")
+                .setSource("a.yaml")
+                .setDocument("alerting:\n  receivers:\n    - {name: chat, type: slack, url: 'http://127.0.0.1:9/"
+                        + secret + "'}\n");
+    }
+
+    private static List<String> receivers(EmbeddedNode node) {
+        return node.context().config().section(NotificationConfig.SECTION).receivers().stream()
+                .map(ReceiverSettings::name)
+                .toList();
+    }
+
+    @Test
+    void appliesShowsAndRollsBackWithoutRevealingACredential(@TempDir Path directory) throws Exception {
+        try (EmbeddedNode node =
+                EmbeddedNode.start(directory, "n1", Map.of("alerting.receivers", "[{name: own, type: plugin}]"))) {
+            var api = MeshConfigurationGrpc.newBlockingStub(node.channel());
+            List<Object> replies = new ArrayList<>();
+
+            replies.add(api.applyConfig(chat("SECRET1").setDryRun(true).build()));
+            assertThat(receivers(node)).containsExactly("own");
+            assertThat(api.meshConfig(MeshConfigRequest.newBuilder()
+                                    .setWithLocal(true)
+                                    .build())
+                            .getJson())
+                    .isEqualTo("{\"alerting\":{\"receivers\":[{\"name\":\"own\",\"type\":\"plugin\"}]}}");
+            ApplyConfigReply first = api.applyConfig(chat("SECRET1").build());
+            assertThat(first.getDiffList()).contains("+    - name: chat", "+      url: \"********\"");
+            assertThat(first.getWarningsList())
+                    .anyMatch(warning -> warning.contains("no TLS"))
+                    .anyMatch(warning -> warning.contains("no longer used"));
+            node.reload("log.level", "info");
+            assertThat(receivers(node)).containsExactly("chat");
+            assertThat(node.mesh().status(StatusRequest.getDefaultInstance()).getMeshConfig())
+                    .isEqualTo("mesh-wide version 1 overrides this host's file for: receivers");
+
+            assertThat(api.applyConfig(chat("SECRET1").build()).getChanged()).isFalse();
+            ApplyConfigReply second =
+                    api.applyConfig(chat("SECRET2").setExpectedVersion(1).build());
+            assertThat(second.getDiffList()).contains("+      url: \"******** (changed)\"");
+            assertThatThrownBy(() -> api.applyConfig(
+                            chat("SECRET3").setExpectedVersion(1).build()))
+                    .hasMessageContaining("changed meanwhile");
+            assertThatThrownBy(
+                            () -> api.applyConfig(chat("SECRET3', colour: 'red").build()))
+                    .hasMessageContaining("a.yaml:3: alerting.receivers.colour: unknown key");
+            replies.add(api.rollbackConfig(RollbackConfigRequest.getDefaultInstance()));
+            assertThat(api.applyConfig(chat("SECRET1").build()).getChanged()).isFalse();
+
+            ConfigHistoryReply history = api.configHistory(ConfigHistoryRequest.getDefaultInstance());
+            assertThat(history.getVersionsList())
+                    .extracting(ConfigVersionInfo::getComment)
+                    .containsExactly("rollback to version 1", "", "");
+            Object audit = SecurityGrpc.newBlockingStub(node.channel()).audit(AuditRequest.getDefaultInstance());
+            assertThat(audit.toString()).contains("rollback-config");
+            replies.addAll(
+                    List.of(first, second, history, audit, api.meshConfig(MeshConfigRequest.getDefaultInstance())));
+            assertThat(replies.toString()).doesNotContain("SECRET");
+
+            api.applyConfig(
+                    ApplyConfigRequest.newBuilder().addUnset("receivers").build());
+            assertThat(receivers(node)).containsExactly("own");
+        }
+    }
+}

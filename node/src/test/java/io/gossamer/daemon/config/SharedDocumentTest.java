@@ -1,0 +1,158 @@
+package io.gossamer.daemon.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossamer.alerting.config.NotificationConfig;
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.ConfigLoader;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.Restart;
+import io.gossamer.config.SharedConfig;
+import io.gossamer.config.value.RawValue;
+import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.tracing.config.TracingConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SharedDocumentTest {
+
+    private static final String RECEIVERS = """
+            alerting:
+              webhooks: ["https://hooks.example.org/SECRET1"]
+              receivers:
+                - {name: chat, type: slack, url: "https://hooks.example.org/SECRET2", headers: {X-Key: SECRET3}}
+                - {name: mail, type: email, smtp: mail.example.org, from: a@example.org, to: [b@example.org], username: u, password: SECRET4}
+                - {name: text, type: sms, to: ["+15555550100"], url: "http://sms.example.org/", body: "key=SECRET5&text={{text}}"}
+            """;
+
+    @TempDir
+    Path directory;
+
+    private static SharedConfig parse(String text) throws ConfigException {
+        return SharedConfig.parse(text, "a.yaml", Map.of(), new ArrayList<>());
+    }
+
+    private GossamerConfig local(String... settings) throws ConfigException {
+        Map<String, String> flags = new HashMap<>(Map.of(
+                "node.name",
+                "n1",
+                "config.files_dir",
+                directory.resolve("shared").toString()));
+        for (int i = 0; i < settings.length; i += 2) {
+            flags.put(settings[i], settings[i + 1]);
+        }
+        return ConfigLoader.load(Optional.empty(), Map.of(), flags);
+    }
+
+    @Test
+    void masksHideEveryCredentialAndStandForItWhenApplied() throws Exception {
+        SharedConfig stored = parse(RECEIVERS);
+        SharedConfig masked = Credentials.masked(stored);
+
+        assertThat(masked.yaml() + masked.json()).doesNotContain("SECRET");
+        assertThat(Credentials.unmasked(parse(masked.json()), stored).yaml()).isEqualTo(stored.yaml());
+        assertThat(Credentials.unmasked(parse(masked.yaml().replace("name: chat", "name: ops")), stored)
+                        .yaml())
+                .isEqualTo(stored.yaml().replace("name: chat", "name: ops"));
+        assertThatThrownBy(() -> Credentials.unmasked(
+                        parse(masked.yaml().replace("mail.example.org", "other.example.org")), stored))
+                .hasMessage("must be given again, because smtp has changed");
+        assertThatThrownBy(() -> Credentials.unmasked(masked, SharedConfig.EMPTY))
+                .hasMessageContaining("no value is stored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "null",
+                "~",
+                "a: b",
+                "a:",
+                "#x",
+                "-",
+                " x ",
+                "two\nlines",
+                "\\n\"",
+                "\u2028\u0085\uFEFF",
+                "почта 😀",
+                "${HOME}",
+                ""
+            })
+    void anyTextSurvivesBeingStored(String text) throws Exception {
+        SharedConfig config = SharedConfig.EMPTY.put(
+                "tracing.redact.mask",
+                new RawValue.Sequence(
+                        List.of(new RawValue.Scalar(text, RawValue.Place.DEFAULT)), RawValue.Place.DEFAULT));
+
+        assertThat(SharedConfig.stored(config.yaml()).json()).isEqualTo(config.json());
+    }
+
+    @Test
+    void aSectionReplacesTheLocalOneWholeAndLeavesTheOthers() throws Exception {
+        GossamerConfig own = local(
+                "alerting.receivers",
+                "[{name: old, type: plugin}]",
+                "alerting.route",
+                "{receiver: old}",
+                "alerting.repeat_after",
+                "1h",
+                "tracing.redact.drop",
+                "a");
+        List<String> warnings = new ArrayList<>();
+
+        GossamerConfig merged = SharedConfig.parse(
+                        RECEIVERS + "node: {name: other}\ntracing: {redact: {mask: [b]}, retention: 1d}",
+                        "a.yaml",
+                        Map.of(),
+                        warnings)
+                .over(own);
+
+        assertThat(merged.section(NotificationConfig.SECTION).receivers())
+                .extracting(ReceiverSettings::name)
+                .containsExactly("chat", "mail", "text");
+        assertThat(merged.section(NotificationConfig.SECTION).routes()).isEmpty();
+        assertThat(merged.alerting().repeatAfter()).hasHours(1);
+        assertThat(merged.section(TracingConfig.SECTION))
+                .isEqualTo(local("tracing.redact.mask", "b").section(TracingConfig.SECTION));
+        assertThat(Restart.neededFor(merged, own)).isEmpty();
+        assertThat(warnings)
+                .containsExactly("Not applied, because each host sets them itself: node.name, tracing.retention");
+    }
+
+    @Test
+    void filesResolveOnlyInsideTheHostsDirectory() throws Exception {
+        Path shared = Files.createDirectory(directory.resolve("shared"));
+        Files.writeString(shared.resolve("key"), "inside");
+        Files.createSymbolicLink(shared.resolve("link"), Files.writeString(directory.resolve("private"), "outside"));
+        String document =
+                "alerting: {receivers: [{name: pd, type: pagerduty, routing_key_file: '%s'}, {name: other, type: plugin}]}";
+
+        assertThat(HostView.validate(parse(document.formatted("key")), local())
+                        .section(NotificationConfig.SECTION)
+                        .receivers())
+                .hasSize(2);
+        for (String outside :
+                List.of("../private", "link", directory.resolve("private").toString())) {
+            assertThatThrownBy(() -> HostView.validate(parse(document.formatted(outside)), local()))
+                    .hasMessageContaining("must be inside config.files_dir");
+        }
+        assertThatThrownBy(() -> HostView.validate(parse(document.formatted("key")), local("config.files_dir", "")))
+                .hasMessageContaining("only if each host sets config.files_dir");
+        assertThat(HostView.of(parse(document.formatted("missing")), local())
+                        .config()
+                        .section(NotificationConfig.SECTION)
+                        .receivers())
+                .extracting(receiver -> receiver.type().name())
+                .containsExactly("unavailable", "plugin");
+    }
+}
