@@ -1,4 +1,4 @@
-# One daemon per Kubernetes node, on the host network. See docs/install.md for the steps.
+# Generated from the Helm chart by packaging/render-manifest. See docs/install.md for the steps.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -7,7 +7,52 @@ metadata:
     # Required for hostNetwork and hostPath.
     pod-security.kubernetes.io/enforce: privileged
 ---
-# Headless: its name resolves to the address of every daemon.
+# Source: gossamer/templates/voters.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: gossamer-voter
+  namespace: gossamer
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: gossamer-voter
+---
+# Source: gossamer/templates/config.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: gossamer
+  namespace: gossamer
+data:
+  gossamer.yaml: |
+    alerting:
+      receivers:
+      - name: ops
+        type: webhook
+        url_file: /etc/gossamer/secrets/webhook-url
+    api:
+      anonymous_ingest: allow_from
+      authentication: true
+    network:
+      secret_file: /etc/gossamer/secrets/secret
+    probe:
+      authentication:
+        stage: require
+    tls:
+      peer:
+        mode: required
+    tracing:
+      allow_from:
+      - 10.0.0.0/8
+      - 172.16.0.0/12
+      - 192.168.0.0/16
+      - 100.64.0.0/10
+      - fc00::/7
+---
+# Source: gossamer/templates/services.yaml
+# Headless: its name resolves to the address of each pod.
 apiVersion: v1
 kind: Service
 metadata:
@@ -22,6 +67,23 @@ spec:
     - { name: gossip, port: 7401 }
     - { name: http, port: 7405 }
 ---
+# Source: gossamer/templates/services.yaml
+# Headless: its name resolves to the address of each pod.
+apiVersion: v1
+kind: Service
+metadata:
+  name: gossamer-voters
+  namespace: gossamer
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: gossamer-voter
+  ports:
+    - { name: gossip, port: 7401 }
+    - { name: http, port: 7405 }
+---
+# Source: gossamer/templates/agents.yaml
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -31,28 +93,29 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: gossamer
-  # One pod at a time, with time for a voter to catch up, keeps the quorum.
   minReadySeconds: 20
   updateStrategy:
     rollingUpdate:
-      maxUnavailable: 1
+      maxUnavailable: 10%
   template:
     metadata:
       labels:
         app.kubernetes.io/name: gossamer
+      annotations:
+        checksum/config: 5376c9b2379d3d4389a2db18a9b0d52e715b030b0d05f83240887cb5261c2cac
+        # A daemon that is stopped before its node is removed raises no alert.
+        cluster-autoscaler.kubernetes.io/enable-ds-eviction: "true"
     spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       automountServiceAccountToken: false
       enableServiceLinks: false
-      nodeSelector:
-        kubernetes.io/os: linux
-      tolerations:
-        - operator: Exists
+      nodeSelector: {"kubernetes.io/os":"linux"}
+      tolerations: [{"operator":"Exists"}]
       initContainers:
         # The kubelet creates the host directory as root.
         - name: data-owner
-          image: gossamer:local
+          image: "gossamer:local"
           command: [chown, "7401:7401", /var/lib/gossamer]
           securityContext:
             runAsUser: 0
@@ -61,26 +124,7 @@ spec:
             - { name: data, mountPath: /var/lib/gossamer }
       containers:
         - name: gossamer
-          image: gossamer:local
-          env:
-            - name: GOSSAMER_NETWORK__JOIN
-              value: gossamer-peers.gossamer.svc
-            # Pods send traces to port 7404 (OTLP/gRPC) or 7405 of status.hostIP. Narrow this to your pod network.
-            - name: GOSSAMER_TRACING__ALLOW_FROM
-              value: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-            - name: GOSSAMER_NETWORK__ADVERTISE
-              valueFrom:
-                fieldRef: { fieldPath: status.hostIP }
-            - name: GOSSAMER_NETWORK__SECRET
-              valueFrom:
-                secretKeyRef: { name: gossamer, key: secret }
-          ports:
-            - { name: gossip-udp, containerPort: 7401, protocol: UDP }
-            - { name: gossip, containerPort: 7401 }
-            - { name: stamp, containerPort: 7402, protocol: UDP }
-            - { name: raft, containerPort: 7403 }
-            - { name: grpc, containerPort: 7404 }
-            - { name: http, containerPort: 7405 }
+          image: "gossamer:local"
           startupProbe:
             httpGet: { path: /livez, port: http }
             failureThreshold: 30
@@ -91,10 +135,7 @@ spec:
           readinessProbe:
             httpGet: { path: /readyz, port: http }
             timeoutSeconds: 5
-          # No CPU limit: throttling delays probes.
-          resources:
-            requests: { cpu: 100m, memory: 256Mi }
-            limits: { memory: 1536Mi }
+          resources: {"limits":{"memory":"1536Mi"},"requests":{"cpu":"100m","memory":"256Mi"}}
           securityContext:
             runAsNonRoot: true
             allowPrivilegeEscalation: false
@@ -102,6 +143,135 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           volumeMounts:
             - { name: data, mountPath: /var/lib/gossamer }
+            - { name: config, mountPath: /etc/gossamer/config, readOnly: true }
+            - { name: secrets, mountPath: /etc/gossamer/secrets, readOnly: true }
+          env:
+            - name: GOSSAMER_CONFIG
+              value: /etc/gossamer/config/gossamer.yaml
+            - name: GOSSAMER_NETWORK__JOIN
+              value: gossamer-voters.gossamer.svc,gossamer-peers.gossamer.svc
+            - name: GOSSAMER_NETWORK__ADVERTISE
+              valueFrom:
+                fieldRef: { fieldPath: status.podIP }
+            - name: GOSSAMER_NODE__EPHEMERAL
+              value: "true"
+            - name: GOSSAMER_TRACING__STANDARD_PORTS
+              value: "true"
+          ports:
+            - { name: gossip-udp, containerPort: 7401, protocol: UDP }
+            - { name: gossip, containerPort: 7401 }
+            - { name: stamp, containerPort: 7402, protocol: UDP }
+            - { name: raft, containerPort: 7403 }
+            - { name: grpc, containerPort: 7404 }
+            - { name: http, containerPort: 7405 }
+            - { name: otlp-grpc, containerPort: 4317 }
+            - { name: otlp-http, containerPort: 4318 }
+            - { name: zipkin, containerPort: 9411 }
       volumes:
+        - name: config
+          configMap: { name: gossamer }
+        - name: secrets
+          secret: { secretName: "gossamer" }
         - name: data
-          hostPath: { path: /var/lib/gossamer, type: DirectoryOrCreate }
+          hostPath: { path: "/var/lib/gossamer", type: DirectoryOrCreate }
+---
+# Source: gossamer/templates/voters.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: gossamer-voter
+  namespace: gossamer
+spec:
+  serviceName: gossamer-voters
+  replicas: 3
+  podManagementPolicy: Parallel
+  # Time for a restarted voter to catch up before the next one stops.
+  minReadySeconds: 20
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: gossamer-voter
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: gossamer-voter
+      annotations:
+        checksum/config: 5376c9b2379d3d4389a2db18a9b0d52e715b030b0d05f83240887cb5261c2cac
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      nodeSelector: {"kubernetes.io/os":"linux"}
+      tolerations: []
+      securityContext:
+        fsGroup: 7401
+        fsGroupChangePolicy: OnRootMismatch
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: gossamer-voter
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: gossamer-voter
+      containers:
+        - name: gossamer
+          image: "gossamer:local"
+          startupProbe:
+            httpGet: { path: /livez, port: http }
+            failureThreshold: 30
+          livenessProbe:
+            httpGet: { path: /livez, port: http }
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: { path: /readyz, port: http }
+            timeoutSeconds: 5
+          resources: {"limits":{"memory":"1536Mi"},"requests":{"cpu":"250m","memory":"512Mi"}}
+          securityContext:
+            runAsNonRoot: true
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+            seccompProfile: { type: RuntimeDefault }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/gossamer }
+            - { name: config, mountPath: /etc/gossamer/config, readOnly: true }
+            - { name: secrets, mountPath: /etc/gossamer/secrets, readOnly: true }
+          env:
+            - name: GOSSAMER_CONFIG
+              value: /etc/gossamer/config/gossamer.yaml
+            - name: GOSSAMER_NETWORK__JOIN
+              value: gossamer-voters.gossamer.svc,gossamer-peers.gossamer.svc
+            - name: GOSSAMER_NETWORK__ADVERTISE
+              valueFrom:
+                fieldRef: { fieldPath: status.podIP }
+            - name: GOSSAMER_NODE__NAME
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+            # The volume's root belongs to root; the daemon needs a directory of its own.
+            - name: GOSSAMER_NODE__DATA_DIR
+              value: /var/lib/gossamer/data
+            - name: GOSSAMER_RAFT__FOUNDERS
+              value: gossamer-voter-0,gossamer-voter-1,gossamer-voter-2
+          ports:
+            - { name: gossip-udp, containerPort: 7401, protocol: UDP }
+            - { name: gossip, containerPort: 7401 }
+            - { name: stamp, containerPort: 7402, protocol: UDP }
+            - { name: raft, containerPort: 7403 }
+            - { name: grpc, containerPort: 7404 }
+            - { name: http, containerPort: 7405 }
+      volumes:
+        - name: config
+          configMap: { name: gossamer }
+        - name: secrets
+          secret: { secretName: "gossamer" }
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 10Gi }

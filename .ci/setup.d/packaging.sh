@@ -1,2 +1,3 @@
 # shellcheck shell=bash
 apt_install busybox curl groff-base
+conda_install kubernetes-helm

@@ -1,0 +1,69 @@
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/**
+ * Reduces a distribution to one Linux platform. Arguments: its lib directory, then the name of the directory to keep in lib/native.
+ *
+ * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native.
+ */
+public final class StripNatives {
+    private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
+    private static final Pattern OTHER_SYSTEM = Pattern.compile(".*(musl|bsd|sunos|aix|android|dragonfly).*");
+
+    public static void main(String[] args) throws IOException {
+        Path lib = Path.of(args[0]);
+        Path kept = lib.resolve("native").resolve(args[1]);
+        Pattern architecture =
+                Pattern.compile(args[1].contains("x86") ? ".*(x86[-_]64|amd64|linux64).*\\.so" : ".*aarch_?64.*\\.so");
+        for (Path platform : list(lib.resolve("native"))) {
+            if (!platform.equals(kept)) {
+                for (Path file : list(platform)) {
+                    Files.delete(file);
+                }
+                Files.delete(platform);
+            }
+        }
+        for (Path jar : list(lib)) {
+            if (jar.toString().endsWith(".jar")) {
+                strip(jar, kept, architecture);
+            }
+        }
+    }
+
+    private static void strip(Path jar, Path extracted, Pattern architecture) throws IOException {
+        List<String> unused;
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            unused = zip.stream()
+                    .map(entry -> entry.getName())
+                    .filter(NATIVE.asMatchPredicate())
+                    .filter(name -> !architecture.matcher(name).matches()
+                            || OTHER_SYSTEM.matcher(name).matches()
+                            || Files.exists(extracted.resolve(Path.of(name).getFileName())))
+                    .toList();
+        }
+        if (unused.isEmpty()) {
+            return;
+        }
+        FileTime modified = Files.getLastModifiedTime(jar);
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            for (String name : unused) {
+                Files.delete(content.getPath(name));
+            }
+        }
+        Files.setLastModifiedTime(jar, modified);
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}

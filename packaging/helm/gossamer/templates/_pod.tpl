@@ -1,0 +1,70 @@
+{{/* Pod settings that agents and voters share. Takes a dict of root and role, which is .Values.agents or .Values.voters. */}}
+{{- define "gossamer.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+{{- with .root.Values.imagePullSecrets }}
+imagePullSecrets: {{ toJson . }}
+{{- end }}
+{{- with .role.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
+nodeSelector: {{ toJson .role.nodeSelector }}
+tolerations: {{ toJson .role.tolerations }}
+{{- end }}
+
+{{- define "gossamer.volumes" -}}
+- name: config
+  configMap: { name: {{ .Release.Name }} }
+- name: secrets
+  secret: { secretName: {{ quote .Values.secretName }} }
+{{- end }}
+
+{{/* The daemon's container, up to its own variables and ports. */}}
+{{- define "gossamer.container" -}}
+name: gossamer
+image: {{ quote .root.Values.image }}
+startupProbe:
+  httpGet: { path: /livez, port: http }
+  failureThreshold: 30
+livenessProbe:
+  httpGet: { path: /livez, port: http }
+  timeoutSeconds: 5
+  failureThreshold: 6
+readinessProbe:
+  httpGet: { path: /readyz, port: http }
+  timeoutSeconds: 5
+resources: {{ toJson .role.resources }}
+securityContext:
+  {{- include "gossamer.restricted" . | nindent 2 }}
+volumeMounts:
+  - { name: data, mountPath: /var/lib/gossamer }
+  - { name: config, mountPath: /etc/gossamer/config, readOnly: true }
+  - { name: secrets, mountPath: /etc/gossamer/secrets, readOnly: true }
+{{- end }}
+
+{{- define "gossamer.restricted" -}}
+runAsNonRoot: true
+allowPrivilegeEscalation: false
+capabilities: { drop: [ALL] }
+seccompProfile: { type: RuntimeDefault }
+{{- end }}
+
+{{/* Voters also look for agents, so that they join an existing mesh instead of founding another. */}}
+{{- define "gossamer.env" -}}
+- name: GOSSAMER_CONFIG
+  value: /etc/gossamer/config/gossamer.yaml
+- name: GOSSAMER_NETWORK__JOIN
+  value: {{ .Release.Name }}-voters.{{ .Release.Namespace }}.svc,{{ .Release.Name }}-peers.{{ .Release.Namespace }}.svc
+- name: GOSSAMER_NETWORK__ADVERTISE
+  valueFrom:
+    fieldRef: { fieldPath: status.podIP }
+{{- end }}
+
+{{- define "gossamer.ports" -}}
+- { name: gossip-udp, containerPort: 7401, protocol: UDP }
+- { name: gossip, containerPort: 7401 }
+- { name: stamp, containerPort: 7402, protocol: UDP }
+- { name: raft, containerPort: 7403 }
+- { name: grpc, containerPort: 7404 }
+- { name: http, containerPort: 7405 }
+{{- end }}

@@ -1,0 +1,55 @@
+{{- $role := dict "root" . "role" .Values.agents }}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: {{ .Release.Name }}
+  namespace: {{ .Release.Namespace }}
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: {{ .Release.Name }}
+  minReadySeconds: 20
+  updateStrategy:
+    rollingUpdate:
+      maxUnavailable: 10%
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: {{ .Release.Name }}
+      annotations:
+        checksum/config: {{ toYaml .Values.config | sha256sum }}
+        # A daemon that is stopped before its node is removed raises no alert.
+        cluster-autoscaler.kubernetes.io/enable-ds-eviction: "true"
+    spec:
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- include "gossamer.pod" $role | nindent 6 }}
+      initContainers:
+        # The kubelet creates the host directory as root.
+        - name: data-owner
+          image: {{ quote .Values.image }}
+          command: [chown, "7401:7401", /var/lib/gossamer]
+          securityContext:
+            runAsUser: 0
+            capabilities: { drop: [ALL], add: [CHOWN] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/gossamer }
+      containers:
+        - {{ include "gossamer.container" $role | indent 10 | trim }}
+          env:
+            {{- include "gossamer.env" . | nindent 12 }}
+            - name: GOSSAMER_NODE__EPHEMERAL
+              value: "true"
+            - name: GOSSAMER_TRACING__STANDARD_PORTS
+              value: {{ quote .Values.agents.standardPorts }}
+          ports:
+            {{- include "gossamer.ports" . | nindent 12 }}
+            {{- if .Values.agents.standardPorts }}
+            - { name: otlp-grpc, containerPort: 4317 }
+            - { name: otlp-http, containerPort: 4318 }
+            - { name: zipkin, containerPort: 9411 }
+            {{- end }}
+      volumes:
+        {{- include "gossamer.volumes" . | nindent 8 }}
+        - name: data
+          hostPath: { path: {{ quote .Values.agents.hostPath }}, type: DirectoryOrCreate }

@@ -1,0 +1,73 @@
+{{- $role := dict "root" . "role" .Values.voters }}
+{{- $name := printf "%s-voter" .Release.Name }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+spec:
+  serviceName: {{ .Release.Name }}-voters
+  replicas: {{ .Values.voters.replicas }}
+  podManagementPolicy: Parallel
+  # Time for a restarted voter to catch up before the next one stops.
+  minReadySeconds: 20
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: {{ $name }}
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: {{ $name }}
+      annotations:
+        checksum/config: {{ toYaml .Values.config | sha256sum }}
+    spec:
+      {{- include "gossamer.pod" $role | nindent 6 }}
+      securityContext:
+        fsGroup: 7401
+        fsGroupChangePolicy: OnRootMismatch
+      topologySpreadConstraints:
+        {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
+        - topologyKey: {{ . }}
+          maxSkew: 1
+          whenUnsatisfiable: {{ if eq . "kubernetes.io/hostname" }}DoNotSchedule{{ else }}ScheduleAnyway{{ end }}
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: {{ $name }}
+        {{- end }}
+      containers:
+        - {{ include "gossamer.container" $role | indent 10 | trim }}
+          env:
+            {{- include "gossamer.env" . | nindent 12 }}
+            - name: GOSSAMER_NODE__NAME
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+            # The volume's root belongs to root; the daemon needs a directory of its own.
+            - name: GOSSAMER_NODE__DATA_DIR
+              value: /var/lib/gossamer/data
+            - name: GOSSAMER_RAFT__FOUNDERS
+              value: {{ $name }}-0,{{ $name }}-1,{{ $name }}-2
+          ports:
+            {{- include "gossamer.ports" . | nindent 12 }}
+      volumes:
+        {{- include "gossamer.volumes" . | nindent 8 }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.voters.storageClassName }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: { storage: {{ .Values.voters.storage }} }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: {{ $name }}

@@ -1,0 +1,63 @@
+# Build the image from packaging/Dockerfile and push it to your registry.
+image: gossamer:local
+imagePullSecrets: []
+
+# An existing Secret, mounted at /etc/gossamer/secrets. Its key `secret` is the mesh secret. The chart does not generate
+# one, because a new value at a later upgrade would split the mesh.
+secretName: gossamer
+
+# Every daemon's configuration file; config/gossamer.yaml lists the keys. A change restarts the pods one at a time.
+config:
+  network:
+    secret_file: /etc/gossamer/secrets/secret
+  api:
+    # Reading needs a token. Pods in tracing.allow_from may send telemetry without one.
+    authentication: true
+    anonymous_ingest: allow_from
+  tls:
+    peer:
+      mode: required
+  probe:
+    authentication:
+      stage: require
+  tracing:
+    # Narrow this to your pod network.
+    allow_from: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00::/7"]
+  alerting:
+    # At least one is required. `gossamer config apply` overrides them without a restart.
+    receivers:
+      - name: ops
+        type: webhook
+        url_file: /etc/gossamer/secrets/webhook-url
+
+# One daemon per node, on the host network. They never vote, so nodes may come and go.
+agents:
+  hostPath: /var/lib/gossamer
+  # Listen on 4317, 4318 and 9411. Turn it off if a collector already uses these on the nodes.
+  standardPorts: true
+  nodeSelector:
+    kubernetes.io/os: linux
+  tolerations:
+    - operator: Exists
+  priorityClassName: ""
+  # No CPU limit: throttling delays probes.
+  resources:
+    requests: { cpu: 100m, memory: 256Mi }
+    limits: { memory: 1536Mi }
+
+# The Raft voters. The first three found the group, and only together.
+voters:
+  replicas: 3
+  storage: 10Gi
+  storageClassName: ""
+  nodeSelector:
+    kubernetes.io/os: linux
+  tolerations: []
+  priorityClassName: ""
+  resources:
+    requests: { cpu: 250m, memory: 512Mi }
+    limits: { memory: 1536Mi }
+
+# A small instrumented application that shows the settings a pod needs.
+example:
+  enabled: false
