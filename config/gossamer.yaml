@@ -311,3 +311,9 @@ reports:
   # schedules: []                       # a list, each a mapping of {name, every, receiver, format, from, to}
   # TrueType files for scripts that the bundled PDF font lacks.
   # fonts: []                           # a list, each a path
+
+scale:
+  # Largest mesh without relays and compact summaries. Use the same value on every node.
+  # direct_max: 128                     # a whole number from 4 to 1000
+  # Open gRPC connections that this node accepts, and calls that it serves at once.
+  # connections_max: 2048               # a whole number from 64 to 65536

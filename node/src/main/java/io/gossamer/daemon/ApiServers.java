@@ -1,6 +1,7 @@
 package io.gossamer.daemon;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.ScaleConfig;
 import io.gossamer.core.environment.StartupException;
 import io.gossamer.core.http.HostName;
 import io.gossamer.core.http.HttpRoutes;
@@ -14,6 +15,7 @@ import io.gossamer.core.rpc.AccessPolicy;
 import io.gossamer.core.rpc.BindFailure;
 import io.gossamer.core.rpc.Rpc;
 import io.gossamer.core.rpc.grpc.GrpcServer;
+import io.gossamer.model.Tally;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,10 +26,6 @@ import org.jspecify.annotations.NullMarked;
 /** The gRPC and HTTP servers of a node, serving what its modules registered. */
 @NullMarked
 public final class ApiServers implements AutoCloseable {
-    private static final int GRPC_CONNECTIONS_MAX = 1_024;
-
-    /** A stream of the replicated state is a call too, and one voter may have to serve all of 500 nodes. */
-    private static final int GRPC_CALLS_MAX = 1_024;
 
     private static final int HTTP_CONNECTIONS_MAX = 512;
 
@@ -47,15 +45,37 @@ public final class ApiServers implements AutoCloseable {
         this.policy = policy;
         JsonApi.addRoutes(registry.rpcs(), registry.http(), context.apiTally());
         StaticRoutes.addRoutes(new PageFiles(), registry.http());
+        watchLimits();
         GossamerConfig.Network network = context.config().network();
         this.grpc = grpcServer(
                 network.bind(), network.ports().grpc(), registry.rpcs().all());
         this.http = httpServer(network.bind(), network.ports().http(), registry.http());
     }
 
+    /** Also the limit of calls, since a stream of the replicated state is one. */
+    private int connectionsMax() {
+        return context.config().section(ScaleConfig.SECTION).connectionsMax();
+    }
+
+    private void watchLimits() {
+        Tally tally = context.apiTally();
+        registry.limits()
+                .watch(
+                        connectionsMax() + " gRPC or " + HTTP_CONNECTIONS_MAX + " HTTP connections",
+                        "connections refused",
+                        "raise scale.connections_max for gRPC",
+                        () -> tally.value("connections_refused", "too_many"));
+        registry.limits()
+                .watch(
+                        connectionsMax() + " concurrent gRPC calls",
+                        "calls refused",
+                        "raise scale.connections_max",
+                        () -> tally.value("calls_refused", "too_many"));
+    }
+
     private GrpcServer grpcServer(Optional<String> bind, int port, List<Rpc<?, ?>> rpcs) {
         GrpcServer server = new GrpcServer(
-                new GrpcServer.Settings(bind, port, GRPC_CONNECTIONS_MAX, GRPC_CALLS_MAX),
+                new GrpcServer.Settings(bind, port, connectionsMax(), connectionsMax()),
                 context.scheduler().apiLoop(),
                 context.scheduler().workers(),
                 rpcs,

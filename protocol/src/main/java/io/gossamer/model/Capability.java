@@ -27,7 +27,9 @@ public enum Capability {
     /** Trace queries. */
     TRACE_QUERY(6),
     /** Samples of host resources. */
-    HOST_EVIDENCE(14);
+    HOST_EVIDENCE(14),
+    /** Relays, compact summaries and 10,000 targets. */
+    RELAY(11);
 
     private final int bit;
 

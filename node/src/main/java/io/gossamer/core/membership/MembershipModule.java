@@ -2,6 +2,7 @@ package io.gossamer.core.membership;
 
 import io.gossamer.config.EdgeConfig;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.ScaleConfig;
 import io.gossamer.core.environment.NodeEnvironment;
 import io.gossamer.core.environment.Version;
 import io.gossamer.core.events.Topic;
@@ -11,6 +12,7 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.PeerChannels;
 import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.Relays;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
@@ -40,6 +42,7 @@ public final class MembershipModule implements NodeModule {
     private final MemberDirectory directory;
     private final PeerChannels channels;
     private final Fanout fanout;
+    private final Relays relays;
     private final ChangeOrders orders;
     private final AddressKeeper address;
     private final SeedDiscovery seeds;
@@ -58,6 +61,8 @@ public final class MembershipModule implements NodeModule {
         this.channels =
                 new PeerChannels(node::grpcEndpoint, scheduler.apiLoop(), scheduler.workers(), context.apiTally());
         this.fanout = new Fanout(channels, context.config().api().fanoutTimeout(), context.apiTally());
+        this.relays = new Relays(
+                node::view, context.config().section(ScaleConfig.SECTION).directMax(), fanout, context.apiTally());
         this.orders = new ChangeOrders(
                 directory, ChangeOrders.seal(context.environment().keys()), context.apiTally());
         this.address = new AddressKeeper(context.configs(), this::ownProfile, context.events(), this::publish);
@@ -71,6 +76,13 @@ public final class MembershipModule implements NodeModule {
         changes.subscribe(event -> events.record(event, node.view()));
         changes.subscribe(this::reconnectOnReturn);
         registry.addProblems(() -> events.problems(directory.view()));
+        relays.register(registry.rpcs());
+        registry.limits()
+                .watch(
+                        "timeouts in one query",
+                        "members not asked",
+                        "the reply names them; check why so many members are silent, or raise api.fanout_timeout",
+                        () -> context.apiTally().value("peer_calls_skipped", ""));
         registry.metrics().addAll(node::tallies);
         registry.metrics().add(seeds.tally());
 
@@ -181,6 +193,10 @@ public final class MembershipModule implements NodeModule {
 
     public Fanout fanout() {
         return fanout;
+    }
+
+    public Relays relays() {
+        return relays;
     }
 
     public ChangeOrders orders() {

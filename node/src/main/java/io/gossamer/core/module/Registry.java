@@ -19,6 +19,7 @@ public final class Registry {
     private final MetricsRegistry metrics = new MetricsRegistry();
     private final List<Supplier<List<String>>> problems = new CopyOnWriteArrayList<>();
     private final List<Consumer<StatusReply.Builder>> statusFields = new CopyOnWriteArrayList<>();
+    private final Limits limits = new Limits();
     private final List<ExtraPort> ports = new ArrayList<>();
 
     /** The protocol of an {@link ExtraPort}. */
@@ -49,6 +50,11 @@ public final class Registry {
     /** Adds a source of problems for {@code gossamer status}. Each is one sentence with a next step. The source must not block. */
     public void addProblems(Supplier<List<String>> source) {
         problems.add(source);
+    }
+
+    /** Where a module declares each limit at which it drops or skips data. */
+    public Limits limits() {
+        return limits;
     }
 
     /** The current problems of all modules. */

@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -30,8 +31,11 @@ public final class Fanout {
     /** Calls in flight per {@link #each}. Below the channel limit, so that no channel in use is evicted. */
     static final int CONCURRENCY_MAX = 32;
 
-    /** Members not yet called after this many timeouts are reported as unreached. */
-    private static final int TIMEOUTS_MAX = 3;
+    /** Calls in flight to the members of one relay group: all of them, so that silent ones cost one timeout in total. */
+    static final int GROUP_CONCURRENCY_MAX = 128;
+
+    /** Members are skipped once the calls that timed out add up to about this many rounds. Answered calls do not count. */
+    static final int TIMEOUTS_MAX = 3;
 
     private final PeerChannels peers;
     private final Duration timeout;
@@ -60,6 +64,14 @@ public final class Fanout {
                 channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)), request, answer);
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
+    PeerChannels peers() {
+        return peers;
+    }
+
     /** The same fan-out with another timeout per call. */
     public Fanout withTimeout(Duration other) {
         return new Fanout(peers, other, tally);
@@ -78,28 +90,40 @@ public final class Fanout {
      */
     public <A> CompletableFuture<List<Unreached>> each(
             List<NodeRef> members, Function<NodeRef, Call<A>> calls, BiConsumer<NodeRef, A> onReply) {
+        return each(members, calls, onReply, CONCURRENCY_MAX);
+    }
+
+    <A> CompletableFuture<List<Unreached>> each(
+            List<NodeRef> members, Function<NodeRef, Call<A>> calls, BiConsumer<NodeRef, A> onReply, int concurrency) {
         Queue<NodeRef> waiting = new ConcurrentLinkedQueue<>(members);
         Queue<Unreached> unreached = new ConcurrentLinkedQueue<>();
         Object replyLock = new Object();
-        long deadlineNanos = System.nanoTime() + TIMEOUTS_MAX * timeout.toNanos();
+        AtomicInteger timeouts = new AtomicInteger();
         Function<NodeRef, CompletableFuture<Void>> callOne = member -> {
-            CompletableFuture<A> reply = System.nanoTime() - deadlineNanos < 0
-                    ? one(member, calls.apply(member))
-                    : CompletableFuture.failedFuture(new CallFailure(
-                            CallFailure.Kind.UNAVAILABLE, "skipped: too many other nodes timed out", ""));
+            CompletableFuture<A> reply =
+                    timeouts.get() <= (TIMEOUTS_MAX - 1) * concurrency ? one(member, calls.apply(member)) : skip();
             return reply.thenAccept(answer -> {
                         synchronized (replyLock) {
                             onReply.accept(member, answer);
                         }
                     })
                     .exceptionally(failure -> {
+                        if (CallFailure.of(failure).kind() == CallFailure.Kind.TIMEOUT) {
+                            timeouts.incrementAndGet();
+                        }
                         unreached.add(unreached(member, failure));
                         return null;
                     });
         };
-        CompletableFuture<?>[] lanes = new CompletableFuture<?>[Math.min(CONCURRENCY_MAX, members.size())];
+        CompletableFuture<?>[] lanes = new CompletableFuture<?>[Math.min(concurrency, members.size())];
         Arrays.setAll(lanes, lane -> callInTurn(waiting, callOne));
         return CompletableFuture.allOf(lanes).thenApply(done -> List.copyOf(unreached));
+    }
+
+    private <A> CompletableFuture<A> skip() {
+        tally.count("peer_calls_skipped");
+        return CompletableFuture.failedFuture(
+                new CallFailure(CallFailure.Kind.UNAVAILABLE, "skipped: too many other nodes timed out", ""));
     }
 
     /** Loops over calls that fail at once, so that thousands of them do not overflow the stack. */

@@ -2,7 +2,6 @@ package io.gossamer.core.rpc;
 
 import io.gossamer.core.tls.NodeTls;
 import io.gossamer.model.Endpoint;
-import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.grpc.Channel;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * after {@link #IDLE_SECONDS} s. Any thread may call; nothing blocks.
  */
 public final class PeerChannels implements AutoCloseable {
-    /** Every peer of the largest full mesh. With fewer, each mesh-wide query would repeat all TLS handshakes. */
-    static final int CHANNELS_MAX = LinkSummary.LINKS_MAX;
+    /** The largest mesh without relays. With fewer, each mesh-wide query would repeat all TLS handshakes. */
+    static final int CHANNELS_MAX = 1_024;
 
     static final long IDLE_SECONDS = 60;
     /** All links of 500 nodes with 64 neighbours each are some 9 MB. */
@@ -188,6 +188,16 @@ public final class PeerChannels implements AutoCloseable {
             draining.removeIf(old -> old.channel.isTerminated());
             draining.add(peer);
         }
+    }
+
+    /** For tasks that only hand over to the {@link #executor}. */
+    public ScheduledExecutorService timer() {
+        return loops;
+    }
+
+    /** Runs the callbacks of calls. */
+    public Executor executor() {
+        return executor;
     }
 
     int open() {

@@ -21,12 +21,18 @@ import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Reports how this node and the mesh are: status, health checks and metrics. */
 public final class StatusModule implements NodeModule {
+    private static final Duration LIMIT_CHECK_PERIOD = Duration.ofSeconds(30);
+
+    private final NodeContext context;
     private final MembershipModule membership;
     private final ReplicationModule replication;
     private final LinksModule links;
@@ -39,6 +45,7 @@ public final class StatusModule implements NodeModule {
             ReplicationModule replication,
             LinksModule links,
             AlertingModule alerting) {
+        this.context = context;
         this.membership = membership;
         this.replication = replication;
         this.links = links;
@@ -66,6 +73,10 @@ public final class StatusModule implements NodeModule {
         registry.rpcs()
                 .async(MeshGrpc.getStatusMethod(), Permission.READ, (request, caller) -> status(registry, request));
 
+        Supplier<List<String>> limits =
+                () -> registry.limits().reached(context.clock().monotonicNanos());
+        registry.addProblems(limits);
+        context.scheduler().every(LIMIT_CHECK_PERIOD, "limit check", limits::get);
         MetricsRegistry metrics = registry.metrics();
         NodeMetrics gauges = new NodeMetrics(metrics.meters(), node);
         metrics.beforeScrape(() -> gauges.refresh(localStatus(registry), replication.raft()));

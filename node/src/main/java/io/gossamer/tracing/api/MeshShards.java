@@ -2,7 +2,7 @@ package io.gossamer.tracing.api;
 
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.Replies;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
@@ -11,6 +11,7 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceShardGrpc;
+import io.gossamer.proto.Unreached;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.query.LocalShard;
 import io.gossamer.tracing.query.Shards;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -32,11 +34,13 @@ final class MeshShards implements Shards {
     private static final Duration BULK_TIMEOUT = Duration.ofSeconds(10);
 
     private final MembershipModule membership;
+    private final RelayedQuery<ShardRequest, ShardReply> query;
     private final LocalShard local;
     private final Function<TraceId, Optional<Set<String>>> directory;
 
     MeshShards(MembershipModule membership, LocalShard local, Function<TraceId, Optional<Set<String>>> directory) {
         this.membership = membership;
+        this.query = membership.relays().declare(TraceShardGrpc.getReadShardMethod());
         this.local = local;
         this.directory = directory;
     }
@@ -79,12 +83,11 @@ final class MeshShards implements Shards {
         // Bulk reads follow a cheap round that has already ruled out silent nodes.
         boolean bulk = request.hasScan()
                 || (request.hasFetch() && nodes.size() == 1 && request.getMaxBytes() > TraceFetcher.BATCH_BYTES);
-        Fanout fanout = bulk ? membership.fanout().withTimeout(BULK_TIMEOUT) : membership.fanout();
-        CompletableFuture<Fanout.Gathered<ShardReply>> pending =
-                fanout.all(peers, (channel, deadline, answer) -> TraceShardGrpc.newStub(channel)
-                        .withDeadline(deadline)
-                        .withCompression("gzip")
-                        .readShard(request, answer));
+        Map<String, ShardReply> answers = new HashMap<>();
+        BiConsumer<List<NodeRef>, ShardReply> collect =
+                (from, reply) -> answers.put(from.get(0).getName(), reply);
+        CompletableFuture<List<Unreached>> pending =
+                bulk ? query.gather(peers, request, BULK_TIMEOUT, collect) : query.gather(peers, request, collect);
         if (self != null) {
             try {
                 replies.answers().put(self, local.read(request));
@@ -92,10 +95,8 @@ final class MeshShards implements Shards {
                 replies.failures().put(self, failed.sentence());
             }
         }
-        Fanout.Gathered<ShardReply> gathered = pending.join();
-        gathered.replies().forEach((node, reply) -> replies.answers().put(node.getName(), reply));
-        gathered.unreached()
-                .forEach(node -> replies.failures().put(node.getNode().getName(), node.getReason()));
+        pending.join().forEach(node -> replies.failures().put(node.getNode().getName(), node.getReason()));
+        replies.answers().putAll(answers);
         return replies;
     }
 
