@@ -64,7 +64,7 @@ public final class HistoryModule implements NodeModule {
                         .toList());
         this.pastMatrix = new PastMatrix(
                 members,
-                membership.fanout(),
+                membership.relays(),
                 readers,
                 new LocalPastMatrix(context.self(), store.reader(), context.clock(), aheadMillis),
                 context.apiTally());
@@ -78,7 +78,11 @@ public final class HistoryModule implements NodeModule {
                                 .localAlerts(all)
                                 .getAlertsList()));
         this.nodes = new MeshNodes(
-                members, membership.fanout(), context.config().api().fanoutTimeout(), readers);
+                members,
+                membership.fanout(),
+                membership.relays(),
+                context.config().api().fanoutTimeout(),
+                readers);
         this.archiveService = new ArchiveService(context, store, nodes, () -> archiver.ifPresent(Archiver::onRestore));
     }
 

@@ -5,6 +5,8 @@ import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RelayedQuery;
+import io.gossamer.core.rpc.Relays;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.history.series.ArchiveNodes;
@@ -12,7 +14,9 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.ReportsGrpc;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.database.StorageException;
@@ -20,6 +24,7 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +34,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Reaches other members through the fan-out, and this node through its handlers. Thread-safe. */
 public final class MeshNodes implements ArchiveNodes {
@@ -39,6 +45,7 @@ public final class MeshNodes implements ArchiveNodes {
     private final Fanout fanout;
     private final Duration fanoutTimeout;
     private final WorkerPool readers;
+    private final Map<String, RelayedQuery<?, ?>> relayed = new HashMap<>();
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
 
     /** Answers from this node's disk. */
@@ -46,11 +53,17 @@ public final class MeshNodes implements ArchiveNodes {
         R answer(Q request) throws StorageException;
     }
 
-    MeshNodes(MemberDirectory members, Fanout fanout, Duration configuredTimeout, WorkerPool readers) {
+    MeshNodes(MemberDirectory members, Fanout fanout, Relays relays, Duration configuredTimeout, WorkerPool readers) {
         this.members = members;
         this.fanout = fanout;
         this.fanoutTimeout = Collections.max(List.of(configuredTimeout, FANOUT_TIMEOUT_MIN));
         this.readers = readers;
+        Stream.<MethodDescriptor<? extends Message, ? extends Message>>of(
+                        ArchiveGrpc.getHoldingsMethod(),
+                        ArchiveGrpc.getTimelineMethod(),
+                        ArchiveGrpc.getIncidentsMethod(),
+                        ReportsGrpc.getScanSpansMethod())
+                .forEach(method -> relayed.put(method.getFullMethodName(), relays.declare(method)));
     }
 
     /** Sets how this node answers a method. */
@@ -96,8 +109,7 @@ public final class MeshNodes implements ArchiveNodes {
         }
         Fanout timed = fanout.withTimeout(fanoutTimeout);
         CompletableFuture<R> own = askSelf(method, request).orTimeout(fanoutTimeout.toMillis(), TimeUnit.MILLISECONDS);
-        unreached.addAll(
-                timed.each(asked, node -> Fanout.call(method, request), replies).join());
+        unreached.addAll(askOthers(asked, method, request, replies).join());
         NodeRef self = members.ref(view.self());
         try {
             replies.accept(self, own.join());
@@ -105,6 +117,19 @@ public final class MeshNodes implements ArchiveNodes {
             unreached.add(timed.unreached(self, e));
         }
         return unreached;
+    }
+
+    @SuppressWarnings("unchecked") // each query is stored under its own method
+    private <Q, R> CompletableFuture<List<Unreached>> askOthers(
+            List<NodeRef> asked, MethodDescriptor<Q, R> method, Q request, BiConsumer<NodeRef, R> replies) {
+        RelayedQuery<Message, Message> query = (RelayedQuery<Message, Message>) relayed.get(method.getFullMethodName());
+        return query == null
+                ? fanout.withTimeout(fanoutTimeout).each(asked, node -> Fanout.call(method, request), replies)
+                : query.gather(
+                        asked,
+                        (Message) request,
+                        fanoutTimeout,
+                        (from, reply) -> replies.accept(from.get(0), (R) reply));
     }
 
     @Override

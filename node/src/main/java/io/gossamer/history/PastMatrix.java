@@ -2,7 +2,8 @@ package io.gossamer.history;
 
 import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.core.rpc.Fanout;
+import io.gossamer.core.rpc.RelayedQuery;
+import io.gossamer.core.rpc.Relays;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.MatrixCell;
@@ -24,15 +25,15 @@ final class PastMatrix {
     static final int GATHERS_MAX = 4;
 
     private final MemberDirectory members;
-    private final Fanout fanout;
+    private final RelayedQuery<MatrixRequest, MatrixReply> query;
     private final WorkerPool readers;
     private final LocalPastMatrix local;
     private final Tally tally;
     private final AtomicInteger underWay = new AtomicInteger();
 
-    PastMatrix(MemberDirectory members, Fanout fanout, WorkerPool readers, LocalPastMatrix local, Tally tally) {
+    PastMatrix(MemberDirectory members, Relays relays, WorkerPool readers, LocalPastMatrix local, Tally tally) {
         this.members = members;
-        this.fanout = fanout;
+        this.query = relays.declare(MeshGrpc.getMatrixMethod());
         this.readers = readers;
         this.local = local;
         this.tally = tally;
@@ -74,10 +75,7 @@ final class PastMatrix {
         MatrixReply.Builder reply = own.toBuilder();
         MatrixRequest remote =
                 request.toBuilder().setLocalOnly(true).setMeasuredOnly(true).build();
-        return fanout.each(
-                        others,
-                        peer -> Fanout.call(MeshGrpc.getMatrixMethod(), remote),
-                        (peer, answer) -> merge(reply, indexes, peer, answer))
+        return query.gather(others, remote, (from, answer) -> merge(reply, indexes, from.get(0), answer))
                 .thenApply(unreached -> reply.addAllUnreached(unreached).build());
     }
 

@@ -24,6 +24,7 @@ import io.gossamer.network.probe.ProbeTarget;
 import io.gossamer.network.probe.path.PathTrace;
 import io.gossamer.network.probe.path.TracedPath;
 import io.gossamer.network.targets.TargetsModule;
+import io.gossamer.proto.AnalysisGrpc;
 import io.gossamer.proto.LevelChange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +106,14 @@ public final class AnalysisModule implements NodeModule {
     public void register(Registry registry) {
         prepareReload(context.config()).run();
         analyzer.restore(file.read());
-        new AnalysisService(context, membership, this::control, targets::historyId, analyzer).register(registry.rpcs());
+        new AnalysisService(
+                        context,
+                        membership,
+                        this::control,
+                        targets::historyId,
+                        analyzer,
+                        membership.relays().declare(AnalysisGrpc.getLocalFindingsMethod()))
+                .register(registry.rpcs());
         registry.metrics().add(tally);
         registry.addProblems(() -> pluginProblems);
         links.meter()

@@ -9,6 +9,7 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.latency.LatencyLimits;
@@ -37,7 +38,8 @@ record AnalysisService(
         MembershipModule membership,
         Supplier<ControlView> control,
         Function<String, NodeId> targetIds,
-        NodeAnalyzer analyzer) {
+        NodeAnalyzer analyzer,
+        RelayedQuery<DiagnoseRequest, LocalFindingsReply> findingsQuery) {
     private static final long CLOCK_SLACK_MILLIS = 60_000;
     /** A diagnosis is asked for when packets are being lost, so it leaves time for retransmissions. */
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(5);
@@ -70,14 +72,14 @@ record AnalysisService(
                 scope(request));
         diagnosis.add(context.self(), localFindings(request));
         AlertRules rules = AlertRules.of(context.config().alerting(), Duration.ZERO);
-        return membership
-                .fanout()
-                .withTimeout(Collections.max(
-                        List.of(TIMEOUT_MIN, context.config().api().fanoutTimeout())))
-                .each(
+        return findingsQuery
+                .gather(
                         members.others(),
-                        member -> Fanout.call(AnalysisGrpc.getLocalFindingsMethod(), request),
-                        (member, findings) -> diagnosis.add(NodeId.parse(member.getId()), findings))
+                        request,
+                        Collections.max(
+                                List.of(TIMEOUT_MIN, context.config().api().fanoutTimeout())),
+                        (from, findings) ->
+                                diagnosis.add(NodeId.parse(from.get(0).getId()), findings))
                 .thenApplyAsync(
                         unreached -> diagnosis
                                 .conclude(

@@ -22,11 +22,9 @@ import io.gossamer.proto.StatusRequest;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** Reports how this node and the mesh are: status, health checks and metrics. */
 public final class StatusModule implements NodeModule {
@@ -73,10 +71,9 @@ public final class StatusModule implements NodeModule {
         registry.rpcs()
                 .async(MeshGrpc.getStatusMethod(), Permission.READ, (request, caller) -> status(registry, request));
 
-        Supplier<List<String>> limits =
-                () -> registry.limits().reached(context.clock().monotonicNanos());
-        registry.addProblems(limits);
-        context.scheduler().every(LIMIT_CHECK_PERIOD, "limit check", limits::get);
+        registry.addProblems(() -> registry.limits().reached(context.clock().monotonicNanos()));
+        context.scheduler().every(LIMIT_CHECK_PERIOD, "limit check", () -> registry.limits()
+                .reached(context.clock().monotonicNanos()));
         MetricsRegistry metrics = registry.metrics();
         NodeMetrics gauges = new NodeMetrics(metrics.meters(), node);
         metrics.beforeScrape(() -> gauges.refresh(localStatus(registry), replication.raft()));
