@@ -355,6 +355,21 @@ public final class TraceStore implements AutoCloseable {
         return summaries;
     }
 
+    /** Visits part of the recent records that start in the ranges, at a cost that does not grow with their number. */
+    public void sample(SegmentSample sample) throws StorageException {
+        run(() -> sample.read(recent.segments(List.of())));
+    }
+
+    /** Streams the recent spans and logs of the traces. Records of a trace that is no longer {@code wanted} are not decoded. */
+    public void recent(Collection<TraceId> traces, Predicate<TraceId> wanted, Consumer<Telemetry> sink)
+            throws StorageException {
+        run(() -> forEachRow(recent, traces, row -> {
+            if (wanted.test(row.traceId())) {
+                sink.accept(row.record());
+            }
+        }));
+    }
+
     /** Counts recent spans by the epoch minute of their start, for every minute that overlaps the range. Reads no disk. */
     public NavigableMap<Long, Long> spansPerMinute(long from, long to) throws StorageException {
         NavigableMap<Long, Long> counts = new TreeMap<>();
