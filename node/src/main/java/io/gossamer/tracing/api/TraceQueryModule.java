@@ -7,10 +7,12 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.proto.TraceLinksGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.history.LinkHistoryReader;
 import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.query.LinkedTraces;
 import io.gossamer.tracing.query.LocalShard;
 import io.gossamer.tracing.query.TraceQueries;
 
@@ -19,6 +21,7 @@ public final class TraceQueryModule implements NodeModule {
     private final NodeContext context;
     private final LocalShard shard;
     private final TraceQueries queries;
+    private final RosterPublisher rosters;
     private final WorkerPool coordinators;
     /** A separate pool, or nodes whose coordinators wait for each other would deadlock. */
     private final WorkerPool readers;
@@ -27,10 +30,9 @@ public final class TraceQueryModule implements NodeModule {
             NodeContext context, MembershipModule membership, TracingModule tracing, LinkHistoryReader history) {
         this.context = context;
         shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history));
-        queries = new TraceQueries(
-                new MeshShards(membership, shard, tracing::holders),
-                context.clock()::wallMillis,
-                context.clock()::monotonicNanos);
+        MeshShards shards = new MeshShards(membership, shard, tracing::holders);
+        rosters = new RosterPublisher(context, tracing, shards);
+        queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
         coordinators = new WorkerPool(Niceness.threads("gossamer-trace-query"), 4, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-trace-shard"), 3, context.apiTally());
     }
@@ -44,6 +46,10 @@ public final class TraceQueryModule implements NodeModule {
         routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), queries::serviceStats);
         routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), queries::serviceDependencies);
         routes.add("link-impact", TraceQueryGrpc.getLinkImpactMethod(), queries::linkImpact);
+        routes.add(
+                "linked-traces",
+                TraceLinksGrpc.getLinkedTracesMethod(),
+                request -> LinkedTraces.find(queries, request));
         routes.add("logs", TraceQueryGrpc.getSearchLogsMethod(), queries::searchLogs);
         routes.add("app-metrics", TraceQueryGrpc.getAppMetricsMethod(), queries::appMetrics);
         registry.rpcs()
@@ -55,6 +61,11 @@ public final class TraceQueryModule implements NodeModule {
                         .section(TraceQueryConfig.SECTION)
                         .autocompleteKeys())
                 .register(registry.http(), coordinators);
+    }
+
+    @Override
+    public void start() {
+        rosters.start(coordinators);
     }
 
     public TraceQueries queries() {

@@ -164,7 +164,7 @@ final class ZipkinApi {
 
     private byte[] dependencies(QueryRun run, HttpCall call) {
         Map<List<String>, DependencyLink> links = new LinkedHashMap<>();
-        for (ServiceDependency edge : queries.services().dependencies(run, "", range(parse(call)))) {
+        for (ServiceDependency edge : queries.services().exactDependencies(run, range(parse(call)))) {
             if (!edge.getMessaging()) {
                 DependencyLink link = DependencyLink.newBuilder()
                         .parent(edge.getCaller())

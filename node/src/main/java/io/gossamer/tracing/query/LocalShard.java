@@ -34,6 +34,7 @@ public final class LocalShard {
 
     private final Supplier<Optional<TraceStore>> store;
     private final LinkWindows links;
+    private final Rosters rosters = new Rosters();
     /** Large reads for several coordinators take turns, which bounds their memory. */
     private final Semaphore scans = new Semaphore(1, true);
 
@@ -49,6 +50,10 @@ public final class LocalShard {
                     .limit(FetchedProbes.MINUTES_MAX)
                     .toList()) {
                 reply.addAllWindows(links.read(minute));
+            }
+            if (request.hasRosters()) {
+                rosters.answer(request.getRosters(), reply);
+                return reply.build();
             }
             Optional<TraceStore> open = store.get();
             if (open.isPresent()) {
@@ -81,7 +86,10 @@ public final class LocalShard {
             }
             case FIND -> find(open, request, reply);
             case COUNTS ->
-                reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()));
+                reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()))
+                        .setHasSummaries(true);
+            case TOTALS -> reply.setTotals(Totals.read(open, request));
+            case LINKS_TO -> LinkedTraces.read(open, request.getLinksTo(), reply);
             case SCAN -> inTurn(() -> SpanRows.scan(open, request, reply));
             case NAMES -> names(open, request.getNames().getService(), reply);
             case LOGS -> LogSearch.read(open, request, reply);

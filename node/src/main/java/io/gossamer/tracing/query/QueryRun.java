@@ -95,6 +95,17 @@ public final class QueryRun {
         return new TreeMap<>(replies.answers());
     }
 
+    /** Asks for something that the query can do without. A node that fails, such as an old one, does not become missing. */
+    Collection<ShardReply> askOptional(Collection<String> nodes, ShardRequest.Builder request) {
+        Set<String> targets = new HashSet<>(nodes);
+        targets.removeAll(missing.keySet());
+        return shards.ask(targets, request.build()).answers().values();
+    }
+
+    boolean hasMissingNodes() {
+        return !missing.isEmpty();
+    }
+
     /** The budget to charge for everything that this query keeps. */
     public ReadBudget memory() {
         return memory;

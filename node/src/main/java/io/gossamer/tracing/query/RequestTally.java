@@ -1,6 +1,9 @@
 package io.gossamer.tracing.query;
 
+import com.google.protobuf.ByteString;
 import io.gossamer.proto.RequestStats;
+import io.gossamer.proto.SpanTotals;
+import io.gossamer.storage.trace.SummaryCell;
 import io.gossamer.storage.trace.TraceId;
 import java.util.Objects;
 import java.util.Set;
@@ -9,12 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Count, errors and latency of a group of spans, with example traces. Tallies merge exactly; quantiles are within about 3%. */
 public final class RequestTally {
-    /** A bin is a double's exponent and the top four bits of its mantissa: 16 bins per doubling. */
-    private static final int BIN_SHIFT = 48;
-
     private final Set<String> hosts = new TreeSet<>();
     private String lastHost = "";
-    private int[] bins = {};
+    private long[] bins = {};
     private int firstBin;
     private long count;
     private long errors;
@@ -22,19 +22,69 @@ public final class RequestTally {
     private @Nullable TraceId slowest;
     private @Nullable TraceId failed;
 
-    public void add(TraceId trace, String host, long nanos, boolean error) {
-        int bin = (int) (Double.doubleToRawLongBits((double) Math.max(1_000, nanos)) >>> BIN_SHIFT);
-        cover(bin);
-        bins[bin - firstBin]++;
-        count++;
-        noteSlowest(trace, nanos);
-        if (error) {
-            errors++;
-            noteFailed(trace);
+    static RequestTally of(SpanTotals.Row row) {
+        RequestTally tally = new RequestTally();
+        tally.firstBin = row.getFirstBin();
+        tally.bins = new long[row.getBinsCount()];
+        for (int i = 0; i < tally.bins.length; i++) {
+            tally.bins[i] = row.getBins(i);
+            tally.count += row.getBins(i);
         }
+        tally.errors = row.getErrors();
+        tally.maxNanos = row.getMaxNanos();
+        tally.slowest = tally.count == 0 ? null : TraceId.of(row.getSlowestTraceId());
+        tally.failed = tally.errors == 0 ? null : TraceId.of(row.getErrorTraceId());
+        tally.hosts.addAll(row.getNodesList());
+        return tally;
+    }
+
+    SpanTotals.Row.Builder toRow() {
+        SpanTotals.Row.Builder row = SpanTotals.Row.newBuilder()
+                .setErrors(errors)
+                .setFirstBin(firstBin)
+                .setMaxNanos(maxNanos)
+                .setSlowestTraceId(slowest == null ? ByteString.EMPTY : slowest.bytes())
+                .setErrorTraceId(failed == null ? ByteString.EMPTY : failed.bytes())
+                .addAllNodes(hosts);
+        for (long spans : bins) {
+            row.addBins(spans);
+        }
+        return row;
+    }
+
+    public void add(TraceId trace, String host, long nanos, boolean error) {
+        add(trace, nanos, error ? trace : null, 1);
         if (!host.equals(lastHost)) {
             lastHost = host;
             hosts.add(host);
+        }
+    }
+
+    /** Adds a span that stands for {@code times} spans. If they failed, {@code failedTrace} is an example. */
+    void add(TraceId trace, long nanos, @Nullable TraceId failedTrace, long times) {
+        int bin = SummaryCell.binOf(nanos);
+        cover(bin);
+        bins[bin - firstBin] += times;
+        count += times;
+        noteSlowest(trace, nanos);
+        if (failedTrace != null) {
+            errors += times;
+            noteFailed(failedTrace);
+        }
+    }
+
+    void add(SummaryCell cell) {
+        cover(cell.bin(0));
+        cover(cell.bin(cell.size() - 1));
+        for (int i = 0; i < cell.size(); i++) {
+            bins[cell.bin(i) - firstBin] += cell.count(i);
+            count += cell.count(i);
+        }
+        errors += cell.errors();
+        noteSlowest(cell.slowest(), cell.maxNanos());
+        TraceId failedTrace = cell.failed();
+        if (failedTrace != null) {
+            noteFailed(failedTrace);
         }
     }
 
@@ -76,15 +126,33 @@ public final class RequestTally {
         }
         if (bin < firstBin || bin >= firstBin + bins.length) {
             int first = Math.min(firstBin, bin);
-            int[] grown = new int[Math.max(firstBin + bins.length, bin + 1) - first];
+            long[] grown = new long[Math.max(firstBin + bins.length, bin + 1) - first];
             System.arraycopy(bins, 0, grown, firstBin - first, bins.length);
             bins = grown;
             firstBin = first;
         }
     }
 
-    long estimatedBytes() {
-        return 260 + 4L * bins.length + 40L * hosts.size();
+    long count() {
+        return count;
+    }
+
+    long errors() {
+        return errors;
+    }
+
+    @Nullable
+    TraceId slowest() {
+        return slowest;
+    }
+
+    @Nullable
+    TraceId failed() {
+        return failed;
+    }
+
+    Set<String> hosts() {
+        return hosts;
     }
 
     private double quantileSeconds(double share) {
@@ -93,8 +161,7 @@ public final class RequestTally {
         for (int i = 0; i < bins.length && rank < count; i++) {
             seen += bins[i];
             if (seen >= rank) {
-                double middle = Double.longBitsToDouble((2L * (firstBin + i) + 1) << (BIN_SHIFT - 1));
-                return Math.min((double) maxNanos, middle) / 1e9;
+                return Math.min((double) maxNanos, SummaryCell.middleOf(firstBin + i)) / 1e9;
             }
         }
         return Math.max(0, maxNanos) / 1e9;

@@ -3,26 +3,51 @@ package io.gossamer.tracing.query;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.LinkImpactReply;
 import io.gossamer.proto.RequestStats;
+import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;
+import io.gossamer.proto.ServiceMapNode;
 import io.gossamer.proto.ServiceNamesReply;
 import io.gossamer.proto.ServiceNamesRequest;
 import io.gossamer.proto.ServiceStatsReply;
+import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.SpanTotalsRequest;
+import io.gossamer.storage.trace.Deployment;
+import io.gossamer.storage.trace.Peer;
+import io.gossamer.storage.trace.SpanGroup;
+import io.gossamer.text.Escape;
+import io.gossamer.tracing.tree.SpanNode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Queries about services: names, request statistics, dependencies, and the calls that cross a link. Thread-safe. */
+/** Queries about services: names, request statistics, the map, and the calls that cross a link. Thread-safe. */
 public final class ServiceQueries {
-    private final StatsCache cache = new StatsCache();
+    /** Joining this many spans by id takes about a tenth of a second and a megabyte between nodes. */
+    static final int PAIRED_SPANS_MAX = 50_000;
+
+    private record Paired(TimeRange range, long version, Deployment filter, CallGraph graph) {}
+
+    private final ExactDependencies exact = new ExactDependencies();
+    private final int pairedSpansMax;
+    /** The map and the calls over links are often asked for together. */
+    private volatile @Nullable Paired lastPaired;
+
+    ServiceQueries(int pairedSpansMax) {
+        this.pairedSpansMax = pairedSpansMax;
+    }
 
     /** Needed only after a store was emptied: other spans in equal numbers would look unchanged. */
     public void clearCache() {
-        cache.clear();
+        exact.clear();
+        lastPaired = null;
     }
 
     public ServiceNamesReply.Builder names(QueryRun run, String service) {
@@ -37,108 +62,178 @@ public final class ServiceQueries {
                 .addAllRemoteServices(LocalShard.sortedNames(all.getRemoteServicesList().stream()));
     }
 
-    ServiceStatsReply.Builder stats(QueryRun run, String service, TimeRange range, long nowNanos) {
+    /** Few spans are joined by id, which merges repeats and parts wherever they are stored. More are counted from summaries. */
+    ServiceStatsReply.Builder stats(QueryRun run, ServiceStatsRequest request, TimeRange range, long nowNanos) {
         ServiceStatsReply.Builder reply = ServiceStatsReply.newBuilder();
-        PeriodStats total = new PeriodStats();
-        Map<Long, RequestTally> series = new TreeMap<>();
-        AtomicLong oldest = new AtomicLong();
-        cache.read(run, range, (start, step, stats) -> {
-            oldest.set(start);
-            reply.setStepSeconds((int) (step / 1_000_000_000));
-            total.services.add(stats.services, name -> service.isEmpty() || name.equalsIgnoreCase(service));
-            if (!service.isEmpty()) {
-                total.operations.add(
-                        stats.operations, operation -> operation.service().equalsIgnoreCase(service));
-                stats.services.byKey.forEach((name, tally) -> {
-                    if (name.equalsIgnoreCase(service)) {
-                        series.computeIfAbsent(start, absent -> new RequestTally())
-                                .add(tally);
-                    }
-                });
-            }
-        });
-        // Rates leave out the future and the time before the mesh's first span in the range.
-        long from = Math.max(oldest.get(), range.firstMinute() * TimeRange.MINUTE_NANOS);
-        long to = Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS);
-        double seconds = (to - from) / 1e9;
-        new TreeMap<>(total.services.byKey)
-                .forEach((name, tally) ->
-                        reply.addServices(tally.describe(seconds).setService(name)));
-        total.operations.byKey.entrySet().stream()
-                .map(row -> row.getValue()
-                        .describe(seconds)
-                        .setService(row.getKey().service())
-                        .setOperation(row.getKey().name())
-                        .build())
-                .sorted(Comparator.comparingLong(RequestStats::getCount)
-                        .reversed()
-                        .thenComparing(RequestStats::getOperation))
-                .forEach(reply::addOperations);
-        series.forEach((start, tally) -> {
-            long covered = Math.min(to, start + reply.getStepSeconds() * 1_000_000_000L) - Math.max(from, start);
-            reply.addSeries(tally.describe(covered / 1e9).clearNodes().setStart(Timestamps.fromNanos(start)));
-        });
+        Deployment filter = filter(request);
+        SpanCounts counts = count(run, range, filter);
+        if (!counts.minutes.isEmpty()) {
+            reply.setSummarized(counts.total() > pairedSpansMax).setStepSeconds(60 * counts.stepMinutes());
+            Totals totals = new Totals(SpanTotalsRequest.newBuilder()
+                    .setFilter(MapColumns.message(filter))
+                    .setService(request.getService())
+                    .setStepMinutes(counts.stepMinutes())
+                    .build());
+            read(run, counts, reply.getSummarized(), totals);
+            // Rates leave out the future and the time before the mesh's first span in the range.
+            long to = Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS);
+            describe(run, totals, new TimeRange(counts.occupied().fromNanos(), to), reply);
+        }
+        UnavailableServices unavailable = new UnavailableServices(run, filter);
+        Map<String, List<String>> hosts = new HashMap<>();
+        reply.getServicesList().forEach(service -> hosts.put(service.getService(), service.getNodesList()));
+        unavailable.names().stream()
+                .filter(named(request.getService()))
+                .forEach(name -> reply.addUnavailable(unavailable.describe(name, hosts.getOrDefault(name, List.of()))));
         return reply;
     }
 
-    /** The calls to and from one service, or all calls if {@code service} is empty. */
-    public List<ServiceDependency> dependencies(QueryRun run, String service, TimeRange range) {
-        PeriodStats total = new PeriodStats();
-        cache.read(
-                run,
-                range,
-                (start, step, stats) -> total.edges.add(
-                        stats.edges,
-                        edge -> service.isEmpty()
-                                || edge.caller().equalsIgnoreCase(service)
-                                || edge.callee().equalsIgnoreCase(service)));
-        List<ServiceDependency> dependencies = new ArrayList<>();
-        total.edges.byKey.forEach((edge, tally) -> {
-            RequestStats.Builder calls = tally.describe(1);
-            dependencies.add(ServiceDependency.newBuilder()
-                    .setCaller(edge.caller())
-                    .setCallee(edge.callee())
-                    .setMessaging(edge.messaging())
-                    .setCalls(calls.getCount())
-                    .setErrors(calls.getErrors())
-                    .setP50Seconds(calls.getP50Seconds())
-                    .setP95Seconds(calls.getP95Seconds())
-                    .build());
-        });
-        dependencies.sort(
-                Comparator.comparing(ServiceDependency::getCaller).thenComparing(ServiceDependency::getCallee));
-        return dependencies;
+    private static void read(QueryRun run, SpanCounts counts, boolean summarized, Totals totals) {
+        StatsScan.Sink sink = (range, id, tree) -> {
+            for (SpanNode span : tree.spans()) {
+                if (range.contains(span.startNanos) && (!summarized || counts.oldNodes.contains(span.host))) {
+                    totals.add(id, span);
+                }
+            }
+        };
+        if (summarized) {
+            totals.ask(run, counts.summarizingNodes(), counts.occupied());
+        }
+        boolean whole = summarized
+                ? StatsScan.readAll(run, counts.oldNodes, counts.oldMinutes, sink)
+                : new StatsScan(run, counts.occupied(), true, sink).read(counts.holders, 0, 1);
+        if (!whole) {
+            run.warn("Not all spans could be counted in time, so the figures are too low. Choose a shorter range.");
+        }
     }
 
-    /** The cross-host calls that involve all the given nodes, longest transit first. */
-    List<LinkImpactReply.Calls> crossings(QueryRun run, List<String> ends, TimeRange range) {
-        PeriodStats total = new PeriodStats();
-        cache.read(
-                run,
-                range,
-                (start, step, stats) ->
-                        total.crossings.add(stats.crossings, crossing -> List.of(crossing.from(), crossing.to())
-                                .containsAll(ends)));
-        List<LinkImpactReply.Calls> rows = new ArrayList<>();
-        total.crossings.byKey.forEach((crossing, tally) -> {
-            RequestStats.Builder calls = tally.describe(1);
-            rows.add(LinkImpactReply.Calls.newBuilder()
-                    .setCaller(crossing.caller())
-                    .setCallee(crossing.callee())
-                    .setFrom(crossing.from())
-                    .setTo(crossing.to())
-                    .setCalls(calls.getCount())
-                    .setErrors(calls.getErrors())
-                    .setTransitP50Seconds(calls.getP50Seconds())
-                    .setTransitMaxSeconds(calls.getMaxSeconds())
-                    .addAllExampleTraceIds(Stream.of(calls.getSlowestTraceId(), calls.getErrorTraceId())
-                            .filter(id -> !id.isEmpty())
-                            .distinct()
-                            .toList())
-                    .build());
+    private static void describe(QueryRun run, Totals totals, TimeRange period, ServiceStatsReply.Builder reply) {
+        double seconds = (period.toNanos() - period.fromNanos()) / 1e9;
+        List<RequestStats> operations = new ArrayList<>();
+        totals.sorted().forEach((key, tally) -> {
+            switch (key.table()) {
+                case TABLE_SERVICES -> reply.addServices(tally.describe(seconds).setService(key.service()));
+                case TABLE_OPERATIONS ->
+                    operations.add(tally.describe(seconds)
+                            .setService(key.service())
+                            .setOperation(key.name())
+                            .build());
+                case TABLE_SERIES -> {
+                    long start = key.minute() * TimeRange.MINUTE_NANOS;
+                    long covered = Math.min(period.toNanos(), start + reply.getStepSeconds() * 1_000_000_000L)
+                            - Math.max(period.fromNanos(), start);
+                    reply.addSeries(tally.describe(covered / 1e9).clearNodes().setStart(Timestamps.fromNanos(start)));
+                }
+                default -> {}
+            }
+            if (key.service().equals(SpanGroup.OTHER)) {
+                run.warn("There are too many services; some are counted as " + SpanGroup.OTHER + ".");
+            } else if (key.name().equals(SpanGroup.OTHER)) {
+                run.warn(Escape.truncate(key.service(), 100) + " has too many span names; some are counted as "
+                        + SpanGroup.OTHER + ". Keep ids out of span names.");
+            }
         });
-        rows.sort(Comparator.comparingDouble(LinkImpactReply.Calls::getTransitMaxSeconds)
-                .reversed());
-        return rows;
+        operations.sort(
+                Comparator.comparingLong(RequestStats::getCount).reversed().thenComparing(RequestStats::getOperation));
+        reply.addAllOperations(operations).setFilterValues(totals.filterValues());
+    }
+
+    /** The whole map, or the calls to and from the request's service. */
+    ServiceDependenciesReply.Builder map(QueryRun run, ServiceStatsRequest request, TimeRange range) {
+        Deployment filter = filter(request);
+        SpanCounts counts = count(run, range, filter);
+        UnavailableServices unavailable = new UnavailableServices(run, filter);
+        CallGraph graph = pair(run, counts, filter, unavailable);
+
+        Map<String, Peer.Type> peerTypes = new HashMap<>(graph.peerTypes);
+        List<ServiceDependency> edges = graph.dependencies();
+        Set<List<String>> known = new HashSet<>();
+        edges.forEach(edge -> known.add(List.of(edge.getCaller(), edge.getCallee())));
+        unavailable.lastKnownCalls(graph.addresses, peerTypes).stream()
+                .filter(edge -> known.add(List.of(edge.getCaller(), edge.getCallee())))
+                .forEach(edges::add);
+        Predicate<String> wanted = named(request.getService());
+        edges.removeIf(edge -> !wanted.test(edge.getCaller()) && !wanted.test(edge.getCallee()));
+        edges.sort(Comparator.comparing(ServiceDependency::getCaller)
+                .thenComparing(ServiceDependency::getCallee)
+                .thenComparing(ServiceDependency::getMessaging));
+
+        Set<String> names = new TreeSet<>(graph.hosts.keySet());
+        names.addAll(unavailable.names());
+        names.removeIf(wanted.negate());
+        edges.forEach(edge -> names.addAll(List.of(edge.getCaller(), edge.getCallee())));
+        ServiceDependenciesReply.Builder reply =
+                ServiceDependenciesReply.newBuilder().addAllDependencies(edges).setFilterValues(graph.filterValues);
+        for (String name : names) {
+            reply.addNodes(
+                    graph.addresses.isService(name)
+                            ? unavailable.describe(name, graph.hosts.getOrDefault(name, Set.of()))
+                            : peerNode(name, peerTypes.getOrDefault(name, Peer.Type.NONE)));
+        }
+        return graph.estimate == null ? reply : reply.setEstimate(graph.estimate);
+    }
+
+    private static ServiceMapNode peerNode(String name, Peer.Type type) {
+        return ServiceMapNode.newBuilder()
+                .setName(name)
+                .setType(
+                        switch (type) {
+                            case DATABASE -> "database";
+                            case CACHE -> "cache";
+                            case QUEUE -> "queue";
+                            default -> "external";
+                        })
+                .build();
+    }
+
+    /** The cross-host calls that involve all the given nodes. */
+    LinkImpactReply.Builder crossings(QueryRun run, List<String> ends, TimeRange range) {
+        SpanCounts counts = new SpanCounts(run, range);
+        CallGraph graph = pair(run, counts, Deployment.NONE, new UnavailableServices(run, Deployment.NONE));
+        LinkImpactReply.Builder reply = LinkImpactReply.newBuilder().addAllCalls(graph.crossings(ends));
+        return graph.estimate == null || graph.estimate.getOneIn() == 1 ? reply : reply.setEstimate(graph.estimate);
+    }
+
+    /** Counts every call by Zipkin's rules, at a cost that grows with the spans in the range. */
+    public List<ServiceDependency> exactDependencies(QueryRun run, TimeRange range) {
+        return exact.read(run, range);
+    }
+
+    private CallGraph pair(QueryRun run, SpanCounts counts, Deployment filter, UnavailableServices unavailable) {
+        CallGraph graph = new CallGraph();
+        unavailable.addTo(graph.addresses);
+        if (counts.minutes.isEmpty()) {
+            return graph;
+        }
+        TimeRange range = counts.occupied();
+        long version = counts.version(range.firstMinute(), range.endMinute());
+        Paired last = lastPaired;
+        if (last != null && !run.hasMissingNodes() && last.equals(new Paired(range, version, filter, last.graph()))) {
+            return last.graph();
+        }
+        new CallPairing(run, counts, filter, pairedSpansMax, graph).run();
+        graph.warnings.forEach(run::warn);
+        if (!run.hasMissingNodes() && run.coverage().getWarningsCount() == 0) {
+            lastPaired = new Paired(range, version, filter, graph);
+        }
+        return graph;
+    }
+
+    private static SpanCounts count(QueryRun run, TimeRange range, Deployment filter) {
+        SpanCounts counts = new SpanCounts(run, range);
+        if (!counts.oldNodes.isEmpty() && !filter.equals(Deployment.NONE)) {
+            run.warn("Nodes that run release 0.2.0 cannot filter, so their spans are left out: "
+                    + Escape.truncate(String.join(", ", counts.oldNodes), 500) + ".");
+        }
+        return counts;
+    }
+
+    private static Deployment filter(ServiceStatsRequest request) {
+        return new Deployment(
+                request.getEnvironment(), request.getNamespace(), request.getVersion(), request.getZone());
+    }
+
+    private static Predicate<String> named(String service) {
+        return name -> service.isEmpty() || name.equalsIgnoreCase(service);
     }
 }

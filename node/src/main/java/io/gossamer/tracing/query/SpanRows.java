@@ -4,6 +4,7 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.SpanColumns;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.GroupedSpan;
 import io.gossamer.storage.trace.SpanSummary;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
@@ -30,7 +31,7 @@ final class SpanRows {
     private static final int UNTIMED = 32;
 
     /** Consecutive rows of one trace. */
-    private record Run(String host, SpanColumns columns, int from, int to) {}
+    private record Run(String host, SpanColumns columns, MapColumns map, int from, int to) {}
 
     private final SpanColumns.Builder columns = SpanColumns.newBuilder();
     private final Map<String, Integer> strings = new HashMap<>();
@@ -52,8 +53,21 @@ final class SpanRows {
         SpanRows rows = new SpanRows();
         int partitions = Math.max(1, request.getScan().getPartitions());
         int partition = request.getScan().getPartition();
+        if (request.getScan().getMapColumns()) {
+            MapColumns.Writer map = new MapColumns.Writer();
+            store.summaries().scan(request.getFromNanos(), request.getToNanos(), partition, partitions, span -> {
+                if (rows.columns.getSpanIdCount() < ROWS_MAX && !rows.hasTooManyNames() && !map.isFull()) {
+                    rows.add(span);
+                    map.add(span);
+                } else {
+                    reply.setTruncated(true);
+                }
+            });
+            reply.setColumns(rows.columns).setMapColumns(map.columns);
+            return;
+        }
         store.scan(request.getFromNanos(), request.getToNanos(), span -> {
-            if ((((span.traceLow() * 0x9E3779B97F4A7C15L) >>> 32) * partitions) >>> 32 != partition) {
+            if (GroupedSpan.partition(span.traceLow(), partitions) != partition) {
                 return;
             }
             if (rows.columns.getSpanIdCount() < ROWS_MAX && !rows.hasTooManyNames()) {
@@ -101,6 +115,7 @@ final class SpanRows {
         Map<TraceId, List<Run>> traces = new LinkedHashMap<>();
         replies.forEach((host, reply) -> {
             SpanColumns rows = reply.getColumns();
+            MapColumns map = new MapColumns(reply.getMapColumns());
             int to = 0;
             for (int from = 0; from < rows.getSpanIdCount(); from = to) {
                 TraceId id = new TraceId(rows.getTraceHigh(from), rows.getTraceLow(from));
@@ -109,7 +124,7 @@ final class SpanRows {
                         && rows.getTraceHigh(to) == id.high()) {
                     to++;
                 }
-                traces.computeIfAbsent(id, absent -> new ArrayList<>(2)).add(new Run(host, rows, from, to));
+                traces.computeIfAbsent(id, absent -> new ArrayList<>(2)).add(new Run(host, rows, map, from, to));
             }
         });
         joinShortenedIds(traces);
@@ -117,7 +132,7 @@ final class SpanRows {
             List<SpanNode> spans = new ArrayList<>();
             for (Run run : runs) {
                 for (int row = run.from(); row < run.to(); row++) {
-                    spans.add(node(run.host(), run.columns(), row));
+                    spans.add(run.map().fill(node(run.host(), run.columns(), row), row));
                 }
             }
             sink.accept(id, spans);

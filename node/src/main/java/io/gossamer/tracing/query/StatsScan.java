@@ -3,7 +3,6 @@ package io.gossamer.tracing.query;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.tree.ServiceCalls;
 import io.gossamer.tracing.tree.SpanNode;
 import io.gossamer.tracing.tree.SpanTree;
 import java.util.HashMap;
@@ -14,11 +13,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes the statistics of a run of minutes. Spans from all shards are joined by id on this node, so a call is counted once wherever
- * its two halves are stored. A run with too many spans for memory is read in partitions of trace ids.
+ * Reads the spans of a run of minutes, without attributes, and joins them by id on this node, so that a call is seen once wherever its
+ * two halves are stored. A run with too many spans for memory is read in partitions of trace ids.
  */
 final class StatsScan {
     static final int CHUNK_SPANS = SpanRows.ROWS_MAX * 2 / 3;
+
+    /** Receives each trace. Its spans outside the range are context and must not be counted. */
+    interface Sink {
+        void accept(TimeRange range, TraceId id, SpanTree tree);
+    }
+
+    private static final int SPLITS_MAX = 10;
 
     /** Spans this close to the run are read as context. */
     private static final long MARGIN_NANOS = 5_000_000_000L;
@@ -27,34 +33,60 @@ final class StatsScan {
 
     private final QueryRun run;
     private final TimeRange range;
-    private final PeriodStats stats;
+    private final boolean forMap;
+    private final Sink sink;
 
-    StatsScan(QueryRun run, TimeRange range, PeriodStats stats) {
+    /** @param forMap also read each span's deployment, peer and links */
+    StatsScan(QueryRun run, TimeRange range, boolean forMap, Sink sink) {
         this.run = run;
         this.range = range;
-        this.stats = stats;
+        this.forMap = forMap;
+        this.sink = sink;
     }
 
-    /** Adds the range's spans, of which there are about {@code spans}, to the statistics. False if some had to be left out. */
-    boolean read(Set<String> nodes, long spans) {
-        int partitions = (int) (1 + spans / CHUNK_SPANS);
+    /** Reads any number of spans, given their counts by minute, a chunk at a time. False if some had to be left out. */
+    static boolean readAll(QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, Sink sink) {
         boolean whole = true;
-        for (int partition = 0; partition < partitions; partition++) {
-            whole &= !run.isOverdue() && read(nodes, partition, partitions);
+        Long first = minutes.isEmpty() ? null : minutes.firstKey();
+        while (first != null) {
+            run.reserveMemory();
+            long spans = 0;
+            long last = first;
+            for (Map.Entry<Long, Long> minute : minutes.tailMap(first).entrySet()) {
+                if (spans > 0 && spans + minute.getValue() >= CHUNK_SPANS) {
+                    break;
+                }
+                spans += minute.getValue();
+                last = minute.getKey();
+            }
+            TimeRange chunk = new TimeRange(first * TimeRange.MINUTE_NANOS, (last + 1) * TimeRange.MINUTE_NANOS);
+            int partitions = (int) (1 + spans / CHUNK_SPANS);
+            for (int partition = 0; partition < partitions; partition++) {
+                whole &= !run.isOverdue() && new StatsScan(run, chunk, false, sink).read(nodes, partition, partitions);
+            }
+            first = minutes.higherKey(last);
         }
         return whole;
     }
 
-    private boolean read(Set<String> nodes, int partition, int partitions) {
+    /** Reads the traces of one partition. False if some spans had to be left out. */
+    boolean read(Set<String> nodes, int partition, int partitions) {
+        return read(nodes, partition, partitions, SPLITS_MAX);
+    }
+
+    private boolean read(Set<String> nodes, int partition, int partitions, int splits) {
         ShardRequest.Builder request =
                 new TimeRange(Math.max(0, range.fromNanos() - MARGIN_NANOS), range.toNanos() + MARGIN_NANOS).request();
-        request.getScanBuilder().setPartition(partition).setPartitions(partitions);
+        request.getScanBuilder()
+                .setPartition(partition)
+                .setPartitions(partitions)
+                .setMapColumns(forMap);
         Map<String, ShardReply> replies = run.ask(nodes, request);
         boolean truncated = replies.values().stream().anyMatch(ShardReply::getTruncated);
-        if (truncated && partitions < 1_024 && !run.isOverdue()) {
+        if (truncated && splits > 0 && !run.isOverdue()) {
             replies.clear();
-            boolean first = read(nodes, 2 * partition, 2 * partitions);
-            return read(nodes, 2 * partition + 1, 2 * partitions) && first;
+            boolean first = read(nodes, 2 * partition, 2 * partitions, splits - 1);
+            return read(nodes, 2 * partition + 1, 2 * partitions, splits - 1) && first;
         }
         NavigableMap<TraceId, SpanTree> incomplete = new TreeMap<>();
         SpanRows.forEachTrace(replies, (id, spans) -> {
@@ -96,22 +128,13 @@ final class StatsScan {
         Map<Long, Long> indexed = new HashMap<>();
         part.spans().stream().filter(span -> !span.timed).forEach(span -> indexed.put(span.id, span.startNanos));
         trace.tree().spans().forEach(span -> {
-            span.records = List.of();
+            MapColumns.replaceRecords(span);
             span.startNanos = span.timed ? span.startNanos : indexed.getOrDefault(span.id, -1L);
         });
         return trace.tree();
     }
 
     private void count(TraceId id, SpanTree tree) {
-        for (SpanNode span : tree.spans()) {
-            if (range.contains(span.startNanos)) {
-                stats.add(id, span);
-            }
-        }
-        ServiceCalls.find(tree, (edge, span, error) -> {
-            if (range.contains(span.startNanos)) {
-                stats.edges.of(edge).add(id, "", span.durationNanos, error);
-            }
-        });
+        sink.accept(range, id, tree);
     }
 }

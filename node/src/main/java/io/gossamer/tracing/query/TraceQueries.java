@@ -49,7 +49,7 @@ public final class TraceQueries {
     private final Shards shards;
     private final LongSupplier wallMillis;
     private final LongSupplier nanoTime;
-    private final ServiceQueries services = new ServiceQueries();
+    private final ServiceQueries services = new ServiceQueries(ServiceQueries.PAIRED_SPANS_MAX);
     private final Semaphore queries = new Semaphore(4, true);
     private final ReadMemory memory = new ReadMemory();
 
@@ -218,17 +218,15 @@ public final class TraceQueries {
 
     public ServiceStatsReply serviceStats(ServiceStatsRequest request) {
         TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
-        return run(run -> services.stats(run, request.getService(), range, wallMillis.getAsLong() * 1_000_000)
+        return run(run -> services.stats(run, request, range, wallMillis.getAsLong() * 1_000_000)
                 .setCoverage(run.coverage())
                 .build());
     }
 
     public ServiceDependenciesReply serviceDependencies(ServiceStatsRequest request) {
         TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
-        return run(run -> ServiceDependenciesReply.newBuilder()
-                .addAllDependencies(services.dependencies(run, request.getService(), range))
-                .setCoverage(run.coverage())
-                .build());
+        return run(run ->
+                services.map(run, request, range).setCoverage(run.coverage()).build());
     }
 
     public LinkImpactReply linkImpact(LinkImpactRequest request) {
@@ -236,10 +234,8 @@ public final class TraceQueries {
         List<String> ends = Stream.of(request.getFrom(), request.getTo())
                 .filter(end -> !end.isEmpty())
                 .toList();
-        return run(run -> LinkImpactReply.newBuilder()
-                .addAllCalls(services.crossings(run, ends, range))
-                .setCoverage(run.coverage())
-                .build());
+        return run(run ->
+                services.crossings(run, ends, range).setCoverage(run.coverage()).build());
     }
 
     public SearchLogsReply searchLogs(SearchLogsRequest request) {

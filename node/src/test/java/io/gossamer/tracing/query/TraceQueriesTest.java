@@ -246,9 +246,9 @@ final class TraceQueriesTest {
                             .mapToObj(trace -> span(trace, 2, 1, "api", Kind.SERVER, 1, 5))
                             .toArray(Span.Builder[]::new));
         }
-        assertThat(mesh.queries.serviceDependencies(ALL).getDependenciesList())
-                .extracting(ServiceDependency::getCalls)
-                .containsExactly(batches * 1_000L);
+        List<ServiceDependency> exact =
+                mesh.queries.run(run -> mesh.queries.services().exactDependencies(run, TimeRange.ALL));
+        assertThat(exact).extracting(ServiceDependency::getCalls).containsExactly(batches * 1_000L);
         assertThat(mesh.scans).isEqualTo(2);
     }
 

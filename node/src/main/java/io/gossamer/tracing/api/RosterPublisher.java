@@ -1,0 +1,70 @@
+package io.gossamer.tracing.api;
+
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.SpanName;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.query.Rosters;
+import io.gossamer.tracing.query.Shards;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Publishes this node's roster of services every minute, and sooner when its services or the members change. */
+final class RosterPublisher {
+    private static final Logger LOG = LoggerFactory.getLogger(RosterPublisher.class);
+    private static final Duration CHECK_PERIOD = Duration.ofSeconds(3);
+    private static final long REFRESH_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final NodeContext context;
+    private final TracingModule tracing;
+    private final Shards shards;
+    /** Whoever sets this owns the fields below. */
+    private final AtomicBoolean running = new AtomicBoolean();
+
+    private int publishedState;
+    private long publishedNanos;
+
+    RosterPublisher(NodeContext context, TracingModule tracing, Shards shards) {
+        this.context = context;
+        this.tracing = tracing;
+        this.shards = shards;
+    }
+
+    void start(WorkerPool pool) {
+        context.scheduler().every(CHECK_PERIOD, "service roster", () -> {
+            if (tracing.isUsed() && running.compareAndSet(false, true) && !pool.tryExecute(this::publishIfDue)) {
+                running.set(false);
+            }
+        });
+    }
+
+    private void publishIfDue() {
+        try {
+            TraceStore store = tracing.store().orElseThrow();
+            int state = Objects.hash(
+                    store.names().stream().map(SpanName::service).collect(Collectors.toSet()), shards.nodes());
+            long now = context.clock().monotonicNanos();
+            if (state != publishedState || now - publishedNanos >= REFRESH_NANOS) {
+                Rosters.publish(
+                        shards,
+                        context.config().node().name(),
+                        store,
+                        context.clock().wallMillis());
+                publishedState = state;
+                publishedNanos = now;
+            }
+        } catch (StorageException | CallFailure e) {
+            // The store reports its own problems in the node's status.
+            LOG.debug("Failed to publish the service roster: {}", e.getMessage());
+        } finally {
+            running.set(false);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.gossamer.tracing.query;
+
+import io.gossamer.proto.ShardRequest;
+import java.util.HashSet;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** How many spans the mesh has in each minute of a range. Nodes answer from memory, so every statistics query starts with this. */
+final class SpanCounts {
+    private static final long MINUTE = TimeRange.MINUTE_NANOS;
+
+    /** The minutes of the range that have spans. */
+    final NavigableMap<Long, Long> minutes = new TreeMap<>();
+    /** The nodes with spans in the range or next to it. */
+    final Set<String> holders = new HashSet<>();
+    /** Those of the holders that run release 0.2.0, which has no summaries, and their spans. */
+    final Set<String> oldNodes = new TreeSet<>();
+
+    final NavigableMap<Long, Long> oldMinutes = new TreeMap<>();
+
+    private final NavigableMap<Long, Long> versions = new TreeMap<>();
+
+    SpanCounts(QueryRun run, TimeRange range) {
+        ShardRequest.Builder request = new TimeRange(
+                        Math.max(0, range.firstMinute() - 1) * MINUTE, (range.endMinute() + 1) * MINUTE)
+                .request();
+        run.askAll(request.setCounts(ShardRequest.Counts.getDefaultInstance()))
+                .forEach((node, reply) -> reply.getSpansPerMinuteMap().forEach((minute, spans) -> {
+                    long version = versions.getOrDefault(minute, 0L);
+                    versions.put(minute, mix(mix(mix(version, node.hashCode()), minute), spans));
+                    holders.add(node);
+                    if (minute >= range.firstMinute() && minute < range.endMinute()) {
+                        minutes.merge(minute, spans, Long::sum);
+                        if (!reply.getHasSummaries()) {
+                            oldMinutes.merge(minute, spans, Long::sum);
+                        }
+                    }
+                    if (!reply.getHasSummaries()) {
+                        oldNodes.add(node);
+                    }
+                }));
+    }
+
+    long total() {
+        return minutes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** From the first minute that has spans to the last. There must be one. */
+    TimeRange occupied() {
+        return new TimeRange(minutes.firstKey() * MINUTE, (minutes.lastKey() + 1) * MINUTE);
+    }
+
+    /** The minutes per point of a time series. */
+    int stepMinutes() {
+        long extent = minutes.lastKey() - minutes.firstKey();
+        return extent <= 90 ? 1 : extent <= 12 * 60 ? 10 : 60;
+    }
+
+    Set<String> summarizingNodes() {
+        Set<String> nodes = new HashSet<>(holders);
+        nodes.removeAll(oldNodes);
+        return nodes;
+    }
+
+    /** Changes when spans arrive or expire in these minutes, or in the two next to them, which supply parents and children. */
+    long version(long first, long end) {
+        return versions.subMap(first - 1, end + 1).values().stream().reduce(0L, SpanCounts::mix);
+    }
+
+    private static long mix(long hash, long value) {
+        return Long.rotateLeft((hash ^ value) * 0x9E3779B97F4A7C15L, 29);
+    }
+}
