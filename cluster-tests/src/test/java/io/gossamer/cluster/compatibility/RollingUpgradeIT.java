@@ -27,13 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades three daemons of the previous release one at a time, then rolls one back. The old CLI drives all of it. */
+/** Upgrades three daemons of release 0.1 one at a time, then rolls one back. The old CLI drives all of it. */
 @Tag("extended")
 class RollingUpgradeIT extends ClusterTest {
     private static final int WAIT_SECONDS = 180;
@@ -74,8 +72,7 @@ class RollingUpgradeIT extends ClusterTest {
             oldCli(n1, "target add tcp://127.0.0.1:" + FreePorts.block() + " --name closed --every 1s");
             Await.until("target_down is sent", WAIT_SECONDS, () -> !targetNotifications(webhook, "firing")
                     .isEmpty());
-            // Some counters appear only with their first event, so those above zero prove nothing.
-            Set<String> releasedMetrics = metricNames(n1, line -> !line.contains("_total") || line.endsWith(" 0.0"));
+            ReleasedMetrics metrics = new ReleasedMetrics(exposition(n1));
 
             for (DaemonProcess node : mesh.daemons()) {
                 addSilence(node);
@@ -92,8 +89,7 @@ class RollingUpgradeIT extends ClusterTest {
             assertThat(oldCli(n1, "target", 1))
                     .as("exit code 1: a target is down")
                     .contains("closed");
-            releasedMetrics.removeAll(metricNames(n1, line -> true));
-            assertThat(releasedMetrics).as("metrics removed since the release").isEmpty();
+            metrics.awaitAllIn(() -> exposition(n1));
 
             addSilence(n1);
             restartAndCompare(n1, released);
@@ -174,16 +170,11 @@ class RollingUpgradeIT extends ClusterTest {
                 .collect(Collectors.toSet());
     }
 
-    private static Set<String> metricNames(DaemonProcess node, Predicate<String> samples) throws IOException {
+    private static String exposition(DaemonProcess node) throws IOException {
         try (InputStream body = URI.create("http://127.0.0.1:" + node.port(4) + "/metrics")
                 .toURL()
                 .openStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith("gossamer_"))
-                    .filter(samples)
-                    .map(line -> line.split("[{ ]")[0])
-                    .collect(Collectors.toCollection(TreeSet::new));
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

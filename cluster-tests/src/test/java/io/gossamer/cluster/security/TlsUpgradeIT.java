@@ -1,13 +1,14 @@
 package io.gossamer.cluster.security;
 
-import static io.gossamer.cluster.security.Cli.WAIT_SECONDS;
-import static io.gossamer.cluster.security.Cli.at;
-import static io.gossamer.cluster.security.Cli.awaitOutput;
-import static io.gossamer.cluster.security.Cli.awaitWrite;
-import static io.gossamer.cluster.security.Cli.ok;
+import static io.gossamer.cluster.Cli.WAIT_SECONDS;
+import static io.gossamer.cluster.Cli.at;
+import static io.gossamer.cluster.Cli.awaitOutput;
+import static io.gossamer.cluster.Cli.awaitWrite;
+import static io.gossamer.cluster.Cli.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Await;
+import io.gossamer.cluster.Cli;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.PreviousRelease;
