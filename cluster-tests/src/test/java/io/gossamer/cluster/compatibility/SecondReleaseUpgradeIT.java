@@ -204,8 +204,10 @@ class SecondReleaseUpgradeIT extends ClusterTest {
         Cli.ok(fresh, "restore " + backup);
         assertThat(Cli.ok(fresh, "incidents")).contains("ended");
         assertThat(sortedLines(Cli.ok(fresh, rollupQuery)))
-                .hasSizeGreaterThan(2)
-                .isSubsetOf(rollups);
+                .as("the rows that the saved node measured itself")
+                .containsAll(
+                        rollups.stream().filter(row -> row.contains(",60,n1,")).toList())
+                .hasSizeGreaterThan(2);
     }
 
     private String exposition() throws IOException {
