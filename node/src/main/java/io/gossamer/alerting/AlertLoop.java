@@ -96,8 +96,7 @@ public final class AlertLoop implements AutoCloseable {
         try {
             sendIsDue.set(false);
             RaftView raft = log.view();
-            deliveries.tick(parts, raft);
-            if (parts.notifier().onTick(raft.isLeader(), raft.term()) && !sendScheduled) {
+            if (deliveries.tick(parts, raft) && !sendScheduled) {
                 sendScheduled = true;
                 thread.schedule(
                         () -> {
@@ -150,6 +149,7 @@ public final class AlertLoop implements AutoCloseable {
                     }
                 });
             }
+            deliveries.queueAsDeputy(parts, now);
             deliveries.beat(now);
             evaluated.accept(now);
         } catch (RuntimeException | Error bug) { // thrown out of here it would end all looking without a word
@@ -173,7 +173,7 @@ public final class AlertLoop implements AutoCloseable {
             AlertParts before = parts;
             other.fallback().inherit(before.fallback());
             parts = other;
-            before.notifier().reportingTo((receiver, delivery) -> {}); // closing fails its requests in flight
+
             before.receivers().close();
             deliveries.use(other.receivers());
             alongWithIt.run();

@@ -1,30 +1,19 @@
 package io.gossamer.alerting;
 
-import io.gossamer.alerting.dispatch.Backoff;
-import io.gossamer.alerting.dispatch.WebhookDriver;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.state.Evaluator;
 import io.gossamer.alerting.state.FallbackBook;
 import io.gossamer.alerting.state.Receiver;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.control.ControlState;
 import io.gossamer.control.StateTime;
-import io.gossamer.model.Tally;
 import io.gossamer.notify.Notifier;
-import io.gossamer.notify.NotifyDriver;
-import io.gossamer.time.Clock;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Rules, book and receivers, as one configuration wants them; made anew by a reload. */
-public record AlertParts(
-        AlertRules rules, ReceiverSet receivers, Evaluator evaluator, FallbackBook fallback, WebhookDriver notifier) {
+public record AlertParts(AlertRules rules, ReceiverSet receivers, Evaluator evaluator, FallbackBook fallback) {
 
     /** In words for a person, where the leader sends to others than this node would; empty while that is not known. */
     public Optional<String> differenceTo(List<String> leaders) {
@@ -32,20 +21,13 @@ public record AlertParts(
             return Optional.empty();
         }
         return Optional.of(
-                "the leader sends alerts to %s, this node would send them to %s: make alerting.receivers and alerting.webhooks the same on all nodes"
+                "the leader sends alerts to %s, this node would send them to %s: make alerting.receivers and alerting.webhooks the same on all nodes, or use `gossamer config apply`"
                         .formatted(String.join(", ", leaders), String.join(", ", receivers.alertReceivers())));
     }
 
     /** All anew as {@code config} wants it; what was decided already stays in the replicated state. */
     public static AlertParts of(
-            GossamerConfig config,
-            ReceiverSet set,
-            DetectorRegistry detectors,
-            ControlState control,
-            StateTime stateTime,
-            Function<byte[], CompletableFuture<Long>> propose,
-            Clock clock,
-            Tally tally) {
+            GossamerConfig config, ReceiverSet set, DetectorRegistry detectors, StateTime stateTime) {
         AlertRules rules = AlertRules.of(config.alerting(), config.membership().stopGrace())
                 .with(detectors);
         List<Notifier> notifiers = set.unrouted();
@@ -53,23 +35,10 @@ public record AlertParts(
                 .map(notifier -> new Receiver(notifier.name(), notifier.sendsResolved()))
                 .toList();
         FallbackBook fallback = new FallbackBook(rules, receivers, set.routing(), stateTime);
-        WebhookDriver driver = new WebhookDriver(
-                control::view,
-                propose,
-                () -> stateTime.stamp(clock.monotonicNanos(), clock.wallMillis()),
-                fallback,
-                notifiers,
-                clock::monotonicNanos,
-                new Random(new SecureRandom().nextLong()),
-                Backoff.SHIPPED,
-                new NotifyDriver.Sender(
-                        config.network().cluster(), config.node().name()),
-                tally);
         return new AlertParts(
                 rules,
                 set,
                 new Evaluator(rules, receivers, config.alerting().repeatAfter(), set.routing(), stateTime),
-                fallback,
-                driver.ignoring(set.routing().receivers()));
+                fallback);
     }
 }

@@ -194,6 +194,12 @@ public final class AlertService {
                 .section(NotificationConfig.SECTION)
                 .thresholds()
                 .forEach(rule -> labels.addAll(rule.labels().keySet()));
+        replication
+                .control()
+                .view()
+                .targets()
+                .values()
+                .forEach(target -> labels.addAll(target.getLabelsMap().keySet()));
         return labels;
     }
 

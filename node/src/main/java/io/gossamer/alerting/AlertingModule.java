@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
 /** Evaluates alert rules once a second and sends notifications. */
 public final class AlertingModule implements NodeModule {
     private static final Logger LOG = LoggerFactory.getLogger(AlertingModule.class);
+    /** While the leader lacks a receiver; shorter than the wait of a {@link Deputy}. */
+    private static final Duration DEPUTY_PERIOD = Duration.ofSeconds(2);
+
     private static final Duration COMPARE_PERIOD = Duration.ofSeconds(15);
 
     private final NodeContext context;
@@ -72,17 +75,7 @@ public final class AlertingModule implements NodeModule {
     }
 
     private AlertParts configure(GossamerConfig config) {
-        AlertParts parts = AlertParts.of(
-                config,
-                new ReceiverSet(config, receiverContext),
-                detectors,
-                replication.control(),
-                replication.stateTime(),
-                replication.consensus()::propose,
-                context.clock(),
-                tally);
-        parts.notifier().reportingTo(deliveries.health()::record);
-        return parts;
+        return AlertParts.of(config, new ReceiverSet(config, receiverContext), detectors, replication.stateTime());
     }
 
     private Runnable prepareRules(GossamerConfig config, AlertParts parts) {
@@ -128,6 +121,11 @@ public final class AlertingModule implements NodeModule {
         replication.stateChanges().subscribe(new AlertEvents(context.events())::onControl);
         loop.start();
         context.scheduler().every(COMPARE_PERIOD, "receiver comparison", receivers::compareVoters);
+        context.scheduler().every(DEPUTY_PERIOD, "receiver lookup", () -> {
+            if (deliveries.needsVoters()) {
+                receivers.compareVoters();
+            }
+        });
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
+import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
 import io.gossamer.notify.Digest;
 import io.gossamer.notify.Message;
@@ -25,7 +26,6 @@ import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.NodeRef;
-import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.NotificationsGrpc;
 import io.gossamer.proto.ReceiverStatus;
@@ -39,10 +39,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -140,9 +142,11 @@ final class ReceiverService {
                         view.resolved(),
                         parts.get().fallback().alerts())
                 .flatMap(Collection::stream)
-                .flatMap(alert -> alert.getNotificationsList().stream())
-                .filter(record -> record.getState() == NotificationState.NOTIFICATION_QUEUED)
-                .collect(Collectors.groupingBy(NotificationRecord::getReceiver, Collectors.counting()));
+                .flatMap(alert -> alert.getNotificationsList().stream()
+                        .filter(record -> record.getState() == NotificationState.NOTIFICATION_QUEUED
+                                || record.getPendingCount() > 0)
+                        .map(record -> receivers.routing().names().owner(alert, record)))
+                .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
         ReceiversReply.Builder reply = ReceiversReply.newBuilder()
                 .setSource(deliveries.sender().nodeName())
                 .setRoutingFingerprint(receivers.routingFingerprint());
@@ -152,6 +156,7 @@ final class ReceiverService {
             ReceiverStatus.Builder status = reply.addReceiversBuilder()
                     .setName(name)
                     .setType(entry.type())
+                    .setTakesAlerts(receivers.alertReceivers().contains(name))
                     .setFingerprint(entry.fingerprint())
                     .setState(errors.containsKey(name) ? "failing" : healthy)
                     .setError(errors.getOrDefault(name, ""))
@@ -171,7 +176,8 @@ final class ReceiverService {
                 .anyMatch(each -> each.node().equals(membership.directory().self()));
         if (!voter
                 || (parts.get().receivers().entries().isEmpty()
-                        && replication.control().view().receivers().size() <= 1)) {
+                        && replication.control().view().receivers().size() <= 1
+                        && !deliveries.needsVoters())) {
             differences.set(List.of());
             return;
         }
@@ -207,6 +213,7 @@ final class ReceiverService {
                 .fanout()
                 .all(voters, Fanout.call(NotificationsGrpc.getReceiversMethod(), request))
                 .thenApply(gathered -> {
+                    deliveries.deputy().learn(alertReceivers(gathered.replies()));
                     gathered.replies().values().forEach(other -> difference(local, other)
                             .ifPresent(warnings::add));
                     Collections.sort(warnings);
@@ -215,6 +222,17 @@ final class ReceiverService {
                             .addAllUnreached(gathered.unreached())
                             .build();
                 });
+    }
+
+    private static Map<NodeId, Set<String>> alertReceivers(Map<NodeRef, ReceiversReply> replies) {
+        Map<NodeId, Set<String>> byVoter = new HashMap<>();
+        replies.forEach((voter, reply) -> byVoter.put(
+                NodeId.parse(voter.getId()),
+                reply.getReceiversList().stream()
+                        .filter(ReceiverStatus::getTakesAlerts)
+                        .map(ReceiverStatus::getName)
+                        .collect(Collectors.toSet())));
+        return byVoter;
     }
 
     private static Optional<String> difference(ReceiversReply own, ReceiversReply other) {
@@ -227,7 +245,7 @@ final class ReceiverService {
         return differing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "Receiver settings differ between %s and voter %s (%s), so a failover would change who is notified; use the same alerting section on every node"
+                        "Receiver settings differ between %s and voter %s (%s), so a failover can change who is notified; share one alerting section with `gossamer config apply`"
                                 .formatted(own.getSource(), other.getSource(), differing));
     }
 

@@ -4,6 +4,7 @@ import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.alerting.config.ReceiverSchema;
 import io.gossamer.alerting.dispatch.Dispatcher;
 import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.ReceiverNames;
 import io.gossamer.alerting.route.Route;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.config.GossamerConfig;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -37,6 +39,7 @@ public final class ReceiverSet implements AutoCloseable {
     private final List<Notifier> unrouted = new ArrayList<>(List.of(new LogNotifier()));
     private final List<Dispatcher.Channel> channels = new ArrayList<>();
     private final List<Routing.Destination> destinations = new ArrayList<>();
+    private final SortedMap<String, String> addresses = new TreeMap<>();
     private final Routing routing;
     private final String routingFingerprint;
 
@@ -50,6 +53,7 @@ public final class ReceiverSet implements AutoCloseable {
         for (GossamerConfig.Webhook webhook : config.alerting().webhooks()) {
             Notifier notifier = new WebhookNotifier(webhook, context.unixMillis());
             unrouted.add(notifier);
+            addresses.put(webhook.name(), Digest.of("webhooks " + Url.http(webhook.url())));
             entries.put(
                     webhook.name(),
                     new Entry(
@@ -72,9 +76,11 @@ public final class ReceiverSet implements AutoCloseable {
                 roots.add(Route.catchAll(plugin.name(), defaults));
             }
         }
-        routing = new Routing(destinations, roots);
-        routingFingerprint = Digest.of(
-                List.of(section.routes(), section.thresholds(), defaults).toString());
+        routing = new Routing(destinations, roots, new ReceiverNames(addresses), section.inhibitRules());
+        routingFingerprint = Digest.of(List.of(section.routes(), section.thresholds(), defaults)
+                + (section.inhibitRules().isEmpty()
+                        ? ""
+                        : section.inhibitRules().toString()));
     }
 
     private void add(ReceiverSettings settings, ReceiverContext context, Grouping defaults) throws WrongValueException {
@@ -87,6 +93,7 @@ public final class ReceiverSet implements AutoCloseable {
             destinations.add(
                     new Routing.Destination(Route.catchAll(settings.name(), grouping), notifier.sendsResolved()));
             channels.add(new Dispatcher.Channel(notifier, settings.rateLimit()));
+            addresses.put(settings.name(), settings.destination());
         }
         entries.put(settings.name(), new Entry(notifier, settings.type().name(), settings.fingerprint()));
     }
@@ -155,6 +162,17 @@ public final class ReceiverSet implements AutoCloseable {
 
     public List<Dispatcher.Channel> channels() {
         return List.copyOf(channels);
+    }
+
+    /** The routed channels and the immediate ones. One that discards takes what was queued before it did. */
+    List<Dispatcher.Channel> allChannels() {
+        Stream<Notifier> discarding = entries.values().stream()
+                .filter(entry -> entry.type().equals(InertNotifier.DISCARD.name()))
+                .map(Entry::notifier);
+        return Stream.concat(
+                        Stream.concat(unrouted.stream(), discarding).map(Dispatcher.Channel::unrouted),
+                        channels.stream())
+                .toList();
     }
 
     public Routing routing() {

@@ -45,7 +45,8 @@ final class SilenceMatchers {
             "receiver",
             "rule_source",
             "service",
-            "operation");
+            "operation",
+            "kind");
 
     private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
 
@@ -78,7 +79,7 @@ final class SilenceMatchers {
         }
     }
 
-    /** Rejects unknown labels, rules and severities. {@code otherLabels} are those of open alerts and threshold rules. */
+    /** Rejects unknown labels, rules and severities. {@code otherLabels} are those of open alerts, targets and threshold rules. */
     static void check(Matchers matchers, RulesReply rules, MembersReply members, Set<String> otherLabels) {
         SortedSet<String> labels = new TreeSet<>(LABELS);
         labels.addAll(otherLabels);
@@ -91,7 +92,7 @@ final class SilenceMatchers {
             if (!labels.contains(label)) {
                 throw CallFailure.invalid(
                         "no alert has a label '" + label + "'" + Nearest.hint(label, labels),
-                        "labels are rule, severity, node, zone, from, to, target and the tags of nodes");
+                        "labels are rule, severity, node, zone, from, to, target, the tags of nodes and the labels of targets");
             }
             if (label.equals("rule") || label.equals("alertname")) {
                 requireAny(matcher, "rule", ruleNames, "`gossamer rules` lists them");

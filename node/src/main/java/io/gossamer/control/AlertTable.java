@@ -130,7 +130,9 @@ final class AlertTable {
         for (int i = 0; i < before.getNotificationsCount(); i++) {
             NotificationRecord record = before.getNotifications(i);
             if (isOf(outcome, record)) {
-                if (record.getState() == NotificationState.NOTIFICATION_QUEUED) {
+                if (outcome.hasNoLongerPending()) {
+                    put(withNotification(before, i, PendingRecipients.without(record, outcome)));
+                } else if (record.getState() == NotificationState.NOTIFICATION_QUEUED) {
                     put(withNotification(before, i, settled(record, outcome, now)));
                 } else {
                     counts.add("outcome_repeated");
@@ -153,7 +155,7 @@ final class AlertTable {
                 .setAttempts(Math.max(record.getAttempts(), outcome.getAttempts()))
                 .setError(ControlLimits.shortened(outcome.getError()));
         if (outcome.getState() != NotificationState.NOTIFICATION_QUEUED) {
-            after.setDoneAt(now);
+            after.setDoneAt(now).addAllPending(outcome.getPendingList());
         }
         if (!outcome.getThread().isEmpty()) {
             after.setThread(ControlLimits.shortened(outcome.getThread()));
@@ -178,7 +180,7 @@ final class AlertTable {
             if (excess <= 0 && age <= limits.resolvedKeepNanos()) {
                 return;
             }
-            if (queuedIn(alert) == 0) {
+            if (queuedIn(alert) == 0 && (age > PendingRecipients.GIVE_UP_NANOS || !PendingRecipients.anyIn(alert))) {
                 oldestFirst.remove();
                 excess--;
             }

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** HTTP rules that webhooks and routed receivers share. */
 public final class HttpDelivery {
-    private static final long RETRY_AFTER_SECONDS_MAX = 600;
+    public static final long RETRY_AFTER_SECONDS_MAX = 600;
 
     private HttpDelivery() {}
 

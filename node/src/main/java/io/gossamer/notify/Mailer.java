@@ -10,7 +10,7 @@ public interface Mailer {
     /** The limit for all attachments of one mail. After Base64 encoding it fits the common server limit of 25 MB. */
     int ATTACHMENT_BYTES_MAX = 16 << 20;
 
-    /** Starts the error of a mail that reached only some of its recipients. Sending it again would repeat it to those. */
+    /** Starts the error of a mail that reached only some of its recipients. A retry under the same key goes only to those that were deferred. */
     String PARTLY_SENT = "not sent to ";
 
     /**

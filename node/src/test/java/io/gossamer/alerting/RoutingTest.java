@@ -93,7 +93,7 @@ class RoutingTest {
     void muteTimesHoldFiringsAndResolutions() throws Exception {
         NotificationWorld world =
                 new NotificationWorld("route", "{receiver: a, mute_time_intervals: [quiet]}", "time_intervals", """
-                [{name: quiet, time_intervals: [{location: Europe/Berlin, weekdays: ['saturday:monday'], days_of_month: ['7:-1'], months: [january],
+                [{name: quiet, time_intervals: [{location: Europe/Berlin, weekdays: ['saturday:monday'], days_of_month: ['6:-1'], months: [january],
                   times: [{start_time: '22:00', end_time: '09:01'}, {start_time: '09:02', end_time: '09:04'}]}]}]""");
         world.fire("x");
         world.runUntil(130);
@@ -159,7 +159,7 @@ class RoutingTest {
                         "5 b [FIRING] fault: x",
                         "5 c [FIRING] fault: x",
                         "35 c [RESOLVED] fault: x",
-                        "45 b [FIRING] fault: x");
+                        "45 b [RESOLVED] fault: x");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gossamer.alerting.config;
 
 import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.InhibitRule;
 import io.gossamer.alerting.route.Route;
 import io.gossamer.alerting.threshold.Threshold;
 import io.gossamer.config.ConfigKey;
@@ -12,6 +13,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.LogNotifier;
+import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.web.Heartbeat;
 import io.gossamer.text.Url;
@@ -33,7 +35,8 @@ public record NotificationConfig(
         List<Route> routes,
         List<Threshold> thresholds,
         Optional<Url> externalUrl,
-        Duration failingAfter) {
+        Duration failingAfter,
+        List<InhibitRule> inhibitRules) {
     /** An alert holds 64 outbox records: a firing and a resolution for the log and for each receiver and webhook. */
     public static final int RECEIVERS_MAX = 30;
 
@@ -41,7 +44,7 @@ public record NotificationConfig(
                     "alerting.receivers",
                     Plurals.list(new ReceiverSchema(), RECEIVERS_MAX),
                     "[]",
-                    "E-mail, SMS, chat, pagers, monitoring systems and heartbeats: see docs/notifications.md. Use the same list on every node.")
+                    "E-mail, SMS, chat, pagers, monitoring systems and heartbeats: see docs/notifications.md. Share them with `gossamer config apply`.")
             .reloadable();
     private static final ConfigKey<ConfigValues> ROUTE = ConfigKey.of(
                     "alerting.route",
@@ -61,6 +64,12 @@ public record NotificationConfig(
                     "[]",
                     "Your own rules, such as {name: atlantic, from: eu, to: us, rtt_above: 120ms, for: 2m}.")
             .reloadable();
+    private static final ConfigKey<List<ConfigValues>> INHIBIT_RULES = ConfigKey.of(
+                    "alerting.inhibit_rules",
+                    InhibitRuleSchema.TYPE,
+                    "[]",
+                    "Alerts that mute others while they fire, in Alertmanager's format.")
+            .reloadable();
     private static final ConfigKey<Url> EXTERNAL_URL = ConfigKey.optional(
                     "alerting.external_url",
                     Scalars.of("a URL", Url::http, url -> Scalars.quote(url.toString())),
@@ -74,7 +83,8 @@ public record NotificationConfig(
             .reloadable();
 
     public static final ConfigSection<NotificationConfig> SECTION = ConfigSection.of(
-            List.of(RECEIVERS, ROUTE, TIMES, THRESHOLDS, EXTERNAL_URL, FAILING_AFTER), NotificationConfig::bind);
+            List.of(RECEIVERS, ROUTE, TIMES, INHIBIT_RULES, THRESHOLDS, EXTERNAL_URL, FAILING_AFTER),
+            NotificationConfig::bind);
 
     private interface Binding<T, R> {
         R apply(T value) throws WrongValueException;
@@ -83,19 +93,25 @@ public record NotificationConfig(
     private static NotificationConfig bind(ConfigValues values, ConfigSection.Context context)
             throws WrongValueException {
         GossamerConfig.Alerting core = context.core().alerting();
+        List<Threshold> thresholds = part(values, THRESHOLDS, ThresholdSchema::bind);
+        MatcherCheck check = new MatcherCheck(thresholds, context::warn);
         RouteSchema schema = new RouteSchema(
                 part(values, RECEIVERS, receivers -> routable(receivers, core)),
-                part(values, TIMES, TimeIntervalSchema::bind));
+                part(values, TIMES, TimeIntervalSchema::bind),
+                check);
         List<Route> routes = part(values, ROUTE, root -> schema.bind(root, Grouping.defaults(core.repeatAfter())));
-        schema.unused()
-                .forEach(name -> context.warn("alerting.route: no route leads to receiver " + name
+        values.get(RECEIVERS).stream()
+                .filter(receiver -> schema.unused().contains(receiver.name())
+                        && !receiver.type().equals(InertNotifier.DISCARD))
+                .forEach(receiver -> context.warn("alerting.route: no route leads to receiver " + receiver.name()
                         + "; add one, or set alerts: false on the receiver"));
         return new NotificationConfig(
                 values.get(RECEIVERS),
                 routes,
-                part(values, THRESHOLDS, ThresholdSchema::bind),
+                thresholds,
                 values.find(EXTERNAL_URL),
-                values.get(FAILING_AFTER));
+                values.get(FAILING_AFTER),
+                part(values, INHIBIT_RULES, rules -> InhibitRuleSchema.bind(rules, check)));
     }
 
     private static <T, R> R part(ConfigValues values, ConfigKey<T> key, Binding<T, R> binding)

@@ -27,7 +27,8 @@ final class RouteSchema {
     static final ValueType<ConfigValues> TYPE = ConfigValues.mapping(RouteSchema::fields);
 
     private static final ConfigKey<String> RECEIVER = ConfigKey.field("receiver", Scalars.line());
-    private static final ConfigKey<Matchers> MATCHERS = ConfigKey.field("matchers", new MatchersType(""), "[]");
+    private static final String KEY = "alerting.route";
+    private static final MatcherFields MATCHERS = MatcherFields.named("");
     private static final ConfigKey<Boolean> CONTINUE = ConfigKey.field("continue", Scalars.toggle(), "false");
     private static final ConfigKey<List<String>> GROUP_BY = ConfigKey.field("group_by", Plurals.list(Scalars.line()));
     private static final ConfigKey<Duration> GROUP_WAIT = ConfigKey.field("group_wait", Quantity.duration("0s", "24h"));
@@ -48,7 +49,10 @@ final class RouteSchema {
     private final Set<String> unused;
     private final Map<String, List<TimeInterval>> intervals;
 
-    RouteSchema(Set<String> receivers, Map<String, List<TimeInterval>> intervals) {
+    private final MatcherCheck check;
+
+    RouteSchema(Set<String> receivers, Map<String, List<TimeInterval>> intervals, MatcherCheck check) {
+        this.check = check;
         this.receivers = receivers;
         this.unused = new TreeSet<>(receivers);
         this.intervals = intervals;
@@ -57,7 +61,9 @@ final class RouteSchema {
     private static List<ConfigKey<?>> fields() {
         return List.of(
                 RECEIVER,
-                MATCHERS,
+                MATCHERS.matchers(),
+                MATCHERS.exact(),
+                MATCHERS.regex(),
                 CONTINUE,
                 GROUP_BY,
                 GROUP_WAIT,
@@ -71,8 +77,8 @@ final class RouteSchema {
 
     /** One root; none if nothing is set; or one for each receiver if the route only sets grouping and times. */
     List<Route> bind(ConfigValues root, Grouping defaults) throws WrongValueException {
-        if (!root.get(MATCHERS).all().isEmpty()) {
-            throw root.error(MATCHERS, "the top-level route matches every alert; put matchers under routes");
+        if (!MATCHERS.read(root).all().isEmpty()) {
+            throw root.error(MATCHERS.matchers(), "the top-level route matches every alert; put matchers under routes");
         }
         if (root.isSet(RECEIVER) || root.isSet(ROUTES) || root.isSet(ESCALATE)) {
             return List.of(route(root, Route.catchAll(root.get(RECEIVER), defaults)));
@@ -94,12 +100,14 @@ final class RouteSchema {
 
     private Route route(ConfigValues values, Route parent) throws WrongValueException {
         String receiver = values.isSet(RECEIVER) ? receiver(values) : parent.receiver();
-        String id = Digest.of(List.of(parent.id(), receiver, values.get(MATCHERS), values.get(MUTE), values.get(ACTIVE))
+        Matchers matchers = check.read(MATCHERS, values, KEY);
+        check.labels(values.find(GROUP_BY).orElse(List.of()), values.place(GROUP_BY), KEY);
+        String id = Digest.of(List.of(parent.id(), receiver, matchers, values.get(MUTE), values.get(ACTIVE))
                 .toString());
         List<Route> children = new ArrayList<>();
         Route route = new Route(
                 id,
-                values.get(MATCHERS),
+                matchers,
                 receiver,
                 values.get(CONTINUE),
                 grouping(values, parent.grouping()),

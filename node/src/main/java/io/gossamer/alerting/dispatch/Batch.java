@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /** A message, and the outbox records that its delivery settles. */
 record Batch(Message message, List<Duty> duties) {
 
-    /** In a summary, an alert that began and ended since the last message appears once, as resolved. */
+    /** An alert that began and ended since the last message appears once, as resolved. */
     static Batch of(List<GroupPlan> plans, Message.Kind kind, List<OutboxEntry> all, NotifyDriver.Sender sender) {
         Map<String, AlertNotification> active = new TreeMap<>();
         active(all, sender).forEach(alert -> active.put(alert.getAlertId(), alert));
@@ -27,7 +27,7 @@ record Batch(Message message, List<Duty> duties) {
             Map<String, AlertNotification> changed = new TreeMap<>();
             for (OutboxEntry entry : plan.due()) {
                 Duty duty = entry.duty();
-                if (kind == Message.Kind.SUMMARY && OutboxEntry.isQueued(entry.firing()) && entry.resolved() != null) {
+                if (entry.isOvertaken() && entry.resolved() != null) {
                     duties.add(duty);
                     duty = new Duty(entry.alert(), entry.resolved());
                 }
@@ -49,8 +49,20 @@ record Batch(Message message, List<Duty> duties) {
             groups.add(new Message.Group(plan.key(), List.copyOf(changed.values()), active(others, sender)));
         }
         String key = keys.size() == 1 ? keys.first() : Digest.of(keys.toString());
+        threads.remove(key);
         return new Batch(
                 new Message(key, kind, sender, groups, List.copyOf(active.values()), List.copyOf(threads)), duties);
+    }
+
+    /** One record, for an immediate channel. */
+    static Batch single(OutboxEntry entry, NotifyDriver.Sender sender) {
+        return new Batch(
+                Message.of(entry.duty().notification(new NotifyDriver.Sender(sender.cluster(), sender.nodeName()))),
+                List.of(entry.duty()));
+    }
+
+    List<String> groups() {
+        return message.groups().stream().map(Message.Group::key).toList();
     }
 
     /** Restates {@code own}, the alerts that this node is responsible for. */

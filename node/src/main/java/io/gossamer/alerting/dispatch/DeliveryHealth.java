@@ -62,6 +62,12 @@ public final class DeliveryHealth {
         }
     }
 
+    /** Counts a message that reached some recipients, without changing the receiver's state. */
+    public synchronized void countSent(String receiver) {
+        Totals before = totals(receiver);
+        totals.put(receiver, new Totals(before.sent() + 1, before.failed(), clock.wallMillis()));
+    }
+
     public static String describe(String receiver, String error) {
         return "Delivery to receiver " + receiver + " failed: " + error;
     }

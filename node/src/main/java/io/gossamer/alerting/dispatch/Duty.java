@@ -1,5 +1,6 @@
 package io.gossamer.alerting.dispatch;
 
+import io.gossamer.control.PendingRecipients;
 import io.gossamer.model.NodeId;
 import io.gossamer.notify.NotifyDriver;
 import io.gossamer.proto.AlertNotification;
@@ -13,9 +14,8 @@ import org.jspecify.annotations.NullUnmarked;
 /** One queued notification: which alert, to whom, of what. */
 @NullUnmarked
 public record Duty(AlertRecord alert, NotificationRecord record) {
-    /** The same on every node and for as long as it is queued. */
-    String key() {
-        return record.getReceiver() + "\n" + Notifications.key(alert, record);
+    boolean isTooOld(Dispatcher.Moment now) {
+        return now.nanosFor(alert) - record.getQueuedAt().getStateNanos() > PendingRecipients.GIVE_UP_NANOS;
     }
 
     /** For routed receivers: each piece of evidence names the node that reported it. */

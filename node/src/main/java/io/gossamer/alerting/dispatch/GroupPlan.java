@@ -61,7 +61,11 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
             // A failed message may have reached some recipients, so its resolution is still sent.
             return !entry.reported() && entry.firing().getState() == NotificationState.NOTIFICATION_SUPPRESSED;
         }
-        return entry.hasEnded() && (entry.reported() || (!entry.isClaimed() && (muteTime || entry.isMuted())));
+        // Without a resolution to send, the only message would be a firing that is no longer true.
+        return entry.hasEnded()
+                && (entry.reported()
+                        || entry.resolved() == null
+                        || (!entry.isClaimed() && (muteTime || entry.isMuted())));
     }
 
     /** The first multiple of the interval after the group's last message that is not before {@code queuedNanos}. */

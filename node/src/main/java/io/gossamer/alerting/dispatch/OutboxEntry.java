@@ -1,10 +1,13 @@
 package io.gossamer.alerting.dispatch;
 
+import io.gossamer.alerting.route.ReceiverNames;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,11 @@ record OutboxEntry(
         @Nullable NotificationRecord resolved,
         boolean reported,
         long lastSentNanos) {
+
+    static List<OutboxEntry> all(Stream<AlertRecord> alerts, String receiver, ReceiverNames names) {
+        return alerts.flatMap(alert -> of(alert, names.recordedAs(alert, receiver)).stream())
+                .toList();
+    }
 
     static Optional<OutboxEntry> of(AlertRecord alert, String receiver) {
         NotificationRecord firing = null;
@@ -52,6 +60,11 @@ record OutboxEntry(
     /** The record to settle next: a resolution waits for its firing. */
     NotificationRecord next() {
         return isQueued(firing) || resolved == null ? firing : resolved;
+    }
+
+    /** The alert ended before the receiver heard of it. */
+    boolean isOvertaken() {
+        return hasEnded() && !reported && isQueued(firing);
     }
 
     /** A claimed record may already have been sent. */

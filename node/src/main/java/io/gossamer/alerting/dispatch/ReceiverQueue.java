@@ -1,94 +1,173 @@
 package io.gossamer.alerting.dispatch;
 
 import io.gossamer.alerting.route.Routing;
-import io.gossamer.alerting.state.FallbackBook;
 import io.gossamer.control.ControlView;
+import io.gossamer.control.PendingRecipients;
 import io.gossamer.notify.Message;
+import io.gossamer.notify.MultiRecipientNotifier;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationOutcome;
+import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers to one receiver, one message at a time. The next replicated message waits until the last outcome is committed, which is why a
- * crash repeats at most one. Alerts decided without a quorum never wait for Raft. Used by the dispatcher's thread.
+ * Delivers to one receiver. Used by the dispatcher's thread.
+ *
+ * <p>A routed receiver gets one message at a time. The next replicated message waits until the last outcome is committed, which is why a
+ * crash repeats at most one. An immediate one gets several at a time, each with its own back-off. Alerts decided without a quorum never
+ * wait for Raft.
  */
 final class ReceiverQueue {
-    private static final long GIVE_UP_NANOS = Duration.ofHours(6).toNanos();
 
-    /** A message that a mute time or rate limit held for hours still gets this many attempts. */
-    private static final int ATTEMPTS_MIN = 20;
-
-    /** Built-in receivers time out sooner; this limit is for plug-ins that never answer. */
-    private static final long ANSWER_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final int IMMEDIATE_IN_FLIGHT_MAX = 32;
+    private static final long SOON_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String name;
     private final Dispatcher.Environment environment;
+    private final BiConsumer<String, Delivery> results;
     private final OutcomeWriter writer;
+    private final RecipientQueues recipients;
     private final RateWindow window = new RateWindow();
-    private final Map<String, Integer> failuresByGroup = new HashMap<>();
-    private @Nullable Attempt inFlight;
-    private int failures;
-    private long retryNanos;
+    /** By group, which for an immediate channel is the alert. */
+    private final Map<String, Attempt> inFlight = new LinkedHashMap<>();
+
+    private final Map<String, Retry> retries = new HashMap<>();
+    private Retry backoff = Retry.NONE;
     private OptionalLong refreshedNanos = OptionalLong.empty();
     private boolean throttled;
 
-    private record Attempt(Batch batch, CompletableFuture<Delivery> result, long startedNanos) {}
-
-    ReceiverQueue(String name, Dispatcher.Environment environment) {
+    ReceiverQueue(String name, Dispatcher.Environment environment, BiConsumer<String, Delivery> results) {
         this.name = name;
         this.environment = environment;
+        this.results = results;
         this.writer = new OutcomeWriter(environment.propose());
+        this.recipients = new RecipientQueues(name, environment, writer);
     }
 
     /** After a reload, which may have fixed the cause of a failure. */
     void retryNow() {
-        failures = 0;
+        backoff = Retry.NONE;
+        retries.replaceAll(
+                (group, retry) -> new Retry(retry.failures(), retry.dueNanos() - PendingRecipients.GIVE_UP_NANOS));
+        recipients.retryNow();
     }
 
-    void tick(Dispatcher.Channel channel, Routing routing, Dispatcher.Moment now, boolean leader) {
-        writer.confirm(now.view(), leader);
-        Attempt attempt = inFlight;
-        if (attempt != null
-                && (attempt.result().isDone() || now.localNanos() - attempt.startedNanos() > ANSWER_NANOS)) {
-            inFlight = null;
-            finish(attempt.batch(), attempt.result().getNow(Delivery.failed("no answer within 5 minutes")), now);
+    boolean isDueSoon(long nowNanos) {
+        return retries.values().stream()
+                .anyMatch(retry -> !retry.isDue(nowNanos) && retry.isDue(nowNanos + SOON_NANOS));
+    }
+
+    /** {@code responsible} for the replicated alerts; every node is for those that it decided without a quorum. */
+    void tick(Dispatcher.Channel channel, Routing routing, Dispatcher.Moment now, boolean responsible) {
+        writer.confirm(now.view(), responsible);
+        for (Attempt attempt : List.copyOf(inFlight.values())) {
+            if (attempt.isDone(now.localNanos()) || attempt.hasStragglers(now.localNanos())) {
+                finish(channel, attempt, now);
+            }
         }
-        if (inFlight == null
-                && (failures == 0 || now.localNanos() >= retryNanos)
-                && (leader || !now.fallback().alerts().isEmpty())) {
-            advance(channel, routing, now, leader && writer.isIdle());
+        recipients.finishAttempts(now);
+        if (channel.immediate()) {
+            sendEach(channel, routing, now, responsible);
+        } else if (responsible || !now.fallback().alerts().isEmpty()) {
+            boolean replicated = responsible && writer.isIdle();
+            List<OutboxEntry> all =
+                    OutboxEntry.all(Dispatcher.alerts(now.view(), now.fallback()), name, routing.names());
+            List<OutboxEntry> own = all.stream()
+                    .filter(entry -> replicated || entry.alert().getLocal())
+                    .toList();
+            recipients.advance(channel, own, all, routing, now);
+            if (inFlight.isEmpty() && backoff.isDue(now.localNanos())) {
+                advance(channel, routing, own, all, now);
+            }
         }
         writer.flush(now.localNanos());
     }
 
-    static List<OutboxEntry> entries(String receiver, ControlView view, FallbackBook fallback) {
-        return Stream.of(view.resolved(), view.open().values(), fallback.alerts())
-                .flatMap(Collection::stream)
-                .flatMap(alert -> OutboxEntry.of(alert, receiver).stream())
-                .toList();
+    private Retry retryOf(String group) {
+        return retries.getOrDefault(group, Retry.NONE);
     }
 
-    private void advance(Dispatcher.Channel channel, Routing routing, Dispatcher.Moment now, boolean replicated) {
-        List<OutboxEntry> all = entries(name, now.view(), now.fallback());
-        List<OutboxEntry> own = all.stream()
-                .filter(entry -> replicated || entry.alert().getLocal())
-                .toList();
-        List<GroupPlan> due = plan(own, routing, now);
+    /** A leader that lacks the receiver, or knows it by another name, queues resolutions whether it wants them or not. */
+    private boolean declines(Dispatcher.Channel channel, OutboxEntry entry, Dispatcher.Moment now) {
+        NotificationRecord resolved = entry.resolved();
+        if (resolved == null
+                || !OutboxEntry.isQueued(resolved)
+                || channel.notifier().sendsResolved()) {
+            return false;
+        }
+        List<NotificationRecord> unwanted = channel.immediate() ? List.of(resolved) : List.of(entry.firing(), resolved);
+        unwanted.stream()
+                .filter(OutboxEntry::isQueued)
+                .map(record -> new Duty(entry.alert(), record))
+                .filter(duty -> !writer.isSettling(duty))
+                .forEach(duty ->
+                        writer.write(duty, duty.outcome(NotificationState.NOTIFICATION_SUPPRESSED, 0, ""), now));
+        return true;
+    }
+
+    /** Every transition is sent, in order. If the firing was given up, so is the resolution. */
+    private void sendEach(Dispatcher.Channel channel, Routing routing, Dispatcher.Moment now, boolean responsible) {
+        Stream<AlertRecord> alerts = Dispatcher.alerts(responsible ? now.view() : ControlView.EMPTY, now.fallback())
+                .filter(alert -> alert.getNotificationsList().stream().anyMatch(OutboxEntry::isQueued));
+        Set<String> waiting = new HashSet<>();
+        for (OutboxEntry entry : OutboxEntry.all(alerts, name, routing.names())) {
+            Duty duty = entry.duty();
+            String id = entry.alert().getId();
+            if (!OutboxEntry.isQueued(duty.record()) || writer.isSettling(duty) || declines(channel, entry, now)) {
+                continue;
+            }
+            waiting.add(id);
+            if (inFlight.containsKey(id) || !retryOf(id).isDue(now.localNanos())) {
+                continue;
+            }
+            if (entry.firing().getState() == NotificationState.NOTIFICATION_FAILED && !entry.reported()) {
+                giveUp(duty, "its firing notification was never delivered", now);
+            } else if (!entry.alert().getLocal() && duty.isTooOld(now)) {
+                giveUp(duty, "gave up: " + duty.record().getError(), now);
+            } else if (inFlight.size() < IMMEDIATE_IN_FLIGHT_MAX) {
+                retries.putIfAbsent(id, new Retry(duty.record().getAttempts(), now.localNanos()));
+                Attempt attempt = start(
+                        channel.notifier(), Batch.single(entry, environment.sender()), List.of(Attempt.WHOLE), now);
+                if (attempt.isDone(now.localNanos())) {
+                    finish(channel, attempt, now);
+                }
+            }
+        }
+        retries.keySet().retainAll(waiting);
+    }
+
+    private void giveUp(Duty duty, String error, Dispatcher.Moment now) {
+        writer.write(
+                duty,
+                duty.outcome(
+                        NotificationState.NOTIFICATION_FAILED, duty.record().getAttempts(), error),
+                now);
+    }
+
+    private void advance(
+            Dispatcher.Channel channel,
+            Routing routing,
+            List<OutboxEntry> own,
+            List<OutboxEntry> all,
+            Dispatcher.Moment now) {
+        List<GroupPlan> due = plan(
+                own.stream().filter(entry -> !declines(channel, entry, now)).toList(), routing, now);
         int budget = channel.rateLimit()
                 .map(limit -> window.remaining(limit, all, now.stateNanos(), now.localNanos()))
                 .orElse(Integer.MAX_VALUE);
@@ -107,6 +186,7 @@ final class ReceiverQueue {
                             summary ? Message.Kind.SUMMARY : Message.Kind.CHANGE,
                             all,
                             environment.sender()),
+                    own,
                     now);
         }
     }
@@ -127,7 +207,7 @@ final class ReceiverQueue {
                             now.nanosFor(newest.alert()),
                             now.unixMillis());
                     plan.obsolete()
-                            .forEach(entry -> write(
+                            .forEach(entry -> writer.write(
                                     entry.duty(),
                                     entry.duty().outcome(NotificationState.NOTIFICATION_SUPPRESSED, 0, ""),
                                     now));
@@ -135,7 +215,7 @@ final class ReceiverQueue {
                         due.add(plan);
                     }
                 });
-        due.sort(Comparator.comparingInt((GroupPlan plan) -> failuresByGroup.getOrDefault(plan.key(), 0))
+        due.sort(Comparator.comparingInt((GroupPlan plan) -> retryOf(plan.key()).failures())
                 .thenComparing(plan -> !plan.isCritical()));
         return due;
     }
@@ -145,8 +225,8 @@ final class ReceiverQueue {
         due.stream()
                 .flatMap(plan -> plan.due().stream())
                 .filter(entry -> !entry.isClaimed())
-                .forEach(entry ->
-                        write(entry.duty(), entry.duty().outcome(NotificationState.NOTIFICATION_QUEUED, 1, ""), now));
+                .forEach(entry -> writer.write(
+                        entry.duty(), entry.duty().outcome(NotificationState.NOTIFICATION_QUEUED, 1, ""), now));
         return writer.isIdle() ? due : due.stream().filter(GroupPlan::isLocal).toList();
     }
 
@@ -157,36 +237,84 @@ final class ReceiverQueue {
                 .isPresent();
         if (due && own.stream().anyMatch(OutboxEntry::isActive)) {
             refreshedNanos = OptionalLong.of(now.localNanos());
-            send(notifier, Batch.refresh(own, all, environment.sender()), now);
+            send(notifier, Batch.refresh(own, all, environment.sender()), own, now);
         }
     }
 
-    private void send(Notifier notifier, Batch batch, Dispatcher.Moment now) {
+    private void send(Notifier notifier, Batch batch, List<OutboxEntry> own, Dispatcher.Moment now) {
         if (batch.message().active().size()
                 <= batch.duties().stream()
                         .filter(duty -> duty.record().getTransition().equals("firing"))
                         .count()) {
             refreshedNanos = OptionalLong.of(now.localNanos()); // this message covers everything that fires
         }
-        CompletableFuture<Delivery> result = Delivery.guarded(() -> notifier.sendGroup(batch.message()));
-        inFlight = new Attempt(batch, result, now.localNanos());
-        var unused = result.thenRun(environment.wakeUp());
+        boolean storable = now.voters().supportRecipients()
+                || batch.duties().stream().allMatch(duty -> duty.alert().getLocal());
+        List<String> to = storable
+                        && notifier instanceof MultiRecipientNotifier several
+                        && several.recipients().size() > 1
+                ? recipients.upToDate(several.recipients(), own)
+                : List.of(Attempt.WHOLE);
+        if (start(notifier, batch, to, now).results.isEmpty()) {
+            environment.wakeUp().run();
+        }
     }
 
-    private void finish(Batch batch, Delivery delivery, Dispatcher.Moment now) {
-        environment.results().accept(name, delivery);
-        List<String> groups =
-                batch.message().groups().stream().map(Message.Group::key).toList();
-        int attempts = failuresByGroup.getOrDefault(groups.get(0), 0) + 1;
-        boolean retry = delivery instanceof Delivery.Failed && (attempts < ATTEMPTS_MIN || !isTooOld(batch, now));
-        groups.forEach(
-                group -> failuresByGroup.compute(group, (key, before) -> retry ? Integer.valueOf(attempts) : null));
-        if (delivery instanceof Delivery.Failed failed) {
-            long requested = failed.after().map(Duration::toNanos).orElse(0L);
-            retryNanos = now.localNanos()
-                    + Math.max(requested, Backoff.SHIPPED.nanosAfter(++failures, environment.random()));
+    private Attempt start(Notifier notifier, Batch batch, List<String> to, Dispatcher.Moment now) {
+        Attempt attempt = Attempt.start(notifier, batch, to, now.localNanos(), environment.wakeUp());
+        inFlight.put(batch.groups().get(0), attempt);
+        return attempt;
+    }
+
+    private void finish(Dispatcher.Channel channel, Attempt attempt, Dispatcher.Moment now) {
+        inFlight.values().remove(attempt);
+        if (attempt.results.containsKey(Attempt.WHOLE)) {
+            recipients.forgetFailures();
+            Delivery delivery = attempt.result(Attempt.WHOLE);
+            // A reload closes the former notifier, which fails its requests in flight.
+            if (attempt.notifier.equals(channel.notifier()) || !(delivery instanceof Delivery.Failed)) {
+                results.accept(name, delivery);
+            }
+            settle(channel, attempt.batch, delivery, List.of(), now);
+            return;
+        }
+        List<String> all = ((MultiRecipientNotifier) attempt.notifier).recipients();
+        boolean outage = attempt.results.size() == all.size()
+                && attempt.results.values().stream()
+                        .allMatch(result -> result.isDone() && result.join() instanceof Delivery.Failed);
+        boolean reachedAny = attempt.results.keySet().stream()
+                .anyMatch(recipient -> attempt.result(recipient) instanceof Delivery.Delivered);
+        List<Integer> pending = recipients.takeOver(attempt, all, now);
+        if (outage) {
+            settle(channel, attempt.batch, recipients.summary(), List.of(), now);
         } else {
-            failures = 0;
+            settle(
+                    channel,
+                    attempt.batch,
+                    reachedAny || !pending.isEmpty()
+                            ? new Delivery.Delivered()
+                            : new Delivery.Refused(recipients.summary().cause()),
+                    pending,
+                    now);
+        }
+    }
+
+    private void settle(
+            Dispatcher.Channel channel, Batch batch, Delivery delivery, List<Integer> pending, Dispatcher.Moment now) {
+        Retry before = retryOf(batch.groups().get(0));
+        int attempts = before.failures() + 1;
+        batch.groups().forEach(retries::remove);
+        boolean retry = false;
+        if (delivery instanceof Delivery.Failed failed) {
+            retry = channel.immediate()
+                    || attempts < Retry.ATTEMPTS_MIN
+                    || !batch.duties().stream().allMatch(duty -> duty.isTooOld(now));
+            backoff = (channel.immediate() ? before : backoff).after(failed, now.localNanos(), environment.random());
+            if (retry) {
+                batch.groups().forEach(group -> retries.put(group, new Retry(attempts, backoff.dueNanos())));
+            }
+        } else {
+            backoff = Retry.NONE;
             throttled &= batch.duties().isEmpty();
         }
         if (retry && Integer.bitCount(attempts) > 1) {
@@ -195,28 +323,18 @@ final class ReceiverQueue {
         boolean sent = delivery instanceof Delivery.Delivered;
         NotificationState unsent =
                 retry ? NotificationState.NOTIFICATION_QUEUED : NotificationState.NOTIFICATION_FAILED;
+        String error = sent ? recipients.summary().cause() : delivery.cause();
         for (Duty duty : batch.duties()) {
-            NotificationOutcome.Builder outcome = duty
-                    .outcome(sent ? NotificationState.NOTIFICATION_SENT : unsent, attempts, delivery.cause())
-                    .toBuilder();
-            if (sent && now.votersSupportRouting() && duty.record().getThread().isEmpty()) {
+            NotificationOutcome.Builder outcome =
+                    duty.outcome(sent ? NotificationState.NOTIFICATION_SENT : unsent, attempts, error).toBuilder()
+                            .addAllPending(pending);
+            if (sent
+                    && !channel.immediate()
+                    && now.voters().supportRouting()
+                    && duty.record().getThread().isEmpty()) {
                 outcome.setThread(batch.message().key());
             }
-            write(duty, outcome.build(), now);
-        }
-    }
-
-    private static boolean isTooOld(Batch batch, Dispatcher.Moment now) {
-        return batch.duties().stream()
-                .allMatch(duty ->
-                        now.nanosFor(duty.alert()) - duty.record().getQueuedAt().getStateNanos() > GIVE_UP_NANOS);
-    }
-
-    private void write(Duty duty, NotificationOutcome outcome, Dispatcher.Moment now) {
-        if (duty.alert().getLocal()) {
-            now.fallback().settle(outcome);
-        } else {
-            writer.add(outcome);
+            writer.write(duty, outcome.build(), now);
         }
     }
 }

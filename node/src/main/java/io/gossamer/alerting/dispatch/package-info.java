@@ -1,4 +1,4 @@
-/** Turns the outbox records of routed receivers into grouped, rate-limited messages and commits their outcomes. */
+/** Turns outbox records into grouped, rate-limited messages and commits their outcomes. */
 @NullMarked
 package io.gossamer.alerting.dispatch;
 

@@ -18,6 +18,8 @@ public final class Routing {
 
     private final Map<String, Destination> destinations = new LinkedHashMap<>();
     private final List<Route> roots;
+    private final ReceiverNames names;
+    private final List<InhibitRule> inhibitRules;
     private final Map<String, Route> byId = new HashMap<>();
 
     /** A receiver of alerts, with the route that applies where no tree is configured. */
@@ -25,6 +27,13 @@ public final class Routing {
 
     /** Without {@code roots}, every receiver gets every alert. */
     public Routing(List<Destination> destinations, List<Route> roots) {
+        this(destinations, roots, ReceiverNames.NONE, List.of());
+    }
+
+    public Routing(
+            List<Destination> destinations, List<Route> roots, ReceiverNames names, List<InhibitRule> inhibitRules) {
+        this.names = names;
+        this.inhibitRules = List.copyOf(inhibitRules);
         destinations.forEach(each -> this.destinations.put(each.catchAll().receiver(), each));
         this.roots = roots.isEmpty()
                 ? destinations.stream().map(Destination::catchAll).toList()
@@ -35,6 +44,25 @@ public final class Routing {
     private void index(Route route) {
         byId.putIfAbsent(route.id(), route);
         route.children().forEach(this::index);
+    }
+
+    public ReceiverNames names() {
+        return names;
+    }
+
+    public List<InhibitRule> inhibitRules() {
+        return inhibitRules;
+    }
+
+    /** The same routes, of which only those to these receivers notify anybody. */
+    public Routing only(Set<String> receivers) {
+        return new Routing(
+                destinations.values().stream()
+                        .filter(each -> receivers.contains(each.catchAll().receiver()))
+                        .toList(),
+                roots,
+                names,
+                inhibitRules);
     }
 
     public Set<String> receivers() {

@@ -26,10 +26,19 @@ public record TimeInterval(
         }
     }
 
+    /** A range of times that crosses midnight belongs to the day on which it starts: Friday night includes early Saturday. */
     public boolean contains(long unixMillis) {
         ZonedDateTime time = Instant.ofEpochMilli(unixMillis).atZone(location);
-        return allows(minutes, time.getHour() * 60 + time.getMinute())
-                && allows(weekdays, time.getDayOfWeek().getValue())
+        int minute = time.getHour() * 60 + time.getMinute();
+        return minutes.isEmpty()
+                ? allowsDate(time)
+                : minutes.stream()
+                        .anyMatch(range -> range.contains(minute)
+                                && allowsDate(minute < range.first() ? time.minusDays(1) : time));
+    }
+
+    private boolean allowsDate(ZonedDateTime time) {
+        return allows(weekdays, time.getDayOfWeek().getValue())
                 && allowsDay(time.getDayOfMonth(), time.toLocalDate().lengthOfMonth())
                 && allows(months, time.getMonthValue())
                 && allows(years, time.getYear());

@@ -257,10 +257,11 @@ final class AlertBook {
         }
         AlertRecord.Builder after = decided.get().toBuilder();
         String silencedBy = Silences.silencedBy(view, decided.get(), detection, now.getStateNanos());
-        after.setInhibitedBy(inhibitor).setSilencedBy(silencedBy);
+        after.setInhibitedBy(inhibitor.isEmpty() ? outbox.inhibitedBy(decided.get()) : inhibitor)
+                .setSilencedBy(silencedBy);
         // What is clear already and fires on for its time is no news, when nobody speaks for it any more.
         boolean isDetected = !after.hasClearSince();
-        boolean isMuted = !inhibitor.isEmpty() || !silencedBy.isEmpty();
+        boolean isMuted = !after.getInhibitedBy().isEmpty() || !silencedBy.isEmpty();
         if (after.getPhase() == AlertPhase.PHASE_FIRING && isDetected && !isMuted) {
             outbox.oweFiring(after, now);
         } else if (after.getPhase() == AlertPhase.PHASE_RESOLVED) {

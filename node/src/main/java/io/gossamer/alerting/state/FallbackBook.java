@@ -3,6 +3,7 @@ package io.gossamer.alerting.state;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.control.PendingRecipients;
 import io.gossamer.control.StateTime;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
@@ -233,8 +234,9 @@ public final class FallbackBook {
     }
 
     private static boolean isOwed(AlertRecord alert) {
-        return alert.getNotificationsList().stream()
-                .anyMatch(record -> record.getState() == NotificationState.NOTIFICATION_QUEUED);
+        return PendingRecipients.anyIn(alert)
+                || alert.getNotificationsList().stream()
+                        .anyMatch(record -> record.getState() == NotificationState.NOTIFICATION_QUEUED);
     }
 
     /** Goes on with what an earlier process left {@link #unfinished}; before the first step, on the stepping thread. */
@@ -273,9 +275,10 @@ public final class FallbackBook {
             NotificationRecord record = after.getNotifications(i);
             boolean meant = record.getReceiver().equals(outcome.getReceiver())
                     && record.getTransition().equals(outcome.getTransition())
-                    && record.getSequence() == outcome.getSequence()
-                    && record.getState() == NotificationState.NOTIFICATION_QUEUED;
-            if (meant) {
+                    && record.getSequence() == outcome.getSequence();
+            if (meant && outcome.hasNoLongerPending()) {
+                after.setNotifications(i, PendingRecipients.without(record, outcome));
+            } else if (meant && record.getState() == NotificationState.NOTIFICATION_QUEUED) {
                 after.setNotifications(
                         i,
                         record.toBuilder()
@@ -283,7 +286,7 @@ public final class FallbackBook {
                                 .setAttempts(outcome.getAttempts())
                                 .setError(outcome.getError()));
                 if (outcome.getState() != NotificationState.NOTIFICATION_QUEUED) {
-                    after.getNotificationsBuilder(i).setDoneAt(lastTick);
+                    after.getNotificationsBuilder(i).setDoneAt(lastTick).addAllPending(outcome.getPendingList());
                 }
             }
         }

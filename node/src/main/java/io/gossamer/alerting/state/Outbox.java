@@ -30,10 +30,12 @@ final class Outbox {
     private final boolean tellsFiring;
     private final Routing routing;
     private final RoutedOutbox routed;
+    private final RuleInhibition inhibition;
 
     private Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing, boolean tellsFiring) {
         this.routing = routing;
         this.routed = new RoutedOutbox(routing);
+        this.inhibition = new RuleInhibition(routing.inhibitRules());
         this.receivers = List.copyOf(receivers);
         this.repeatAfter = repeatAfter;
         this.tellsFiring = tellsFiring;
@@ -52,6 +54,12 @@ final class Outbox {
     /** Called once before the alerts of an evaluation. */
     void prepare(ControlView view) {
         routed.prepare(view);
+        inhibition.prepare(view);
+    }
+
+    /** The id of the alert that inhibits this one by a rule of the user, or "". */
+    String inhibitedBy(AlertRecord alert) {
+        return inhibition.inhibitedBy(alert);
     }
 
     /** One that begins no conversation and ends those that were begun. */
@@ -74,11 +82,12 @@ final class Outbox {
                     && receiver.name().equals(alert.getLabelsOrDefault("receiver", ""))) {
                 continue;
             }
-            NotificationRecord last = last(alert, receiver.name(), FIRING);
+            NotificationRecord last = last(alert, routing.names().recordedAs(alert, receiver.name()), FIRING);
             if (last == null) {
-                alert.addNotifications(queued(receiver.name(), FIRING, 1, now));
+                alert.addNotifications(queued(receiver.name(), FIRING, 1, now).toBuilder()
+                        .setDestination(routing.names().destination(receiver.name())));
             } else if (isRepeatDue(alert, last, now) || hasGrown(alert, last, now)) {
-                alert.addNotifications(queued(receiver.name(), FIRING, last.getSequence() + 1, now));
+                alert.addNotifications(following(last, FIRING, last.getSequence() + 1, now));
             }
         }
     }
@@ -137,6 +146,7 @@ final class Outbox {
         return queued(earlier.getReceiver(), transition, sequence, now).toBuilder()
                 .setRoute(earlier.getRoute())
                 .setGroup(earlier.getGroup())
+                .setDestination(earlier.getDestination())
                 .setThread(earlier.getThread());
     }
 

@@ -59,7 +59,7 @@ final class RoutedOutbox {
             queue(alert, route, route.receiver(), now);
             for (Route.Escalation step : route.escalations()) {
                 if (!alert.hasAcknowledged()
-                        && waitedNanos(alert, route.receiver(), now)
+                        && waitedNanos(alert, routing.names().recordedAs(alert, route.receiver()), now)
                                 >= step.after().toNanos()) {
                     queue(alert, route, step.receiver(), now);
                 }
@@ -90,9 +90,10 @@ final class RoutedOutbox {
         if (!routing.receivers().contains(receiver)) {
             return;
         }
-        NotificationRecord last = Outbox.last(alert, receiver, Outbox.FIRING);
+        NotificationRecord last = Outbox.last(alert, routing.names().recordedAs(alert, receiver), Outbox.FIRING);
         if (last == null) {
             alert.addNotifications(Outbox.queued(receiver, Outbox.FIRING, 1, now).toBuilder()
+                    .setDestination(routing.names().destination(receiver))
                     .setRoute(route.id())
                     .setGroup(Digest.of(route.id() + route.grouping().labels(AlertLabels.of(alert)))));
         } else if (isRepeatDue(alert, route, last, now) || Outbox.hasGrown(alert, last, now)) {

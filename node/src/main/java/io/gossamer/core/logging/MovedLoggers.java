@@ -47,7 +47,7 @@ final class MovedLoggers {
             notify.DeliveryHealth alerting.dispatch.DeliveryHealth
             notify.Duty alerting.dispatch.Duty
             notify.Notifications alerting.dispatch.Notifications
-            notify.NotifyDriver alerting.dispatch.WebhookDriver
+            notify.NotifyDriver alerting.dispatch.Dispatcher
             notify.dispatch alerting.dispatch
             notify.dispatch.RateLimit notify.RateLimit
             passive network.bandwidth.passive

@@ -123,10 +123,10 @@ final class ReportMailer {
                 + "\n\nThe full report is attached.\n";
         Notifier.Delivery delivery = mailer.send(
                         schedule.receiver(), new Mailer.Mail(key, key, text, "", List.of(file)))
-                .orTimeout(5, TimeUnit.MINUTES)
+                .orTimeout(30, TimeUnit.MINUTES)
                 .join();
         String problem = delivery.cause();
-        if (problem.startsWith(Mailer.PARTLY_SENT)) {
+        if (delivery instanceof Notifier.Delivery.Refused && problem.startsWith(Mailer.PARTLY_SENT)) {
             LOG.warn("The report '{}' was {}", schedule.name(), problem);
         } else if (!problem.isEmpty()) {
             throw new IOException(problem);

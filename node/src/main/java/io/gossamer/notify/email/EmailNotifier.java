@@ -1,5 +1,6 @@
 package io.gossamer.notify.email;
 
+import com.google.common.base.Throwables;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
@@ -9,14 +10,18 @@ import io.gossamer.notify.Digest;
 import io.gossamer.notify.Mailer;
 import io.gossamer.notify.Mailer.Mail;
 import io.gossamer.notify.Message;
-import io.gossamer.notify.receiver.BlockingNotifier;
+import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.notify.receiver.AddressedNotifier;
+import io.gossamer.notify.receiver.HttpReceiver;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
 import io.gossamer.notify.template.MessageModel;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Url;
 import jakarta.activation.DataHandler;
+import jakarta.mail.Address;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
@@ -30,15 +35,19 @@ import jakarta.mail.internet.MimePart;
 import jakarta.mail.util.ByteArrayDataSource;
 import java.io.UnsupportedEncodingException;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
-import org.jspecify.annotations.Nullable;
 
 /** Sends text and HTML mail. Message-IDs follow from outbox keys, so any node continues an alert's thread. */
-public final class EmailNotifier extends BlockingNotifier {
+public final class EmailNotifier extends AddressedNotifier {
     private static final ValueType<String> ADDRESS =
             Scalars.of("an e-mail address", text -> address(text).toUnicodeString(), Scalars::quote);
     private static final ConfigKey<String> FROM = ConfigKey.field("from", ADDRESS);
@@ -56,6 +65,13 @@ public final class EmailNotifier extends BlockingNotifier {
                     ReceiverSettings.USERNAME,
                     ReceiverSettings.PASSWORD,
                     ReceiverSettings.CA_FILE,
+                    SmtpClient.HELLO,
+                    HttpReceiver.BEARER_TOKEN,
+                    AccessTokens.TOKEN_URL,
+                    AccessTokens.CLIENT_ID,
+                    AccessTokens.CLIENT_SECRET,
+                    AccessTokens.REFRESH_TOKEN,
+                    AccessTokens.SCOPE,
                     SUBJECT,
                     ReceiverSettings.TEXT,
                     HTML),
@@ -90,9 +106,10 @@ public final class EmailNotifier extends BlockingNotifier {
 
     private EmailNotifier(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
         super(settings, context);
-        client = new SmtpClient(settings);
+
         from = address(settings.get(FROM));
         to = settings.nonEmpty(TO).stream().map(EmailNotifier::address).toArray(InternetAddress[]::new);
+        client = new SmtpClient(settings, context, !(from.getAddress() + recipients()).matches("\\p{ASCII}*"));
         subject = new MessageTemplate(settings.get(SUBJECT), Escape::line);
         text = settings.text(Escape::line);
         // Mail clients prefer HTML, so the default HTML would hide a custom text.
@@ -104,23 +121,41 @@ public final class EmailNotifier extends BlockingNotifier {
     private static InternetAddress address(String text) {
         try {
             InternetAddress parsed = new InternetAddress(Escape.line(text), true);
-            return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), "UTF-8");
+            return new InternetAddress(withAsciiDomain(parsed.getAddress()), parsed.getPersonal(), "UTF-8");
         } catch (AddressException | UnsupportedEncodingException wrong) {
             throw new IllegalArgumentException("'" + text + "': " + wrong.getMessage(), wrong);
         }
     }
 
+    /** A local part has no ASCII form and needs a server with SMTPUTF8. */
+    private static String withAsciiDomain(String address) {
+        int domain = address.lastIndexOf('@') + 1;
+        return address.substring(domain).matches("\\p{ASCII}*")
+                ? address
+                : address.substring(0, domain)
+                        + Url.http("http://" + address.substring(domain)).host();
+    }
+
     @Override
-    protected Delivery deliver(Message message) throws MessagingException, GeneralSecurityException {
-        MessageModel model = model(message);
+    public List<String> recipients() {
+        return Stream.of(to).map(InternetAddress::getAddress).distinct().toList();
+    }
+
+    @Override
+    public Map<String, CompletableFuture<Delivery>> sendTo(Message message, List<String> recipients) {
         return transmit(
-                new Mail(
-                        message.key(),
-                        subject.renderOrTitle(model, SUBJECT_MAX),
-                        text.render(model, BODY_MAX),
-                        html.render(model, BODY_MAX),
-                        List.of()),
-                message.threads());
+                () -> {
+                    MessageModel model = model(message);
+                    return compose(
+                            new Mail(
+                                    message.key(),
+                                    subject.renderOrTitle(model, SUBJECT_MAX),
+                                    text.render(model, BODY_MAX),
+                                    html.render(model, BODY_MAX),
+                                    List.of()),
+                            message.threads());
+                },
+                recipients);
     }
 
     /** See {@link io.gossamer.notify.Mailer#send}. */
@@ -129,33 +164,55 @@ public final class EmailNotifier extends BlockingNotifier {
             return CompletableFuture.completedFuture(
                     new Delivery.Refused("the attachments exceed " + (Mailer.ATTACHMENT_BYTES_MAX >> 20) + " MiB"));
         }
-        return submit(() -> transmit(mail, List.of()));
+        return submit(() -> toAll(mail.key(), recipients -> transmit(() -> compose(mail, List.of()), recipients)));
     }
 
-    private Delivery transmit(Mail mail, List<String> threads) throws MessagingException, GeneralSecurityException {
-        try {
-            client.send(compose(mail, threads));
+    /** One transaction for all, or one for each if the server stalls at a recipient. */
+    private Map<String, CompletableFuture<Delivery>> transmit(Callable<MimeMessage> mail, List<String> recipients) {
+        Map<String, CompletableFuture<Delivery>> own = new ConcurrentHashMap<>();
+        CompletableFuture<Delivery> whole = recipients.isEmpty()
+                ? new CompletableFuture<>()
+                : concurrently(() -> {
+                    try {
+                        if (!client.send(
+                                mail.call(),
+                                recipients.stream().map(EmailNotifier::address).toArray(Address[]::new))) {
+                            recipients.forEach(recipient -> own.putAll(transmit(mail, List.of(recipient))));
+                        }
+                    } catch (AuthenticationFailedException denied) {
+                        return Delivery.failed("SMTP authentication failed: " + describe(denied));
+                    } catch (SendFailedException failed) {
+                        recipients.forEach(recipient -> own.put(
+                                recipient,
+                                CompletableFuture.completedFuture(redacted(judge(failed, address(recipient))))));
+                    }
+                    return new Delivery.Delivered();
+                });
+        Map<String, CompletableFuture<Delivery>> results = new LinkedHashMap<>();
+        recipients.forEach(
+                recipient -> results.put(recipient, whole.thenCompose(result -> own.getOrDefault(recipient, whole))));
+        return results;
+    }
+
+    /** Replies below 550 concern the session, such as a missing login, and 552 to RCPT means too many recipients (RFC 5321 §4.5.3.1.10). */
+    private static Delivery judge(SendFailedException failed, InternetAddress recipient) {
+        if (failed.getValidSentAddresses() != null
+                && List.of(failed.getValidSentAddresses()).contains(recipient)) {
             return new Delivery.Delivered();
-        } catch (AuthenticationFailedException denied) {
-            return Delivery.failed("SMTP authentication failed: " + describe(denied));
-        } catch (SendFailedException failed) {
-            String error = "the mail server answered " + describe(failed).strip();
-            if (isAny(failed.getValidSentAddresses())) {
-                // A retry would repeat the mail to everybody else.
-                Object[] missed = isAny(failed.getInvalidAddresses())
-                        ? failed.getInvalidAddresses()
-                        : failed.getValidUnsentAddresses();
-                return new Delivery.Refused(Mailer.PARTLY_SENT + Arrays.toString(missed) + ": " + error);
-            }
-            boolean permanent = failed instanceof SMTPSendFailedException smtp
-                    ? smtp.getReturnCode() >= 550
-                    : !isAny(failed.getValidUnsentAddresses());
-            return permanent ? new Delivery.Refused(error) : Delivery.failed(error);
         }
+        for (Throwable cause : Throwables.getCausalChain(failed)) {
+            if (cause instanceof SMTPAddressFailedException own && recipient.equals(own.getAddress())) {
+                int code = own.getReturnCode();
+                return answered(own, code == 501 || (code >= 550 && code != 552));
+            }
+        }
+        return answered(failed, failed instanceof SMTPSendFailedException smtp && smtp.getReturnCode() >= 550);
     }
 
-    private static boolean isAny(Object @Nullable [] addresses) {
-        return addresses != null && addresses.length > 0;
+    private static Delivery answered(MessagingException reply, boolean permanent) {
+        String error =
+                "the mail server answered " + String.valueOf(reply.getMessage()).strip();
+        return permanent ? new Delivery.Refused(error) : Delivery.failed(error);
     }
 
     private MimeMessage compose(Mail mail, List<String> threads) throws MessagingException, GeneralSecurityException {

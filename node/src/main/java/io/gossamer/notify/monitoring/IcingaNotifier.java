@@ -2,10 +2,12 @@ package io.gossamer.notify.monitoring;
 
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.receiver.HttpReceiver;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.receiver.SentParts;
 import io.gossamer.notify.template.JsonValues;
 
 /** Submits passive check results through Icinga 2's REST API. */
@@ -32,25 +34,22 @@ public final class IcingaNotifier extends StateNotifier {
 
     @Override
     protected Delivery deliver(Message message) {
-        Delivery result = new Delivery.Delivered();
-        for (PassiveChecks.CheckResult check : checks.results(message)) {
-            result = worse(
-                    result,
-                    http.post(JsonValues.object(
-                            "type",
-                            "Service",
-                            "service",
-                            check.host() + "!" + check.service(),
-                            "exit_status",
-                            check.code(),
-                            "plugin_output",
-                            check.output(),
-                            "check_source",
-                            message.sender().nodeName())));
-            if (result instanceof Delivery.Failed) {
-                break;
-            }
-        }
-        return result;
+        return inParts(
+                message,
+                checks.results(message).stream()
+                        .map(check -> new SentParts.Part(
+                                check.toString(),
+                                () -> http.post(JsonValues.object(
+                                        "type",
+                                        "Service",
+                                        "service",
+                                        check.host() + "!" + check.service(),
+                                        "exit_status",
+                                        check.code(),
+                                        "plugin_output",
+                                        check.output(),
+                                        "check_source",
+                                        message.sender().nodeName()))))
+                        .toList());
     }
 }

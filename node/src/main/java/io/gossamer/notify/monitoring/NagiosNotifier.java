@@ -6,9 +6,11 @@ import io.gossamer.config.ConfigKey;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.receiver.SentParts;
 import io.gossamer.notify.receiver.TcpServer;
 import io.gossamer.text.Url;
 import java.io.IOException;
@@ -59,20 +61,26 @@ public final class NagiosNotifier extends StateNotifier {
     }
 
     @Override
-    protected Delivery deliver(Message message) throws IOException, GeneralSecurityException {
-        for (PassiveChecks.CheckResult result : checks.results(message)) {
-            try (Socket socket = server.connect()) {
-                byte[] greeting = socket.getInputStream().readNBytes(IV_BYTES + Integer.BYTES);
-                if (greeting.length < IV_BYTES + Integer.BYTES) {
-                    return Delivery.failed("the server closed the connection without an NSCA greeting");
-                }
-                socket.getOutputStream()
-                        .write(encrypt(packet(result, ByteBuffer.wrap(greeting).getInt(IV_BYTES)), greeting));
-                // Waiting for the server to close keeps results in order.
-                socket.shutdownOutput();
-                if (socket.getInputStream().read() >= 0) {
-                    return Delivery.failed("the server does not speak NSCA");
-                }
+    protected Delivery deliver(Message message) {
+        return inParts(
+                message,
+                checks.results(message).stream()
+                        .map(result -> new SentParts.Part(result.toString(), () -> submitResult(result)))
+                        .toList());
+    }
+
+    private Delivery submitResult(PassiveChecks.CheckResult result) throws IOException, GeneralSecurityException {
+        try (Socket socket = server.connect()) {
+            byte[] greeting = socket.getInputStream().readNBytes(IV_BYTES + Integer.BYTES);
+            if (greeting.length < IV_BYTES + Integer.BYTES) {
+                return Delivery.failed("the server closed the connection without an NSCA greeting");
+            }
+            socket.getOutputStream()
+                    .write(encrypt(packet(result, ByteBuffer.wrap(greeting).getInt(IV_BYTES)), greeting));
+            // Waiting for the server to close keeps results in order.
+            socket.shutdownOutput();
+            if (socket.getInputStream().read() >= 0) {
+                return Delivery.failed("the server does not speak NSCA");
             }
         }
         return new Delivery.Delivered();

@@ -4,14 +4,17 @@ import com.google.common.base.Throwables;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.template.MessageModel;
 import io.gossamer.proto.AlertNotification;
 import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,6 +26,7 @@ public abstract class BlockingNotifier implements Notifier {
 
     protected final ReceiverContext context;
     protected final Duration timeout;
+    protected final SentParts sent = new SentParts();
     private final ReceiverSettings settings;
     private final boolean sendsResolved;
     private final ThreadPoolExecutor worker;
@@ -32,11 +36,18 @@ public abstract class BlockingNotifier implements Notifier {
         this.context = context;
         this.timeout = settings.get(ReceiverSettings.TIMEOUT);
         this.sendsResolved = settings.get(ReceiverSettings.SEND_RESOLVED);
-        this.worker = new ThreadPoolExecutor(0, 1, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE_MAX), work -> {
-            Thread thread = new Thread(work, "notify-" + settings.name());
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.worker = threads(1, QUEUE_MAX);
+    }
+
+    final ThreadPoolExecutor threads(int count, int queueMax) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                count, count, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queueMax), work -> {
+                    Thread thread = new Thread(work, "notify-" + settings.name());
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /** Makes one attempt. An exception counts as a failure that is retried. */
@@ -68,20 +79,32 @@ public abstract class BlockingNotifier implements Notifier {
 
     /** Runs an attempt on this receiver's thread. */
     protected final CompletableFuture<Delivery> submit(Callable<Delivery> attempt) {
+        return submit(attempt, worker);
+    }
+
+    final CompletableFuture<Delivery> submit(Callable<Delivery> attempt, Executor threads) {
         try {
-            return CompletableFuture.supplyAsync(() -> run(attempt), worker);
+            return CompletableFuture.supplyAsync(() -> redacted(attempt(attempt)), threads);
         } catch (RejectedExecutionException full) {
             return CompletableFuture.completedFuture(Delivery.failed("the receiver is busy with earlier messages"));
         }
     }
 
-    private Delivery run(Callable<Delivery> attempt) {
-        Delivery delivery;
+    /** Sends a message that takes several requests. A retry resumes where this attempt stopped. */
+    protected final Delivery inParts(Message message, List<SentParts.Part> parts) {
+        return sent.send(message.key(), parts);
+    }
+
+    static Delivery attempt(Callable<Delivery> attempt) {
         try {
-            delivery = attempt.call();
+            return attempt.call();
         } catch (Exception | LinkageError failure) {
-            delivery = Delivery.failed(describe(failure));
+            return Delivery.failed(describe(failure));
         }
+    }
+
+    /** Without this receiver's secrets. */
+    protected final Delivery redacted(Delivery delivery) {
         if (delivery instanceof Delivery.Failed failed) {
             return new Delivery.Failed(settings.redact(failed.error()), failed.after());
         }
@@ -100,11 +123,6 @@ public abstract class BlockingNotifier implements Notifier {
             return "the server's certificate is not trusted; set ca_file";
         }
         return Objects.requireNonNullElse(root.getMessage(), root.getClass().getSimpleName());
-    }
-
-    /** The result of a message sent in parts: retried if any part may succeed later. */
-    protected static Delivery worse(Delivery one, Delivery other) {
-        return one instanceof Delivery.Failed || other instanceof Delivery.Delivered ? one : other;
     }
 
     /** Lets a running attempt finish. */

@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The HTTP side of a receiver: authentication, proxy, trust and the meaning of status codes. Calls block. */
 public final class HttpReceiver {
@@ -42,10 +40,6 @@ public final class HttpReceiver {
             URL, HEADERS, BEARER_TOKEN, ReceiverSettings.USERNAME, ReceiverSettings.PASSWORD, ReceiverSettings.CA_FILE);
 
     private static final int QUOTED_BYTES_MAX = 8_192;
-
-    /** A Teams connector answers 200 even if it drops the message, and gives the real status in the body. */
-    private static final Pattern STATUS_IN_BODY =
-            Pattern.compile("Microsoft Teams endpoint returned HTTP error (\\d{3})");
 
     private final String name;
     private final Url url;
@@ -124,17 +118,19 @@ public final class HttpReceiver {
                 .substring(0, Math.min(response.body().size(), QUOTED_BYTES_MAX))
                 .toStringUtf8()
                 .strip();
-        Matcher inBody = STATUS_IN_BODY.matcher(text);
-        int status = inBody.find() ? Integer.parseInt(inBody.group(1)) : response.status();
+        ReplyBody body = ReplyBody.of(text);
+        int status = response.status() / 100 == 2 ? body.failure().orElse(response.status()) : response.status();
         if (status / 100 == 2 && text.contains(expected)) {
             return new Delivery.Delivered();
         }
-        String error = "HTTP " + status + (text.isEmpty() ? "" : ": " + text);
+        String error =
+                "HTTP " + (body.json().isEmpty() ? status : response.status()) + (text.isEmpty() ? "" : ": " + text);
         boolean retry = HttpDelivery.isTemporary(status) || status == 401 || status == 403 || status == 407;
         return retry
                 ? new Delivery.Failed(
                         error,
-                        HttpDelivery.retryAfter(response, context.unixMillis().getAsLong()))
+                        HttpDelivery.retryAfter(response, context.unixMillis().getAsLong())
+                                .or(body::retryAfter))
                 : new Delivery.Refused(error);
     }
 }

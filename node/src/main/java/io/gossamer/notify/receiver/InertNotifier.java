@@ -22,7 +22,7 @@ public record InertNotifier(String name, Delivery answer) implements Notifier {
 
     @Override
     public boolean sendsResolved() {
-        return false;
+        return true;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Notifier.Delivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,19 @@ public final class PluginNotifier extends BlockingNotifier {
             configured = target;
             refreshInterval = target.refreshInterval();
         }
-        return target.sendGroup(message).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        if (!target.getClass()
+                .getMethod("sendGroup", Message.class)
+                .getDeclaringClass()
+                .equals(Notifier.class)) {
+            return target.sendGroup(message).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        Notifier each = target;
+        return inParts(
+                message,
+                message.changed().stream()
+                        .map(alert -> new SentParts.Part(alert.getIdempotencyKey(), () -> each.send(alert)
+                                .get(timeout.toMillis(), TimeUnit.MILLISECONDS)))
+                        .toList());
     }
 
     /** The loaded instance outlives a reload; only a configured copy is closed. */

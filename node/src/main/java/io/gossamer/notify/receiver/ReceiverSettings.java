@@ -29,8 +29,10 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
             ConfigKey.field("name", Scalars.text("up to 64 letters, digits, '.', '_' or '-'", "[A-Za-z0-9._-]{1,64}"));
     public static final ConfigKey<Boolean> ALERTS = ConfigKey.field("alerts", Scalars.toggle(), "true");
     public static final ConfigKey<Boolean> SEND_RESOLVED = ConfigKey.field("send_resolved", Scalars.toggle(), "true");
+    /** Generous, because giving up on a server that then accepts the message sends a duplicate. */
     public static final ConfigKey<Duration> TIMEOUT =
-            ConfigKey.field("timeout", Quantity.duration("100ms", "1m"), "10s");
+            ConfigKey.field("timeout", Quantity.duration("100ms", "10m"), "1m");
+
     public static final List<ConfigKey<?>> COMMON =
             List.of(NAME, ConfigKey.field("type", Scalars.line()), ALERTS, SEND_RESOLVED, TIMEOUT, RATE_LIMIT);
 
@@ -99,6 +101,32 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
                 .filter(field -> !field.equals(PASSWORD) && !field.equals(CA_FILE) && values.isSet(field))
                 .forEach(field -> parts.add(field.path() + find(field)));
         return Digest.of(parts.toString()).substring(0, 6);
+    }
+
+    /** A digest of where messages go, which stays the same when the receiver is renamed or its texts and logins change. */
+    public String destination() {
+        List<String> address = List.of(
+                "url",
+                "routing_key",
+                "to",
+                "channel",
+                "chat_id",
+                "message_thread_id",
+                "server",
+                "host",
+                "service",
+                "plugin",
+                "options");
+        String parts = type.fields().stream()
+                .filter(field -> address.contains(field.path()))
+                .map(field -> find(field)
+                        .map(value -> value instanceof Url url ? url.origin() + url.requestTarget() : value.toString())
+                        .orElse(""))
+                .toList()
+                .toString();
+        boolean namedAfterPlugin =
+                type.equals(PluginNotifier.TYPE) && find(PluginNotifier.PLUGIN).isEmpty();
+        return Digest.of(type.name() + parts + (namedAfterPlugin ? name() : ""));
     }
 
     /** Removes this receiver's secrets from an error, in case a server or library repeats them. */

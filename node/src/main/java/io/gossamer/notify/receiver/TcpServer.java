@@ -16,6 +16,11 @@ public record TcpServer(String host, int port, Duration timeout) {
         return new TcpServer(url.host(), url.port() > 0 ? url.port() : defaultPort, timeout);
     }
 
+    /** Nothing has been sent yet, so giving up early causes no duplicate. */
+    public int connectMillis() {
+        return (int) Math.min(timeout.toMillis(), 10_000);
+    }
+
     /** Tries each address of the host. The timeout also applies to reads. */
     public Socket connect() throws IOException {
         String cause = "";
@@ -23,7 +28,7 @@ public record TcpServer(String host, int port, Duration timeout) {
             Socket socket = new Socket();
             try {
                 socket.setSoTimeout((int) timeout.toMillis());
-                socket.connect(new InetSocketAddress(address, port), (int) timeout.toMillis());
+                socket.connect(new InetSocketAddress(address, port), connectMillis());
                 return socket;
             } catch (IOException failed) {
                 socket.close();

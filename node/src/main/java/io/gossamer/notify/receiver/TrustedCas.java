@@ -44,7 +44,7 @@ public final class TrustedCas {
         }
     }
 
-    ClientTls http() {
+    public ClientTls http() {
         return http;
     }
 

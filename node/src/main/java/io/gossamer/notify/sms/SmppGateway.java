@@ -5,10 +5,14 @@ import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.notify.receiver.SentParts;
 import io.gossamer.notify.receiver.TcpServer;
 import io.gossamer.notify.receiver.TrustedCas;
 import io.gossamer.text.Url;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
 import org.jsmpp.SMPPConstant;
 import org.jsmpp.bean.BindType;
 import org.jsmpp.bean.ESMClass;
@@ -32,6 +36,21 @@ final class SmppGateway implements SmsGateway {
     private static final byte CODING_UCS2 = 8;
     private static final byte UNSET = 0;
 
+    /** Statuses that concern the number or the message itself. */
+    private static final Set<Integer> PERMANENT = Set.of(
+            SMPPConstant.STAT_ESME_RINVDSTADR,
+            SMPPConstant.STAT_ESME_RINVDSTTON,
+            SMPPConstant.STAT_ESME_RINVDSTNPI,
+            SMPPConstant.STAT_ESME_RINVMSGLEN,
+            SMPPConstant.STAT_ESME_RX_P_APPN,
+            SMPPConstant.STAT_ESME_RX_R_APPN);
+
+    private static final Set<Integer> THROTTLED =
+            Set.of(SMPPConstant.STAT_ESME_RTHROTTLED, SMPPConstant.STAT_ESME_RMSGQFUL);
+    private static final Duration THROTTLE_PAUSE = Duration.ofSeconds(1);
+    private static final int THROTTLE_PAUSES_MAX = 2;
+
+    private final SentParts accepted = new SentParts();
     private final TcpServer server;
     private final boolean tls;
     private final TrustedCas trust;
@@ -61,42 +80,74 @@ final class SmppGateway implements SmsGateway {
         return settings.get(key);
     }
 
+    /** One session at a time, because an SMSC limits the binds of an account. A retry sends only the segments that are missing. */
     @Override
-    public Delivery send(String to, SmsText text) throws Exception {
+    public synchronized Delivery send(String to, SmsText text) throws Exception {
+        String key = to + "\n" + text.text();
+        Map<String, Delivery> segments = accepted.take(key);
+        try {
+            return send(to, text, segments);
+        } finally {
+            if (!segments.isEmpty()) {
+                accepted.keep(key, segments);
+            }
+        }
+    }
+
+    /** Leaves in {@code segments} those that a retry must skip. */
+    private Delivery send(String to, SmsText text, Map<String, Delivery> segments) throws Exception {
         try (Socket socket = tls ? server.connect(trust.context()) : server.connect()) {
             SMPPSession session = new SMPPSession((host, port) -> new SocketConnection(socket));
             try {
                 session.setTransactionTimer(server.timeout().toMillis());
                 session.connectAndBind(
                         server.host(), server.port(), bind, server.timeout().toMillis());
-                for (int i = 0; i < text.segments().size(); i++) {
-                    session.submitShortMessage(
-                            "",
-                            type(from),
-                            plan(from),
-                            from.replace("+", ""),
-                            type(to),
-                            plan(to),
-                            to.replace("+", ""),
-                            new ESMClass(text.segments().size() > 1 ? HAS_USER_DATA_HEADER : 0),
-                            UNSET,
-                            UNSET,
-                            null,
-                            null,
-                            new RegisteredDelivery(),
-                            UNSET,
-                            new RawDataCoding(text.unicode() ? CODING_UCS2 : CODING_DEFAULT),
-                            UNSET,
-                            text.encode(i, (byte) text.text().hashCode()));
+                for (int i = segments.size(); i < text.segments().size(); i++) {
+                    submitPatiently(session, to, text, i);
+                    segments.put(Integer.toString(i), new Delivery.Delivered());
                 }
+                segments.clear();
                 return new Delivery.Delivered();
             } catch (NegativeResponseException negative) {
                 String error = "the SMSC answered: " + negative.getMessage();
-                return negative.getCommandStatus() == SMPPConstant.STAT_ESME_RINVDSTADR
-                        ? new Delivery.Refused(error)
-                        : Delivery.failed(error);
+                if (!PERMANENT.contains(negative.getCommandStatus())) {
+                    return Delivery.failed(error);
+                }
+                segments.clear();
+                return new Delivery.Refused(error);
             } finally {
                 session.unbindAndClose();
+            }
+        }
+    }
+
+    private void submitPatiently(SMPPSession session, String to, SmsText text, int i) throws Exception {
+        for (int pauses = 0; ; pauses++) {
+            try {
+                session.submitShortMessage(
+                        "",
+                        type(from),
+                        plan(from),
+                        from.replace("+", ""),
+                        type(to),
+                        plan(to),
+                        to.replace("+", ""),
+                        new ESMClass(text.segments().size() > 1 ? HAS_USER_DATA_HEADER : 0),
+                        UNSET,
+                        UNSET,
+                        null,
+                        null,
+                        new RegisteredDelivery(),
+                        UNSET,
+                        new RawDataCoding(text.unicode() ? CODING_UCS2 : CODING_DEFAULT),
+                        UNSET,
+                        text.encode(i, (byte) text.text().hashCode()));
+                return;
+            } catch (NegativeResponseException negative) {
+                if (!THROTTLED.contains(negative.getCommandStatus()) || pauses == THROTTLE_PAUSES_MAX) {
+                    throw negative;
+                }
+                Thread.sleep(THROTTLE_PAUSE.toMillis());
             }
         }
     }

@@ -5,22 +5,22 @@ import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Message;
-import io.gossamer.notify.receiver.BlockingNotifier;
+import io.gossamer.notify.Notifier.Delivery;
+import io.gossamer.notify.receiver.AddressedNotifier;
 import io.gossamer.notify.receiver.HttpReceiver;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.text.Escape;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Sends a short text to each phone number, through the gateway that the settings select. */
-public final class SmsNotifier extends BlockingNotifier {
+public final class SmsNotifier extends AddressedNotifier {
     private static final ConfigKey<List<String>> TO = ConfigKey.field(
             "to",
             Plurals.list(Scalars.of("a phone number such as +15555550100", SmsNotifier::number, Scalars::quote), 20));
@@ -40,6 +40,7 @@ public final class SmsNotifier extends BlockingNotifier {
                     SmppGateway.SYSTEM_TYPE,
                     TwilioGateway.ACCOUNT_SID,
                     TwilioGateway.AUTH_TOKEN,
+                    TwilioGateway.MESSAGING_SERVICE,
                     HttpGateway.URL,
                     HttpGateway.BODY,
                     HttpGateway.EXPECT,
@@ -54,15 +55,11 @@ public final class SmsNotifier extends BlockingNotifier {
     private static final String DEFAULT_TEXT =
             "{{title}}{{#firing}} since {{sinceTime}}. {{summary}}{{/firing}}{{#resolved}} ({{resolveReason}}){{/resolved}} {{link}}";
     private static final int RENDERED_MAX = 2_000;
-    private static final int REMEMBERED_MAX = 10_000;
 
     private final List<String> numbers;
     private final int segmentsMax;
     private final MessageTemplate text;
     private final SmsGateway gateway;
-
-    /** By message key: the numbers already reached, which a retry skips. */
-    private final Map<String, Set<String>> reached = new HashMap<>();
 
     private SmsNotifier(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
         super(settings, context);
@@ -79,7 +76,12 @@ public final class SmsNotifier extends BlockingNotifier {
             throw settings.values().error("needs one gateway: smpp, account_sid (Twilio) or url (HTTP)");
         }
         if (twilio) {
-            return new TwilioGateway(settings, context, settings.get(FROM));
+            return new TwilioGateway(
+                    settings,
+                    context,
+                    settings.find(TwilioGateway.MESSAGING_SERVICE).isPresent()
+                            ? settings.find(FROM)
+                            : Optional.of(settings.get(FROM)));
         }
         String from = settings.find(FROM).orElse("Gossamer");
         return smpp ? new SmppGateway(settings, from) : new HttpGateway(settings, context, from);
@@ -94,30 +96,17 @@ public final class SmsNotifier extends BlockingNotifier {
     }
 
     @Override
-    protected Delivery deliver(Message message) {
-        SmsText sms = SmsText.of(text.renderOrTitle(model(message), RENDERED_MAX), segmentsMax);
-        Set<String> done = Objects.requireNonNullElseGet(reached.remove(message.key()), HashSet::new);
-        Delivery result = new Delivery.Delivered();
-        for (String number : numbers) {
-            if (!done.contains(number)) {
-                Delivery delivery = sendTo(number, sms);
-                if (delivery instanceof Delivery.Delivered) {
-                    done.add(number);
-                }
-                result = worse(result, delivery);
-            }
-        }
-        if (result instanceof Delivery.Failed && !done.isEmpty() && reached.size() < REMEMBERED_MAX) {
-            reached.put(message.key(), done);
-        }
-        return result;
+    public List<String> recipients() {
+        return numbers;
     }
 
-    private Delivery sendTo(String number, SmsText sms) {
-        try {
-            return gateway.send(number, sms);
-        } catch (Exception failure) {
-            return Delivery.failed(describe(failure));
-        }
+    @Override
+    public Map<String, CompletableFuture<Delivery>> sendTo(Message message, List<String> recipients) {
+        Map<String, CompletableFuture<Delivery>> results = new LinkedHashMap<>();
+        recipients.forEach(number -> results.put(
+                number,
+                concurrently(() -> gateway.send(
+                        number, SmsText.of(text.renderOrTitle(model(message), RENDERED_MAX), segmentsMax)))));
+        return results;
     }
 }

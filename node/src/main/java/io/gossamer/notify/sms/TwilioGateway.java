@@ -12,6 +12,7 @@ import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.text.Url;
 import java.net.URLEncoder;
 import java.util.Map;
+import java.util.Optional;
 
 /** Creates a Message resource with Twilio's REST API. */
 final class TwilioGateway implements SmsGateway {
@@ -20,11 +21,16 @@ final class TwilioGateway implements SmsGateway {
     static final ConfigKey<String> AUTH_TOKEN =
             ConfigKey.field("auth_token", Scalars.line()).asSecret();
 
+    static final ConfigKey<String> MESSAGING_SERVICE = ConfigKey.field(
+            "messaging_service_sid", Scalars.text("a Twilio messaging service SID", "[A-Za-z0-9]{1,64}"));
+
     private final HttpReceiver http;
     private final Map<String, String> headers;
-    private final String from;
+    /** The form fields that name the sender. */
+    private final String sender;
 
-    TwilioGateway(ReceiverSettings settings, ReceiverContext context, String from) throws WrongValueException {
+    TwilioGateway(ReceiverSettings settings, ReceiverContext context, Optional<String> from)
+            throws WrongValueException {
         String account = settings.get(ACCOUNT_SID);
         Url base = Url.http(settings.find(HttpGateway.URL).orElse("https://api.twilio.com"));
         this.http = new HttpReceiver(
@@ -34,14 +40,17 @@ final class TwilioGateway implements SmsGateway {
                 HttpReceiver.FORM,
                 "Authorization",
                 HttpReceiver.basic(account, settings.get(AUTH_TOKEN)));
-        this.from = from;
+        this.sender =
+                from.map(number -> "&From=" + URLEncoder.encode(number, UTF_8)).orElse("")
+                        + settings.find(MESSAGING_SERVICE)
+                                .map(sid -> "&MessagingServiceSid=" + sid)
+                                .orElse("");
     }
 
     @Override
     public Delivery send(String to, SmsText text) {
         return http.post(
                 headers,
-                "To=" + URLEncoder.encode(to, UTF_8) + "&From=" + URLEncoder.encode(from, UTF_8) + "&Body="
-                        + URLEncoder.encode(text.text(), UTF_8));
+                "To=" + URLEncoder.encode(to, UTF_8) + sender + "&Body=" + URLEncoder.encode(text.text(), UTF_8));
     }
 }

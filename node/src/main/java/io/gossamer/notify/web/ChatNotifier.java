@@ -7,17 +7,20 @@ import io.gossamer.config.ConfigKey;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.receiver.BlockingNotifier;
 import io.gossamer.notify.receiver.HttpReceiver;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.template.JsonValues;
 import io.gossamer.notify.template.MessageModel;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Escape;
 import io.gossamer.text.Url;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -29,9 +32,12 @@ public final class ChatNotifier extends BlockingNotifier {
             .asSecret();
     private static final ConfigKey<String> CHAT_ID = ConfigKey.field("chat_id", Scalars.line());
 
-    /** A section holds 3,000 characters. */
+    private static final ConfigKey<Integer> TOPIC =
+            ConfigKey.field("message_thread_id", Scalars.whole(1, Integer.MAX_VALUE));
+    private static final ConfigKey<String> CHANNEL = ConfigKey.field("channel", Scalars.line());
+
     public static final ReceiverType SLACK =
-            incomingWebhook("slack", new Format(Escape::slack, 3_000, ChatNotifier::slack));
+            ReceiverType.http("slack", ChatNotifier::slack, CHANNEL, ReceiverSettings.TITLE, ReceiverSettings.TEXT);
 
     /** A request holds 28 KB, and a character may take four bytes in JSON. */
     public static final ReceiverType TEAMS =
@@ -42,7 +48,13 @@ public final class ChatNotifier extends BlockingNotifier {
             incomingWebhook("discord", new Format(Escape::markdown, 4_096, ChatNotifier::discord));
 
     public static final ReceiverType TELEGRAM = ReceiverType.http(
-            "telegram", ChatNotifier::telegram, BOT_TOKEN, CHAT_ID, ReceiverSettings.TITLE, ReceiverSettings.TEXT);
+            "telegram",
+            ChatNotifier::telegram,
+            BOT_TOKEN,
+            CHAT_ID,
+            TOPIC,
+            ReceiverSettings.TITLE,
+            ReceiverSettings.TEXT);
 
     /** Slack's limit for a header, the lowest of the four. */
     private static final int TITLE_MAX = 150;
@@ -73,6 +85,11 @@ public final class ChatNotifier extends BlockingNotifier {
         this.text = settings.text(format.escape());
     }
 
+    private static JsonObject with(JsonObject envelope, String name, Optional<?> value) {
+        value.ifPresent(given -> envelope.add(name, JsonValues.of(given)));
+        return envelope;
+    }
+
     private static ReceiverType incomingWebhook(String name, Format format) {
         return ReceiverType.http(
                 name,
@@ -89,6 +106,18 @@ public final class ChatNotifier extends BlockingNotifier {
         String body = text.render(model, format.textMax());
         return http.post(format.envelope()
                 .apply(new Post(heading, body.isEmpty() ? model.link() : body, model.link(), model.mostUrgent())));
+    }
+
+    /** A section holds 3,000 characters. With a bot token and no URL, the Web API is used, which needs a channel. */
+    private static ChatNotifier slack(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
+        boolean webApi = settings.find(HttpReceiver.URL).isEmpty()
+                && settings.find(HttpReceiver.BEARER_TOKEN).isPresent();
+        Optional<String> channel = webApi ? Optional.of(settings.get(CHANNEL)) : settings.find(CHANNEL);
+        return new ChatNotifier(
+                settings,
+                context,
+                webApi ? Url.http("https://slack.com/api/chat.postMessage") : settings.get(HttpReceiver.URL),
+                new Format(Escape::slack, 3_000, post -> with(slack(post), "channel", channel)));
     }
 
     /** {@code verbatim} keeps "@channel" in an alert from becoming a mention, so the link needs its own markup. */
@@ -171,12 +200,15 @@ public final class ChatNotifier extends BlockingNotifier {
                 new Format(
                         Escape::line,
                         4_096 - TITLE_MAX - 2,
-                        post -> object(
-                                "chat_id",
-                                chat,
-                                "text",
-                                post.title() + "\n\n" + post.text(),
-                                "link_preview_options",
-                                object("is_disabled", true))));
+                        post -> with(
+                                object(
+                                        "chat_id",
+                                        chat,
+                                        "text",
+                                        post.title() + "\n\n" + post.text(),
+                                        "link_preview_options",
+                                        object("is_disabled", true)),
+                                "message_thread_id",
+                                settings.find(TOPIC))));
     }
 }

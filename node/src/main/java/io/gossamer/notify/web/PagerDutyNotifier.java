@@ -8,11 +8,13 @@ import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.Digest;
 import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.receiver.BlockingNotifier;
 import io.gossamer.notify.receiver.HttpReceiver;
 import io.gossamer.notify.receiver.ReceiverContext;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
+import io.gossamer.notify.receiver.SentParts;
 import io.gossamer.notify.template.MessageModel;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.AlertNotification;
@@ -51,14 +53,11 @@ public final class PagerDutyNotifier extends BlockingNotifier {
 
     @Override
     protected Delivery deliver(Message message) {
-        Delivery result = new Delivery.Delivered();
-        for (Message.Group group : message.groups()) {
-            result = worse(result, http.post(event(message, group)));
-            if (result instanceof Delivery.Failed) {
-                break;
-            }
-        }
-        return result;
+        return inParts(
+                message,
+                message.groups().stream()
+                        .map(group -> new SentParts.Part(group.key(), () -> http.post(event(message, group))))
+                        .toList());
     }
 
     private JsonObject event(Message message, Message.Group group) {

@@ -10,6 +10,7 @@ import io.gossamer.core.outbound.HttpSender;
 import io.gossamer.core.outbound.Proxy;
 import io.gossamer.core.outbound.Request;
 import io.gossamer.core.outbound.Response;
+import io.gossamer.notify.HttpDelivery;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
@@ -147,16 +148,32 @@ public final class Forwarder implements AutoCloseable {
             batchSize = spans.size() / 2;
             return false;
         }
+        boolean skipped = invalid || !isRetried(response.status(), target);
+        if (skipped && !invalid) {
+            LOG.warn(
+                    "The forwarding backend rejected {} spans with HTTP {}; they are skipped",
+                    spans.size(),
+                    response.status());
+        }
         // Also after a skipped span, so that a backend that rejects everything does not drain the backlog.
         backOff(
                 target,
                 "HTTP " + response.status(),
-                response.header("Retry-After")
-                        .filter(value -> value.matches("\\d{1,3}"))
-                        .map(Long::parseLong)
+                HttpDelivery.retryAfter(response, clock.wallMillis())
+                        .map(Duration::toSeconds)
                         .orElse(0L));
-        rejected.increment(invalid ? 1 : 0);
-        return invalid;
+        rejected.increment(skipped ? spans.size() : 0);
+        return skipped;
+    }
+
+    /**
+     * OTLP/HTTP retries 429, 502, 503 and 504; Zipkin also reports a storage outage as 500. Answers about the address or the credentials say
+     * nothing about the spans, which wait until the configuration is corrected.
+     */
+    private static boolean isRetried(int status, TracingConfig.Forward target) {
+        return status < 400
+                || Set.of(401, 403, 404, 405, 407, 408, 429, 502, 503, 504).contains(status)
+                || (target.zipkin() && status >= 500);
     }
 
     private static long partiallyRejected(Response response) {

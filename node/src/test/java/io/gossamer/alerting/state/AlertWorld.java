@@ -1,7 +1,6 @@
 package io.gossamer.alerting.state;
 
-import io.gossamer.alerting.dispatch.Backoff;
-import io.gossamer.alerting.dispatch.WebhookDriver;
+import io.gossamer.alerting.dispatch.WebhookDispatcher;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
@@ -14,7 +13,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.StorageHealth;
 import io.gossamer.model.Tally;
 import io.gossamer.notify.Notifier;
-import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -51,24 +49,23 @@ final class AlertWorld {
         private final StateTime stateTime = new StateTime();
         private final Evaluator evaluator;
         private final FallbackBook fallback;
-        private final WebhookDriver driver;
+        private final WebhookDispatcher driver;
 
         Seat(String name) {
             AlertRules rules = AlertRules.shipped(Duration.ofMinutes(5));
             List<Receiver> receivers = List.of(new Receiver("webhook", true));
             evaluator = new Evaluator(rules, receivers, Duration.ofHours(4), stateTime);
             fallback = new FallbackBook(rules, receivers, stateTime);
-            driver = new WebhookDriver(
+            driver = new WebhookDispatcher(
                     () -> state.view(),
-                    bytes -> commit(bytes),
+                    bytes -> {
+                        var unused = commit(bytes);
+                    },
                     () -> stateTime.stamp(mesh.nowNanos, mesh.wallMillis),
                     fallback,
-                    List.of(new RecordingNotifier(name)),
+                    new RecordingNotifier(name),
                     () -> mesh.nowNanos,
-                    new Random(1),
-                    Backoff.SHIPPED,
-                    new NotifyDriver.Sender("test", name),
-                    new Tally("notify"));
+                    name);
         }
     }
 

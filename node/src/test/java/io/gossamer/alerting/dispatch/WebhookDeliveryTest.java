@@ -7,10 +7,9 @@ import io.gossamer.alerting.state.FallbackBook;
 import io.gossamer.control.Commands;
 import io.gossamer.control.StateTime;
 import io.gossamer.control.raft.CommandLog;
-import io.gossamer.model.Tally;
 import io.gossamer.notify.LogNotifier;
 import io.gossamer.notify.Notifier;
-import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertPhase;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class NotifyDriverTest {
+final class WebhookDeliveryTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final ManualClock clock = new ManualClock();
@@ -71,18 +70,17 @@ final class NotifyDriverTest {
         }
     }
 
-    private WebhookDriver driver(SimLog log, Notifier notifier) {
-        return new WebhookDriver(
+    private WebhookDispatcher driver(SimLog log, Notifier notifier) {
+        return new WebhookDispatcher(
                 log.state::view,
-                log::propose,
+                command -> {
+                    var unused = log.propose(command);
+                },
                 StateStamp::getDefaultInstance,
                 new FallbackBook(AlertRules.shipped(Duration.ofMinutes(5)), List.of(), new StateTime()),
-                List.of(notifier),
+                notifier,
                 clock::monotonicNanos,
-                new Random(1),
-                Backoff.SHIPPED,
-                new NotifyDriver.Sender("test", "n1"),
-                new Tally("notify"));
+                "n1");
     }
 
     private static AlertRecord firing(String id) {
@@ -129,7 +127,7 @@ final class NotifyDriverTest {
                         .build());
     }
 
-    private void run(WebhookDriver driver, boolean leader, int seconds) {
+    private void run(WebhookDispatcher driver, boolean leader, int seconds) {
         for (int i = 0; i < seconds; i++) {
             clock.advance(SECOND);
             driver.onTick(leader, 1);
@@ -143,7 +141,7 @@ final class NotifyDriverTest {
     @Test
     void aFollowerSendsNothingAndALeaderSendsOnceAfterItsGrace() {
         SimLog log = new SimLog(new Random(1));
-        WebhookDriver driver = driver(log, new ManualNotifier());
+        WebhookDispatcher driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, false, 10);
         assertThat(received).isEmpty();
@@ -159,7 +157,7 @@ final class NotifyDriverTest {
     @Test
     void aLeaderKilledBetweenSentAndMarkedHasItsSuccessorSendOnceMoreUnderTheSameKey() {
         SimLog log = new SimLog(new Random(1));
-        WebhookDriver first = driver(log, new ManualNotifier());
+        WebhookDispatcher first = driver(log, new ManualNotifier());
         change(log, firing("a"));
         log.lossRatio = 1;
         run(first, true, 5);
@@ -173,7 +171,7 @@ final class NotifyDriverTest {
     @Test
     void aLeaderKilledBetweenDecidedAndSentLosesNothing() {
         SimLog log = new SimLog(new Random(1));
-        WebhookDriver first = driver(log, new ManualNotifier());
+        WebhookDispatcher first = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(first, true, 1);
         run(driver(log, new ManualNotifier()), true, 10);
@@ -183,7 +181,7 @@ final class NotifyDriverTest {
     @Test
     void aLostAcknowledgementIsProposedAgainAndNotSentAgain() {
         SimLog log = new SimLog(new Random(1));
-        WebhookDriver driver = driver(log, new ManualNotifier());
+        WebhookDispatcher driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         log.lossRatio = 1;
         run(driver, true, 20);
@@ -198,7 +196,7 @@ final class NotifyDriverTest {
     void whoCannotEvenBeginToSendTriesAgain() {
         SimLog log = new SimLog(new Random(1));
         boolean[] broken = {true};
-        WebhookDriver driver = driver(log, new ManualNotifier() {
+        WebhookDispatcher driver = driver(log, new ManualNotifier() {
             @Override
             public CompletableFuture<Delivery> send(AlertNotification notification) {
                 if (broken[0]) {
@@ -221,7 +219,7 @@ final class NotifyDriverTest {
         SimLog log = new SimLog(new Random(1));
         ManualNotifier notifier = new ManualNotifier();
         notifier.holds = true;
-        WebhookDriver driver = driver(log, notifier);
+        WebhookDispatcher driver = driver(log, notifier);
         change(log, firing("a"));
         run(driver, true, 5);
         resolve(log, "a");
@@ -237,7 +235,7 @@ final class NotifyDriverTest {
     void aRefusedFiringIsNeitherRepeatedNorResolved() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Refused("the receiver answered 400");
-        WebhookDriver driver = driver(log, new ManualNotifier());
+        WebhookDispatcher driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, true, 60);
         resolve(log, "a");
@@ -250,7 +248,7 @@ final class NotifyDriverTest {
     void failuresAreTriedAgainMoreAndMoreSeldomAndAreVisible() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Failed("the receiver answered 503", Optional.empty());
-        WebhookDriver driver = driver(log, new ManualNotifier());
+        WebhookDispatcher driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, true, 600);
         assertThat(received.size()).as("attempts in ten minutes").isBetween(12, 25);
@@ -266,7 +264,7 @@ final class NotifyDriverTest {
     void theReceiversOwnWishToWaitIsHonoured() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Failed("429", Optional.of(Duration.ofMinutes(2)));
-        WebhookDriver driver = driver(log, new ManualNotifier());
+        WebhookDispatcher driver = driver(log, new ManualNotifier());
         change(log, firing("a"));
         run(driver, true, 110);
         assertThat(received).hasSize(1);
@@ -277,7 +275,7 @@ final class NotifyDriverTest {
     @Test
     void aReceiverThatIsNotConfiguredHereIsSaid() {
         SimLog log = new SimLog(new Random(1));
-        WebhookDriver driver = driver(log, new LogNotifier());
+        WebhookDispatcher driver = driver(log, new LogNotifier());
         change(log, firing("a"));
         run(driver, true, 10);
         assertThat(log.state.view().open().get("a").getNotifications(0).getError())
@@ -288,7 +286,7 @@ final class NotifyDriverTest {
     void outcomesOfManyAlertsGoIntoFewCommandsThatTheLogTakes() {
         SimLog log = new SimLog(new Random(1));
         answer = new Notifier.Delivery.Refused("x".repeat(900));
-        WebhookDriver driver = driver(log, new ManualNotifier());
+        WebhookDispatcher driver = driver(log, new ManualNotifier());
         for (int i = 0; i < 500; i++) {
             change(log, firing("a" + i));
         }
@@ -317,7 +315,7 @@ final class NotifyDriverTest {
         log.delayRatio = 0.2;
         int leaders = 6;
         for (int leader = 0; leader < leaders; leader++) {
-            WebhookDriver driver = driver(log, new ManualNotifier());
+            WebhookDispatcher driver = driver(log, new ManualNotifier());
             change(log, firing("a" + leader));
             run(driver, true, 1 + random.nextInt(6));
             log.deliverDelayed();
