@@ -3,6 +3,8 @@ package io.gossamer.cli.traces;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.command.TopLevel;
+import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Style.Tone;
@@ -44,6 +46,12 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
             description = "At least trace, debug, info, warn, error or fatal.")
     String severity = "";
 
+    @Option(
+            names = "--attribute",
+            paramLabel = "KEY[=VALUE]",
+            description = "Only records with this attribute. Also != < <= > >= =~ !~, as in 'status>499'. Repeatable.")
+    List<String> attributes = new ArrayList<>();
+
     @Option(names = "--trace", paramLabel = "ID", description = "Only this trace, however old.")
     String trace = "";
 
@@ -60,11 +68,19 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
                 .setText(text)
                 .setService(service)
                 .setSeverity(severity)
+                .setAttributes(attributeFilter(attributes))
                 .setTraceId(trace)
                 .setLimit(limit)
                 .setPageToken(pageToken);
         range.apply(terminal(), request::setStart, request::setEnd);
-        return query(mesh, TraceQueryGrpc.getSearchLogsMethod(), request.build(), SearchLogsReply::getCoverage);
+        SearchLogsReply reply =
+                query(mesh, TraceQueryGrpc.getSearchLogsMethod(), request.build(), SearchLogsReply::getCoverage);
+        if (!request.getAttributes().isBlank() && !reply.hasAttributes()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "this daemon's release cannot filter logs by attribute; upgrade it or ask another node");
+        }
+        return reply;
     }
 
     @Override

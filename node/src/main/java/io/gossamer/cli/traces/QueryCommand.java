@@ -12,7 +12,9 @@ import io.gossamer.proto.QueryCoverage;
 import io.gossamer.text.Escape;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** A command that queries the mesh's telemetry. It reports an incomplete result on standard error, in every output format. */
 abstract class QueryCommand<R extends Message> extends ReadVerb<R> {
@@ -31,6 +33,13 @@ abstract class QueryCommand<R extends Message> extends ReadVerb<R> {
 
     private void warn(String text) {
         terminal().err().println("gossamer: " + Escape.line(text));
+    }
+
+    /** Joins the values of {@code --attribute}. Each is one term, so its value is quoted. */
+    static String attributeFilter(List<String> terms) {
+        return terms.stream()
+                .map(term -> term.replaceFirst("^([^=]*=~?+|[^=]*!~)(?![=>])([^\"]*)$", "$1\"$2\""))
+                .collect(Collectors.joining(" and "));
     }
 
     static void print(Page page, Table table, String ifEmpty, String nextPageToken) {

@@ -82,6 +82,7 @@ final class MeshShards implements Shards {
         }
         // Bulk reads follow a cheap round that has already ruled out silent nodes.
         boolean bulk = request.hasScan()
+                || request.hasAggregation()
                 || request.hasTotals()
                 || (request.hasFetch() && nodes.size() == 1 && request.getMaxBytes() > TraceFetcher.BATCH_BYTES);
         Map<String, ShardReply> answers = new HashMap<>();

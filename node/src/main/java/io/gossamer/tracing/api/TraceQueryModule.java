@@ -7,13 +7,16 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.model.Member;
 import io.gossamer.proto.TraceLinksGrpc;
+import io.gossamer.proto.TraceQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.history.LinkHistoryReader;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.query.LinkedTraces;
 import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
 
 /** Answers queries about traces, logs and application metrics. Its threads start with the first query and end when idle. */
@@ -22,6 +25,7 @@ public final class TraceQueryModule implements NodeModule {
     private final LocalShard shard;
     private final TraceQueries queries;
     private final RosterPublisher rosters;
+    private final TraceQlQueries traceQl;
     private final WorkerPool coordinators;
     /** A separate pool, or nodes whose coordinators wait for each other would deadlock. */
     private final WorkerPool readers;
@@ -29,10 +33,15 @@ public final class TraceQueryModule implements NodeModule {
     public TraceQueryModule(
             NodeContext context, MembershipModule membership, TracingModule tracing, LinkHistoryReader history) {
         this.context = context;
-        shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history));
+        shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history), () -> membership
+                .view()
+                .member(membership.directory().self())
+                .map(Member::name)
+                .orElse(""));
         MeshShards shards = new MeshShards(membership, shard, tracing::holders);
         rosters = new RosterPublisher(context, tracing, shards);
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
+        traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
         coordinators = new WorkerPool(Niceness.threads("gossamer-trace-query"), 4, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-trace-shard"), 3, context.apiTally());
     }
@@ -52,6 +61,10 @@ public final class TraceQueryModule implements NodeModule {
                 request -> LinkedTraces.find(queries, request));
         routes.add("logs", TraceQueryGrpc.getSearchLogsMethod(), queries::searchLogs);
         routes.add("app-metrics", TraceQueryGrpc.getAppMetricsMethod(), queries::appMetrics);
+        routes.add("traceql", TraceQlGrpc.getRunTraceQlMethod(), traceQl::run);
+        routes.add("traceql-fields", TraceQlGrpc.getTraceQlFieldsMethod(), traceQl::fields);
+        routes.add("traceql-values", TraceQlGrpc.getTraceQlValuesMethod(), traceQl::values);
+        new TempoApi(queries, traceQl, context.clock()::wallMillis).register(registry.http(), coordinators);
         registry.rpcs()
                 .grpcOnly(
                         TraceShardGrpc.getReadShardMethod(),
@@ -66,6 +79,10 @@ public final class TraceQueryModule implements NodeModule {
     @Override
     public void start() {
         rosters.start(coordinators);
+    }
+
+    public TraceQlQueries traceQl() {
+        return traceQl;
     }
 
     public TraceQueries queries() {

@@ -88,8 +88,8 @@ final class ZipkinApi {
                     HttpMethod.GET,
                     prefix + path,
                     Permission.READ,
-                    call -> pool.submit(
-                            () -> queries.run(run -> reply(call, endpoint.apply(run, call), run.coverage())))));
+                    call -> pool.submit(() -> queries.run(
+                            run -> reply(call, QueryRoutes.JSON, endpoint.apply(run, call), run.coverage())))));
         }
         routes.get(
                 "/zipkin/config.json",
@@ -98,7 +98,8 @@ final class ZipkinApi {
                         "{\"queryLimit\":10,\"defaultLookback\":900000,\"searchEnabled\":true,\"dependency\":{\"enabled\":true}}"));
     }
 
-    private static HttpReply reply(HttpCall call, byte[] body, QueryCoverage coverage) {
+    /** Adds headers for what the body leaves out, and compresses it. */
+    static HttpReply reply(HttpCall call, String type, byte[] body, QueryCoverage coverage) {
         Map<String, String> headers = new HashMap<>();
         if (coverage.getMissingCount() > 0) {
             headers.put(
@@ -112,11 +113,11 @@ final class ZipkinApi {
             headers.put("gossamer-warning", coverage.getWarnings(0).replaceAll("[^ -~]", "?"));
         }
         if (call.acceptsGzip() && body.length > 16 << 10) {
-            HttpReply packed = new HttpReply(200, QueryRoutes.JSON, body, Map.of()).packed();
+            HttpReply packed = new HttpReply(200, type, body, Map.of()).packed();
             headers.putAll(packed.headers());
-            return new HttpReply(200, QueryRoutes.JSON, packed.body(), headers);
+            return new HttpReply(200, type, packed.body(), headers);
         }
-        return new HttpReply(200, QueryRoutes.JSON, body, headers);
+        return new HttpReply(200, type, body, headers);
     }
 
     private static byte[] trace(QueryRun run, HttpCall call) {
@@ -148,6 +149,8 @@ final class ZipkinApi {
         Map<String, String> indexed = new HashMap<>(query.annotationQuery());
         // These tags are derived from OTLP's status and scope, not stored as attributes.
         indexed.replace("error", "");
+        // Arrays and maps are indexed under another text than their JSON.
+        indexed.replaceAll((key, value) -> value.startsWith("[") || value.startsWith("{") ? "" : value);
         indexed.keySet().removeIf(key -> key.startsWith("otel."));
         ZipkinTraces json = new ZipkinTraces(run);
         return array(

@@ -63,7 +63,7 @@ public final class ZipkinMapper {
                 case Attributes.LOCAL_IPV4, Attributes.LOCAL_IPV6 ->
                     local.ip(attribute.getValue().getStringValue());
                 case Attributes.LOCAL_PORT -> local.port(port(attribute));
-                default -> result.putTag(attribute.getKey(), Attributes.text(attribute.getValue()));
+                default -> result.putTag(attribute.getKey(), ZipkinTags.text(attribute.getValue()));
             }
         }
         Endpoint.Builder remote = Endpoint.newBuilder().serviceName(record.remoteService());
@@ -79,7 +79,7 @@ public final class ZipkinMapper {
                 case Attributes.SHARED -> result.shared(record.shared());
                 case Attributes.DEBUG -> result.debug(attribute.getValue().getBoolValue());
                 default -> {
-                    String text = Attributes.text(attribute.getValue());
+                    String text = ZipkinTags.text(attribute.getValue());
                     // Zipkin reads any "error" tag as a failure, even error=false.
                     if (record.error() || !attribute.getKey().equals("error") || !text.equals("false")) {
                         result.putTag(attribute.getKey(), text);

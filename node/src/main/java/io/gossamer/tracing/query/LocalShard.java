@@ -34,11 +34,18 @@ public final class LocalShard {
 
     private final Supplier<Optional<TraceStore>> store;
     private final LinkWindows links;
+    private final Supplier<String> name;
     private final Rosters rosters = new Rosters();
     /** Large reads for several coordinators take turns, which bounds their memory. */
     private final Semaphore scans = new Semaphore(1, true);
 
     public LocalShard(Supplier<Optional<TraceStore>> store, LinkWindows links) {
+        this(store, links, () -> "");
+    }
+
+    /** @param name of this node, which queries can test */
+    public LocalShard(Supplier<Optional<TraceStore>> store, LinkWindows links, Supplier<String> name) {
+        this.name = name;
         this.store = store;
         this.links = links;
     }
@@ -94,6 +101,7 @@ public final class LocalShard {
             case NAMES -> names(open, request.getNames().getService(), reply);
             case LOGS -> LogSearch.read(open, request, reply);
             case METRICS -> MetricQuery.read(open, request, asked.getLimit(), reply);
+            case AGGREGATION -> SpanAggregator.read(open, name.get(), asked, reply);
             case LINKS -> {}
             default -> throw CallFailure.invalid("this node does not support the query", "upgrade it");
         }
@@ -108,9 +116,13 @@ public final class LocalShard {
         }
     }
 
-    private static void find(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
+    private void find(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
         if (!request.getOnlyTraceId().isEmpty()) {
             ShardTraces.test(open, request, reply);
+            return;
+        }
+        if (SearchConditions.needsScan(request.getFind())) {
+            SpanFinder.read(open, name.get(), request, reply);
             return;
         }
         SpanFilter filter = SearchConditions.filter(request.getFind());

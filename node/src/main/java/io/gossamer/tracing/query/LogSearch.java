@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Log search: reading one shard, and merging all shards by time. Records with the same time are ordered by node, then as stored. */
 final class LogSearch {
@@ -35,6 +36,7 @@ final class LogSearch {
 
     static SearchLogsReply.Builder page(QueryRun run, Set<String> nodes, SearchLogsRequest request, TimeRange range) {
         filter(request); // Reject bad input here, or every node would be reported as failing.
+        boolean byAttribute = !AttributeFilter.parse(request.getAttributes()).isEmpty();
         int limit = PageTokens.limit(request.getLimit(), 100);
         QueryCursor cursor = PageTokens.read(request.getPageToken(), range);
         ShardRequest.Builder read = new TimeRange(cursor.getFromNanos(), cursor.getResumeNanos())
@@ -42,10 +44,20 @@ final class LogSearch {
                 .setLogs(request)
                 .setLimit(limit + cursor.getSkip() + 1)
                 .setMaxBytes(run.share(4 << 20, 32 << 10));
-        Map<String, ShardReply> replies = run.ask(nodes, read);
+        Map<String, ShardReply> replies = new TreeMap<>(run.ask(nodes, read));
+        for (String node : List.copyOf(replies.keySet())) {
+            ShardReply answer = replies.getOrDefault(node, ShardReply.getDefaultInstance());
+            if (byAttribute && !answer.getConditionsApplied() && answer.getLogsCount() > 0) {
+                replies.remove(node);
+                run.exclude(node, "it runs an older release that cannot filter logs by attribute");
+            }
+        }
         List<Entry> merged = merge(replies);
         int end = Math.min(merged.size(), cursor.getSkip() + limit);
         SearchLogsReply.Builder reply = SearchLogsReply.newBuilder();
+        if (byAttribute) {
+            reply.setAttributes(request.getAttributes());
+        }
         merged.stream().limit(end).skip(cursor.getSkip()).forEach(entry -> reply.addLogs(entry.log()));
         if (end < merged.size() || replies.values().stream().anyMatch(ShardReply::getTruncated)) {
             long last = merged.get(end - 1).nanos();
@@ -100,8 +112,15 @@ final class LogSearch {
     }
 
     static void read(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
-        List<LogEntry> entries =
-                store.logs(filter(request.getLogs()), request.getFromNanos(), request.getToNanos(), request.getLimit());
+        List<AttributeFilter> attributes =
+                AttributeFilter.parse(request.getLogs().getAttributes());
+        reply.setConditionsApplied(true);
+        List<LogEntry> entries = store.logs(
+                filter(request.getLogs()),
+                entry -> attributes.stream().allMatch(filter -> filter.matches(entry)),
+                request.getFromNanos(),
+                request.getToNanos(),
+                request.getLimit());
         long bytes = 0;
         for (int i = 0; i < entries.size() && bytes < request.getMaxBytes(); i++) {
             AppLog log = describe(entries.get(i));

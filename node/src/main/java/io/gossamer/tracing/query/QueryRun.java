@@ -140,6 +140,12 @@ public final class QueryRun {
         }
     }
 
+    /** Treats a node as one that did not answer. */
+    void exclude(String node, String reason) {
+        missing.put(node, reason);
+        stores.remove(node);
+    }
+
     Set<String> missingNodes() {
         return Set.copyOf(missing.keySet());
     }

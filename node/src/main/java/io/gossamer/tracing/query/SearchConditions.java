@@ -6,25 +6,23 @@ import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.SpanFilter;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.SpanView;
+import io.gossamer.tracing.traceql.RecordView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Splits a search into conditions that are each met by a single span, and can therefore be looked up in one node's index. */
 public final class SearchConditions {
     private static final int ATTRIBUTES_MAX = 16;
-    private static final Pattern TERM = Pattern.compile(
-            "\\G([^=]+?)(?:\\s*+=\\s*+(?:\"([^\"]*)\"|(.*?)))?(?:\\s++(?i:and)\\s++|\\z)", Pattern.DOTALL);
 
     private SearchConditions() {}
 
-    /** At least one condition. The request's own {@code attributes} text is not read. */
+    /** At least one condition. {@code attributes} adds Zipkin's tests of a tag's text, or of its presence if the text is empty. */
     public static List<Find> of(SearchTracesRequest request, Map<String, String> attributes) {
         long min = Math.round(request.getMinDurationSeconds() * 1e9);
         long max = Math.round(request.getMaxDurationSeconds() * 1e9);
@@ -40,6 +38,12 @@ public final class SearchConditions {
         new TreeMap<>(attributes)
                 .forEach((key, value) -> conditions.add(
                         service.toBuilder().putAttributes(key, value).build()));
+        for (AttributeFilter filter : AttributeFilter.parse(request.getAttributes())) {
+            conditions.add(service.toBuilder()
+                    .setAttributeCondition(filter.toString())
+                    .putAllAttributes(filter.forOlderNodes())
+                    .build());
+        }
         conditions.add(service.toBuilder().setError(request.getErrors()).build());
         conditions.add(service.toBuilder()
                 .setMinDurationNanos(min)
@@ -55,30 +59,27 @@ public final class SearchConditions {
         return conditions;
     }
 
-    /** Parses {@code key=value and key and key="a and b"}; a bare key maps to the empty string. */
-    static Map<String, String> parseAttributes(String text) {
-        String terms = text.strip();
-        if (terms.length() > 2_048) {
-            throw CallFailure.invalid("the attribute filter is too long", "use at most 2,048 characters");
-        }
-        Map<String, String> attributes = new TreeMap<>();
-        Matcher term = TERM.matcher(terms);
-        for (int at = 0; at < terms.length(); at = term.end()) {
-            if (!term.find() || term.group(1).matches(".*[!<>~]")) {
-                throw CallFailure.invalid(
-                        "cannot read the attribute filter at character " + (at + 1),
-                        "write key=value or key, joined by 'and'");
-            }
-            String value = Objects.requireNonNullElse(term.group(2), Objects.requireNonNullElse(term.group(3), ""));
-            if (attributes.put(term.group(1), value) != null) {
-                throw CallFailure.invalid("the attribute filter repeats '" + term.group(1) + "'", "give each key once");
-            }
-        }
-        return attributes;
+    /** Whether a node evaluates the condition with {@link SpanFinder}. */
+    static boolean needsScan(Find find) {
+        return !find.getTraceql().isEmpty() || !find.getAttributeCondition().isEmpty();
     }
 
-    /** Agrees with the store's evaluation of {@link #filter}. */
-    static boolean matches(Find find, SpanRecord span) {
+    /** Agrees with a node's evaluation. A TraceQL condition passes every span, as its whole query is run afterwards. */
+    static Predicate<SpanRecord> test(Find find) {
+        if (find.getAttributeCondition().isEmpty()) {
+            return span -> !find.getTraceql().isEmpty() || matches(find, span);
+        }
+        Predicate<SpanView> test = attributeTest(find);
+        return span -> test.test(new RecordView(span, ""));
+    }
+
+    static Predicate<SpanView> attributeTest(Find find) {
+        AttributeFilter filter =
+                AttributeFilter.parse(find.getAttributeCondition()).get(0);
+        return span -> matches(find.getService(), span.service()) && filter.matches(span);
+    }
+
+    private static boolean matches(Find find, SpanRecord span) {
         return matches(find.getService(), span.service())
                 && matches(find.getOperation(), span.span().getName())
                 && (find.getRemoteService().isEmpty() || matches(find.getRemoteService(), span.remoteService()))

@@ -63,10 +63,11 @@ final class ShardTraces {
 
     /** Adds a hit if any span of one trace meets a condition. */
     static void test(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
+        Predicate<SpanRecord> condition = SearchConditions.test(request.getFind());
         store.visit(List.of(TraceId.of(request.getOnlyTraceId())), span -> {
             boolean matches = span.startNanos() >= request.getFromNanos()
                     && span.startNanos() < request.getToNanos()
-                    && SearchConditions.matches(request.getFind(), span.span());
+                    && condition.test(span.span());
             if (matches) {
                 reply.addHitsBuilder().setTraceId(request.getOnlyTraceId()).setStartNanos(span.startNanos());
             }

@@ -137,8 +137,7 @@ public final class TraceQueries {
     public SearchTracesReply searchTraces(SearchTracesRequest request) {
         TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
         int limit = PageTokens.limit(request.getLimit(), 20);
-        List<ShardRequest.Find> conditions =
-                SearchConditions.of(request, SearchConditions.parseAttributes(request.getAttributes()));
+        List<ShardRequest.Find> conditions = SearchConditions.of(request, Map.of());
         Set<String> link = parseLink(request.getLink());
         String verdict = request.getVerdict();
         if (!List.of("", FAULT, Attribution.NETWORK, Attribution.APPLICATION, Attribution.UNKNOWN)

@@ -6,6 +6,7 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,7 +17,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * One page of a search whose conditions may be met by different spans on different nodes.
@@ -52,6 +56,8 @@ public final class TraceSearch<T> {
     private final QueryCursor.Builder cursor;
     private final TimeRange range;
     private final Function<List<AssembledTrace>, Map<TraceId, T>> select;
+    private final Map<Find, Predicate<SpanRecord>> tests = new HashMap<>();
+    private final Set<String> olderNodes = new TreeSet<>();
     private final Set<TraceId> checked = new HashSet<>();
     /** For conditions whose hits are all known: candidates outside these sets need not be assembled. */
     private final Map<Find, Set<TraceId>> complete = new HashMap<>();
@@ -59,6 +65,8 @@ public final class TraceSearch<T> {
     private final NavigableMap<Position, Match<T>> matches = new TreeMap<>(NEWEST_FIRST);
     /** The newest hit among matches that did not fit on this page. */
     private Position overflow = EXHAUSTED;
+
+    private boolean stoppedEarly;
 
     private TraceSearch(
             QueryRun run,
@@ -85,7 +93,39 @@ public final class TraceSearch<T> {
             int limit,
             String token,
             Function<List<AssembledTrace>, Map<TraceId, T>> select) {
-        return new TraceSearch<>(run, conditions, limit, PageTokens.read(token, range), select).search(token.isEmpty());
+        TraceSearch<T> search = new TraceSearch<>(run, conditions, limit, PageTokens.read(token, range), select);
+        Results<T> results = search.search(token.isEmpty());
+        if (search.stoppedEarly) {
+            run.warn("The search stopped early, after checking " + search.checked.size()
+                    + " traces. Load the next page or narrow the search.");
+        }
+        search.warnOfOlderNodes();
+        return results;
+    }
+
+    /** Passes every trace that meets the conditions. Returns zero or, if it stopped early, a time: traces that began from then on were passed. */
+    static long forEach(QueryRun run, List<Find> conditions, TimeRange range, Consumer<List<AssembledTrace>> sink) {
+        TraceSearch<Boolean> search =
+                new TraceSearch<>(run, conditions, BATCH_MAX, PageTokens.read("", range), traces -> {
+                    sink.accept(traces);
+                    return Map.of();
+                });
+        search.search(true);
+        search.warnOfOlderNodes();
+        return search.stoppedEarly ? search.cursor.getResumeNanos() : 0;
+    }
+
+    private void warnOfOlderNodes() {
+        String nodes = Escape.truncate(String.join(", ", olderNodes), 500);
+        if (!nodes.isEmpty()
+                && conditions.stream()
+                        .anyMatch(find -> !find.getAttributeCondition().isEmpty())) {
+            run.warn("An older release runs on " + nodes
+                    + ", where only span and resource attributes are searched, and equality compares text.");
+        } else if (!nodes.isEmpty() && stoppedEarly) {
+            run.warn("An older release runs on " + nodes
+                    + " and cannot evaluate TraceQL, so its traces are checked one by one.");
+        }
     }
 
     private Results<T> search(boolean firstPage) {
@@ -113,8 +153,7 @@ public final class TraceSearch<T> {
                     return results(unchecked);
                 }
                 if (run.isOverdue() || checked.size() > CHECKED_MAX) {
-                    run.warn("The search stopped early, after checking " + checked.size()
-                            + " traces. Load the next page or narrow the search.");
+                    stoppedEarly = true;
                     return results(unchecked);
                 }
             } while (next < candidates.size());
@@ -164,7 +203,15 @@ public final class TraceSearch<T> {
                 .setFirstTraceId(from.id().bytes())
                 .setFind(condition)
                 .setLimit(Math.min(wanted, run.share(HITS_MAX, 100)));
-        for (ShardReply reply : run.askAll(request).values()) {
+        for (Map.Entry<String, ShardReply> answer : run.askAll(request).entrySet()) {
+            ShardReply reply = answer.getValue();
+            reply.getWarningsList().forEach(run::warn);
+            if (SearchConditions.needsScan(condition) && !reply.getConditionsApplied() && !reply.getNoStore()) {
+                olderNodes.add(answer.getKey());
+            }
+            if (reply.getUnreadBeforeNanos() > 0) {
+                frontier = earlier(frontier, new Position(reply.getUnreadBeforeNanos() - 1, FIRST_ID));
+            }
             reply.getHitsList()
                     .forEach(hit -> hits.add(new Position(hit.getStartNanos(), TraceId.of(hit.getTraceId()))));
             if (reply.getTruncated()) {
@@ -216,7 +263,7 @@ public final class TraceSearch<T> {
                 .filter(span -> span.startNanos() == 0 || range.contains(span.startNanos()))
                 .toList();
         return conditions.stream()
-                .allMatch(condition -> spans.stream().anyMatch(span -> SearchConditions.matches(condition, span))
+                .allMatch(condition -> spans.stream().anyMatch(tests.computeIfAbsent(condition, SearchConditions::test))
                         || (trace.isPartial() && holdersMatch(trace.id(), condition)));
     }
 

@@ -104,6 +104,11 @@ final class TraceView {
         }
     }
 
+    /** The verdict on each cross-host call, by its client span. */
+    Map<SpanNode, CallAttribution> calls() {
+        return calls;
+    }
+
     private long corrected(SpanNode span, long nanos) {
         return nanos - clocks.getOrDefault(span.host, ClockOffset.ZERO).nanos();
     }

@@ -71,7 +71,8 @@ final class TestMesh implements Shards, AutoCloseable {
                 replies.answers()
                         .put(
                                 node,
-                                new LocalShard(() -> Optional.of(stores.get(node)), minute -> List.of()).read(request));
+                                new LocalShard(() -> Optional.of(stores.get(node)), minute -> List.of(), () -> node)
+                                        .read(request));
             }
         }
         return replies;

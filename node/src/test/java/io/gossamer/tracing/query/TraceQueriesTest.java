@@ -399,10 +399,8 @@ final class TraceQueriesTest {
 
     @Test
     void badInputIsRejected() {
-        assertThat(SearchConditions.parseAttributes(" a = b=c AND cache miss and q=\"x and y\""))
-                .isEqualTo(Map.of("a", "b=c", "cache miss", "", "q", "x and y"));
         List<UnaryOperator<SearchTracesRequest.Builder>> mistakes = List.of(
-                request -> request.setAttributes("a!=b"),
+                request -> request.setAttributes("a>b"),
                 request -> request.setAttributes("=b"),
                 request -> request.setLimit(1_001),
                 request -> request.setPageToken("%"),
