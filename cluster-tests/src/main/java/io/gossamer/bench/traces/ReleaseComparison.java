@@ -10,6 +10,7 @@ import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -125,12 +126,33 @@ final class ReleaseComparison {
         measure(current, 2, "services_again", SERVICES + "?lookback_seconds=7200");
         measure(current, 1, "dependencies_again", DEPENDENCIES + "?lookback_seconds=7200");
 
+        quantiles(oldServices);
+
         Map<String, Double> counts = counts(complete(released, 0, SERVICES), "services", "count");
         figures.atMost("services_count_error", error(counts(services.reply(), "services", "count"), counts), 0);
         Map<String, Double> calls = counts(complete(released, 1, DEPENDENCIES), "dependencies", "calls");
         figures.put(
                 "dependencies_worst_error_percent",
                 error(counts(dependencies.reply(), "dependencies", "calls"), calls));
+    }
+
+    /** A quantile by a span attribute, first and with warm code; by a resource attribute; and over an eighth of the spans. */
+    private void quantiles(Cost oldServices) throws Exception {
+        compare("quantile", quantile(2, "quantile", "{}", "span.http.route"), oldServices, 10);
+        Cost again = quantile(0, "quantile_again", "{}", "span.server.address");
+        figures.put("quantile_again_speedup", oldServices.millis() / again.millis());
+        quantile(1, "quantile_by_resource", "{}", "resource.service.version");
+        Cost eighth = quantile(0, "quantile_of_an_eighth", "{ span.thread.id < 42 }", "span.server.address");
+        figures.put("quantile_bytes_ratio_for_8_times_the_spans", again.bytes() / eighth.bytes());
+    }
+
+    private Cost quantile(int node, String name, String filter, String field) throws Exception {
+        String query = filter + " | quantile_over_time(duration, 0.99) by(" + field + ")";
+        Cost cost = measure(current, node, name, "/api/v1/traceql?instant=true&q=" + URLEncoder.encode(query, UTF_8));
+        if (!cost.reply().contains("\"missing\":[],\"warnings\":[]")) {
+            throw new IOException("The quantile is incomplete: " + cost.reply());
+        }
+        return cost;
     }
 
     private void compare(String name, Cost ours, Cost theirs, double target) {
