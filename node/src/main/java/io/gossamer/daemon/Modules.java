@@ -119,8 +119,9 @@ final class Modules implements AutoCloseable {
         InstrumentModule instruments = add(new InstrumentModule(context, membership, replication, links));
         TracingModule tracing =
                 add(new TracingModule(context, membership, registry.metrics().meters()));
-        add(new HostsModule(context, store, membership, links, instruments, tracing.spans()));
-        TraceQueryModule traceQuery = add(new TraceQueryModule(context, membership, tracing, store.reader()));
+        HostsModule hosts = add(new HostsModule(context, store, membership, links, instruments, tracing.spans()));
+        TraceQueryModule traceQuery =
+                add(new TraceQueryModule(context, membership, tracing, store.reader(), hosts.evidence()));
         add(new PathsModule(context, membership, links));
 
         AlertingModule alerting = add(new AlertingModule(context, membership, replication, links));

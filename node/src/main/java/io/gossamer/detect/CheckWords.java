@@ -52,12 +52,42 @@ public final class CheckWords {
 
     private static String ofNode(MeshPicture picture, NodeId node) {
         List<Facts> facts = new ArrayList<>();
+        List<Facts> overFaultyLinks = new ArrayList<>();
         for (CheckEvidence evidence : picture.checks().getOrDefault(node, List.of())) {
             if (picture.isCounted(evidence.reporter())) {
-                facts.add(Facts.of(picture.nameOf(evidence.reporter()), evidence));
+                Facts found = Facts.of(picture.nameOf(evidence.reporter()), evidence);
+                (wasFaulty(picture, new LinkId(evidence.reporter(), node)) ? overFaultyLinks : facts).add(found);
             }
         }
-        return ofNode(facts);
+        return ofNode(facts, overFaultyLinks);
+    }
+
+    /** A node that dies leaves one window with partial loss; more, or an alert, mean that the link was losing packets before. */
+    private static boolean wasFaulty(MeshPicture picture, LinkId link) {
+        String pair = Pair.of(link).key();
+        return picture.isFiring(Rules.LINK_LOSS, pair)
+                || picture.isFiring(Rules.LINK_DOWN, pair)
+                || picture.evidence(link)
+                        .filter(evidence -> Integer.bitCount(evidence.pooled().lossyWindows()) > 1)
+                        .isPresent();
+    }
+
+    /** Over a faulty link an answer counts, but a missing one says nothing about the node. */
+    static String ofNode(List<Facts> overSoundLinks, List<Facts> overFaultyLinks) {
+        List<Facts> facts = new ArrayList<>(overSoundLinks);
+        List<String> doubtful = new ArrayList<>();
+        for (Facts fact : overFaultyLinks) {
+            if (fact.tcp() == CheckOutcome.CHECK_SERVES || fact.tcp() == CheckOutcome.CHECK_REFUSED) {
+                facts.add(fact);
+            } else if (Reach.of(fact) != Reach.NOT_KNOWN) {
+                doubtful.add(fact.witness());
+            }
+        }
+        String words = ofNode(facts);
+        return words.isEmpty() && !doubtful.isEmpty()
+                ? "the cause is not known yet: checks from " + names(doubtful)
+                        + " crossed a link that was already losing packets"
+                : words;
     }
 
     /** One witness's fresh answers; {@code CHECK_UNKNOWN} where it has none. */

@@ -11,13 +11,20 @@ import static io.gossamer.proto.CheckOutcome.CHECK_UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.aggregate.CheckEvidence;
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.state.PaperMesh;
+import io.gossamer.control.ControlView;
 import io.gossamer.detect.CheckWords.Facts;
+import io.gossamer.detect.node.NodeUnreachableDetector;
+import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CheckAnswer;
 import io.gossamer.proto.CheckOutcome;
 import io.gossamer.proto.PeerCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +71,40 @@ class CheckWordsTest {
                         new Facts("n3", CHECK_NO_ROUTE, CHECK_SILENT))))
                 .isEqualTo(
                         "its daemon answers over TCP but not over UDP: UDP is blocked (n2); n1, n3 get no answer at all");
+    }
+
+    @Test
+    void silenceOverALossyLinkIsNoConclusion() {
+        for (CheckOutcome icmp : List.of(CHECK_SILENT, CHECK_ANSWERS, CHECK_NOT_PERMITTED)) {
+            List<Facts> lossy = List.of(new Facts("n1", CHECK_SILENT, icmp));
+            assertThat(CheckWords.ofNode(List.of(), lossy))
+                    .isEqualTo(
+                            "the cause is not known yet: checks from n1 crossed a link that was already losing packets");
+            assertThat(CheckWords.ofNode(List.of(new Facts("n2", CHECK_REFUSED, CHECK_ANSWERS)), lossy))
+                    .endsWith("the daemon is not running (n2)");
+        }
+        assertThat(CheckWords.ofNode(List.of(), List.of(new Facts("n1", CHECK_REFUSED, CHECK_SILENT))))
+                .endsWith("the daemon is not running (n1)");
+    }
+
+    @Test
+    void aLinkWasLossyIfItLostProbesBeforeTheWindowInWhichTheNodeDied() {
+        PaperMesh mesh = new PaperMesh("n1", "n2", "n3");
+        mesh.state("n3", MemberState.UNREACHABLE, "n1", "n2");
+        mesh.checked("n1", "n3", CHECK_HANGS);
+        Supplier<String> summary = () -> {
+            MeshPicture picture = mesh.picture(mesh.id("n1"), mesh.id("n1"), ControlView.EMPTY);
+            return CheckWords.with(
+                            picture,
+                            new NodeUnreachableDetector().detect(picture).get(0))
+                    .toString();
+        };
+        mesh.lossyWindows = OptionalInt.of(0b1);
+        mesh.loss("n1", "n3", 8, 60, null);
+        assertThat(summary.get()).contains("it hangs or is stopped");
+        mesh.lossyWindows = OptionalInt.of(0b101);
+        mesh.loss("n1", "n3", 8, 60, null);
+        assertThat(summary.get()).contains("the cause is not known yet");
     }
 
     @Test

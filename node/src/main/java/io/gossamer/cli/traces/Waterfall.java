@@ -100,9 +100,17 @@ public final class Waterfall {
                             verdict(span.getCall()) + " in " + name(span), isNetwork(span) ? Tone.WARN : Tone.NONE));
                     findings.add(Cell.of("  " + span.getCall().getEvidence()));
                 });
-        if (notable.isEmpty() && !trace.getSummary().getVerdict().isEmpty()) {
+        if (notable.isEmpty() && trace.getSummary().getVerdict().equals("application")) {
             findings.add(Cell.of("Application: no cross-host call was slowed by the network."));
+        } else if (notable.isEmpty() && !trace.getSummary().getVerdictText().isEmpty()) {
+            findings.add(Cell.of(trace.getSummary().getVerdictText()));
         }
+        trace.getSpansList().stream()
+                .filter(span -> span.getCall().hasShortage() && !notable.contains(span))
+                .map(span -> span.getCall().getShortage().getSummary())
+                .distinct()
+                .limit(FINDINGS_MAX)
+                .forEach(summary -> findings.add(Cell.of("Host: " + summary, Tone.WARN)));
         trace.getSpansList().stream()
                 .filter(span -> span.getError() && !span.getStatusMessage().isEmpty())
                 .limit(FINDINGS_MAX)

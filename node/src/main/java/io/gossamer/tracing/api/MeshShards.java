@@ -13,6 +13,7 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.text.HostNames;
 import io.gossamer.tracing.query.LocalShard;
 import io.gossamer.tracing.query.Shards;
 import io.gossamer.tracing.query.TraceFetcher;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads this node's shard directly and the others' by compressed gRPC. Members known to be down are reported without waiting for them. */
@@ -109,9 +111,23 @@ final class MeshShards implements Shards {
 
     @Override
     public Optional<String> nodeAt(String address) {
-        List<String> names = membership.view().members().stream()
-                .filter(member ->
+        return onlyMember(member ->
                         member.profile().host().equals(address) || member.name().equalsIgnoreCase(address))
+                .or(() -> HostNames.isAddress(address)
+                        ? Optional.empty()
+                        : onlyMember(
+                                member -> isShortFor(member.name(), address) || isShortFor(address, member.name())));
+    }
+
+    /** As db1 is for db1.example.org. A name without a digit may be anybody's: api is not short for api.example.org. */
+    private static boolean isShortFor(String name, String qualified) {
+        return name.chars().anyMatch(Character::isDigit)
+                && qualified.regionMatches(true, 0, name + ".", 0, name.length() + 1);
+    }
+
+    private Optional<String> onlyMember(Predicate<Member> matches) {
+        List<String> names = membership.view().members().stream()
+                .filter(matches)
                 .map(Member::name)
                 .distinct()
                 .toList();

@@ -1,30 +1,39 @@
 package io.gossamer.tracing.api;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.history.hosts.HostFindings;
+import io.gossamer.history.series.TimeRange;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.ProbeCounts;
+import io.gossamer.proto.HostSample;
 import io.gossamer.proto.LinkMinute;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.ProbeWindow;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.history.LinkHistoryReader;
 import io.gossamer.tracing.query.LocalShard;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the windows that attribution needs from this node's link history. */
+/** Reads the windows that attribution needs from this node's link history, with its host evidence for the same time. */
 final class StoredLinkWindows implements LocalShard.LinkWindows {
     private static final int WINDOWS_PER_MINUTE_MAX = 120;
+    private static final double SEVERITY_MIN = 0.5;
 
     private final MemberDirectory members;
     private final LinkHistoryReader history;
+    private final HostEvidence hosts;
 
-    StoredLinkWindows(MemberDirectory members, LinkHistoryReader history) {
+    StoredLinkWindows(MemberDirectory members, LinkHistoryReader history, HostEvidence hosts) {
         this.members = members;
         this.history = history;
+        this.hosts = hosts;
     }
 
     @Override
@@ -37,6 +46,7 @@ final class StoredLinkWindows implements LocalShard.LinkWindows {
             return List.of();
         }
         long from = minute.getMinute() * 60_000;
+        List<HostSample> samples = hosts.localSamples(new TimeRange(from, from + 70_000));
         return history
                 .read(
                         new LinkId(members.self(), NodeId.parse(peer.get().getId())),
@@ -44,8 +54,30 @@ final class StoredLinkWindows implements LocalShard.LinkWindows {
                         from + 60_000,
                         WINDOWS_PER_MINUTE_MAX)
                 .stream()
-                .map(summary -> window(summary).setTo(minute.getTo()).build())
+                .map(summary -> withHost(window(summary).setTo(minute.getTo()), minute.getFrom(), samples))
                 .toList();
+    }
+
+    private static ProbeWindow withHost(ProbeWindow.Builder window, String node, List<HostSample> samples) {
+        List<HostSample> overlapping = new ArrayList<>();
+        for (HostSample sample : samples) {
+            long start = Timestamps.toNanos(sample.getStart());
+            if (start < window.getEndNanos() && start + (long) (sample.getSeconds() * 1e9) > window.getStartNanos()) {
+                overlapping.add(sample);
+            }
+            // Counted in one window only.
+            if (start >= window.getStartNanos() && start < window.getEndNanos()) {
+                sample.getPeersList().stream()
+                        .filter(peer -> peer.getNode().equals(window.getTo()))
+                        .forEach(peer -> window.setTcpSegments(window.getTcpSegments() + peer.getSegments())
+                                .setTcpRetransmits(window.getTcpRetransmits() + peer.getRetransmits()));
+            }
+        }
+        HostFindings.of(node, overlapping, List.of()).stream()
+                .filter(finding -> finding.getSeverity() >= SEVERITY_MIN
+                        && !finding.getKind().equals("retransmits"))
+                .forEach(window::addShortages);
+        return window.build();
     }
 
     private static ProbeWindow.Builder window(LinkSummary summary) {

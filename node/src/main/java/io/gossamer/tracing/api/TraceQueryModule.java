@@ -1,5 +1,6 @@
 package io.gossamer.tracing.api;
 
+import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -31,9 +32,9 @@ public final class TraceQueryModule implements NodeModule {
     private final WorkerPool readers;
 
     public TraceQueryModule(
-            NodeContext context, MembershipModule membership, TracingModule tracing, LinkHistoryReader history) {
+            NodeContext context, MembershipModule membership, TracingModule tracing, LinkHistoryReader history, HostEvidence hosts) {
         this.context = context;
-        shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history), () -> membership
+        shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history, hosts), () -> membership
                 .view()
                 .member(membership.directory().self())
                 .map(Member::name)

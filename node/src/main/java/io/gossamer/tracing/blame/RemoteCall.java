@@ -1,17 +1,23 @@
 package io.gossamer.tracing.blame;
 
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.text.Escape;
 import io.gossamer.tracing.tree.SpanNode;
+import io.opentelemetry.proto.trace.v1.Span.SpanKind;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A call from one host to another.
  *
+ * @param to a member, or the name or address of a host outside the mesh
  * @param startNanos by the caller's clock
  * @param serverStartNanos by the callee's clock
- * @param served false for a failed call that has no server span
+ * @param serverNanos of all server spans, which may outlast a client that gave up
+ * @param served whether there is a server span
  */
 public record RemoteCall(
         String from,
@@ -20,50 +26,178 @@ public record RemoteCall(
         long clientNanos,
         long serverStartNanos,
         long serverNanos,
-        boolean served) {
-    private static final List<String> ADDRESS_KEYS =
-            List.of("network.peer.address", "server.address", "net.peer.ip", "net.peer.name", Attributes.REMOTE_IPV4);
+        boolean served,
+        Details details) {
+    private static final List<String> PEER_KEYS = List.of(
+            "network.peer.address",
+            "net.sock.peer.addr",
+            "net.peer.ip",
+            Attributes.REMOTE_IPV4,
+            Attributes.REMOTE_IPV6);
+    private static final List<String> NAME_KEYS = List.of("server.address", "net.peer.name", "peer.hostname");
+    private static final List<String> URL_KEYS = List.of("url.full", "http.url");
+    private static final List<String> STATUS_KEYS =
+            List.of("http.response.status_code", "http.status_code", "db.response.status_code");
+    private static final List<String> SIZE_KEYS = List.of(
+            "http.request.body.size",
+            "http.response.body.size",
+            "http.request.size",
+            "http.response.size",
+            "http.request_content_length",
+            "http.response_content_length",
+            "messaging.message.body.size");
+    private static final int NAME_LENGTH_MAX = 255;
 
     /**
-     * The cross-host call that a span makes, if any. The server spans of retries add up.
+     * What the spans' attributes add.
      *
-     * @param nodeAt finds the node that has an address or host name
+     * @param unanswered the client failed, and recorded no response
+     * @param payloadBytes the larger of request and response; 0 if not recorded
+     * @param via what the client connected to, if that is not evidently the server's host: a member, a name or an address
      */
-    public static Optional<RemoteCall> of(SpanNode client, Function<String, Optional<String>> nodeAt) {
-        if (!client.isClient() || !client.timed || client.durationNanos == 0) {
+    public record Details(String caller, String callee, boolean unanswered, long payloadBytes, String via) {}
+
+    /** The cross-host call that a span makes, if any. The server spans of retries add up. */
+    public static Optional<RemoteCall> of(SpanNode client, Placement placement) {
+        boolean producer = client.kind == SpanKind.SPAN_KIND_PRODUCER;
+        if (!(client.isClient() || producer) || !client.timed || client.durationNanos == 0) {
             return Optional.empty();
-        }
-        if (client.children().isEmpty() && client.error) {
-            return client.records.stream()
-                    .flatMap(record -> record.span().getAttributesList().stream())
-                    .filter(attribute -> ADDRESS_KEYS.contains(attribute.getKey()))
-                    .flatMap(attribute -> nodeAt.apply(Attributes.text(attribute.getValue())).stream())
-                    .filter(node -> !node.equals(client.host))
-                    .findFirst()
-                    .map(node -> new RemoteCall(
-                            client.host, node, client.startNanos, client.durationNanos, client.startNanos, 0, false));
         }
         List<SpanNode> servers = client.children().stream()
                 .filter(child -> child.isServer() && child.timed)
                 .toList();
-        long serverNanos = Math.min(
-                client.durationNanos,
-                servers.stream().mapToLong(server -> server.durationNanos).sum());
-        return servers.stream()
-                .filter(server -> !server.host.equals(client.host))
+        List<String> addresses = addresses(client);
+        Optional<String> member = addresses.stream()
+                .flatMap(each -> placement.nodeAt(each).stream())
+                .findFirst();
+        boolean unanswered = isUnanswered(client);
+        long bytes = Stream.concat(Stream.of(client), servers.stream())
+                .flatMap(span -> values(span, SIZE_KEYS))
+                .filter(size -> size.matches("\\d{1,15}"))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0);
+        if (servers.isEmpty()) {
+            Details details = new Details(client.service, client.remoteService, unanswered, bytes, "");
+            return member.or(() -> addresses.stream().noneMatch(Placement::isLoopback)
+                            ? addresses.stream().findFirst()
+                            : Optional.empty())
+                    .filter(host -> !host.equals(client.host) && isInnermost(client))
+                    .map(host -> new RemoteCall(
+                            client.host,
+                            host,
+                            client.startNanos,
+                            client.durationNanos,
+                            client.startNanos,
+                            0,
+                            false,
+                            details));
+        }
+        SpanNode server = servers.stream()
+                .filter(each -> !each.host.equals(client.host))
                 .findFirst()
-                .map(server -> new RemoteCall(
-                        client.host,
-                        server.host,
-                        client.startNanos,
-                        client.durationNanos,
-                        server.startNanos,
-                        serverNanos,
-                        true));
+                .orElse(servers.get(0));
+        // A server that names no host is where the client connected, whichever node received its span.
+        boolean hostNamed = placement.named(Placement.resource(server)).isPresent();
+        String host = !hostNamed && server.host.equals(client.host) ? member.orElse(server.host) : server.host;
+        String via = via(client, server, host, member, addresses, placement);
+        if (host.equals(client.host) && placement.nodeAt(via).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new RemoteCall(
+                client.host,
+                host.equals(client.host) ? via : host,
+                client.startNanos,
+                client.durationNanos,
+                server.startNanos,
+                servers.stream().mapToLong(each -> each.durationNanos).sum(),
+                true,
+                new Details(client.service, server.service, unanswered, bytes, via)));
+    }
+
+    private static String via(
+            SpanNode client,
+            SpanNode server,
+            String serverHost,
+            Optional<String> addressed,
+            List<String> addresses,
+            Placement placement) {
+        Optional<String> between = Stream.concat(
+                        addressed.stream(), values(server, PEER_KEYS).flatMap(peer -> placement.nodeAt(peer).stream()))
+                .filter(node -> !node.equals(client.host) && !node.equals(serverHost))
+                .findFirst();
+        if (between.isPresent() || addressed.isPresent() || addresses.isEmpty()) {
+            return between.orElse("");
+        }
+        List<String> ownNames = Stream.concat(
+                        Stream.of(server.service, Attributes.text(Placement.resource(server), "host.name")),
+                        values(server, List.of("network.local.address")))
+                .toList();
+        boolean direct = addresses.stream()
+                .anyMatch(address -> Placement.isLoopback(address)
+                        || ownNames.stream().anyMatch(name -> address.equals(name) || address.startsWith(name + ".")));
+        return direct ? "" : addresses.get(addresses.size() - 1);
+    }
+
+    static boolean isUnanswered(SpanNode client) {
+        return client.error && values(client, STATUS_KEYS).findAny().isEmpty();
+    }
+
+    /** False for the span of a client library that wraps the spans of its own calls. */
+    static boolean isInnermost(SpanNode client) {
+        return client.children().stream()
+                .allMatch(child -> child.kind == SpanKind.SPAN_KIND_CONSUMER
+                        || (child.isLocal() && child.children().isEmpty()));
+    }
+
+    /** Where the client connected, most exact first. */
+    static List<String> addresses(SpanNode client) {
+        return Stream.of(
+                        values(client, PEER_KEYS),
+                        values(client, NAME_KEYS),
+                        values(client, URL_KEYS).flatMap(RemoteCall::hostOf))
+                .flatMap(each -> each)
+                .map(address -> Escape.truncate(withoutPort(address), NAME_LENGTH_MAX))
+                .toList();
+    }
+
+    private static String withoutPort(String address) {
+        if (address.startsWith("[") && address.contains("]")) {
+            return address.substring(1, address.indexOf(']'));
+        }
+        int colon = address.indexOf(':');
+        return colon > 0 && colon == address.lastIndexOf(':') ? address.substring(0, colon) : address;
+    }
+
+    private static Stream<String> hostOf(String url) {
+        try {
+            return Stream.ofNullable(new URI(url).getHost());
+        } catch (URISyntaxException malformed) {
+            return Stream.empty();
+        }
+    }
+
+    private static Stream<String> values(SpanNode span, List<String> keys) {
+        return keys.stream()
+                .flatMap(key -> span.records.stream()
+                        .map(record -> Attributes.text(record.span().getAttributesList(), key)))
+                .filter(value -> !value.isEmpty());
+    }
+
+    /** The links that the call crossed, as far as they are known: two if it passed through another member. */
+    public List<RemoteCall> hops(Placement placement) {
+        String via = details.via();
+        return via.equals(to) || placement.nodeAt(via).filter(via::equals).isEmpty()
+                ? List.of(this)
+                : List.of(between(from, via), between(via, to));
+    }
+
+    private RemoteCall between(String near, String far) {
+        return new RemoteCall(near, far, startNanos, clientNanos, serverStartNanos, serverNanos, served, details);
     }
 
     /** The time outside the server span. It is a difference of durations, so clock skew does not affect it. */
     public long transitNanos() {
-        return clientNanos - serverNanos;
+        return Math.max(0, clientNanos - serverNanos);
     }
 }

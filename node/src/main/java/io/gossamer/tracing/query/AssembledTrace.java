@@ -2,6 +2,7 @@ package io.gossamer.tracing.query;
 
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.blame.Placement;
 import io.gossamer.tracing.tree.SpanNode;
 import io.gossamer.tracing.tree.SpanTree;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The spans of one trace from all nodes. A span that several nodes hold is here once. */
 public final class AssembledTrace {
     private final TraceId id;
+    private final Placement placement;
     private final Map<SpanRecord, String> hosts = new LinkedHashMap<>();
     private @Nullable SpanTree tree;
     private @Nullable SpanTree outline;
@@ -21,7 +23,8 @@ public final class AssembledTrace {
     private long arrivalNanos;
     private long heapBytes;
 
-    AssembledTrace(TraceId id) {
+    AssembledTrace(TraceId id, Placement placement) {
+        this.placement = placement;
         this.id = id;
     }
 
@@ -79,7 +82,12 @@ public final class AssembledTrace {
     List<SpanNode> newNodes() {
         List<SpanNode> nodes = new ArrayList<>();
         hosts.forEach((record, host) -> nodes.add(SpanNode.of(record, host)));
+        placement.place(nodes);
         return nodes;
+    }
+
+    Placement placement() {
+        return placement;
     }
 
     SpanTree tree() {

@@ -31,10 +31,16 @@ final class FetchedProbes implements ProbeHistory {
                     wanted.addAll(minutes(parent.host, span.host, parent.startNanos));
                     wanted.addAll(minutes(span.host, parent.host, span.startNanos));
                 }
-                RemoteCall.of(span, run.shards()::nodeAt)
-                        .ifPresent(call -> wanted.addAll(minutes(call.from(), call.to(), call.startNanos())));
+                RemoteCall.of(span, trace.placement()).stream()
+                        .flatMap(call -> call.hops(trace.placement()).stream())
+                        .forEach(hop -> {
+                            wanted.addAll(minutes(hop.from(), hop.to(), hop.startNanos()));
+                            wanted.addAll(minutes(hop.to(), hop.from(), hop.serverStartNanos()));
+                        });
             }
         }
+        Set<String> members = run.shards().nodes();
+        wanted.removeIf(minute -> !members.contains(minute.getFrom()));
         ShardRequest.Builder request = ShardRequest.newBuilder();
         wanted.stream().limit(MINUTES_MAX).forEach(request.getLinksBuilder()::addMinutes);
         run.ask(wanted.stream().map(LinkMinute::getFrom).toList(), request).forEach((node, reply) -> {

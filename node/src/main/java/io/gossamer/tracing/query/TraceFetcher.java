@@ -7,6 +7,7 @@ import io.gossamer.proto.SpanColumns;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.blame.Placement;
 import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import java.io.IOException;
@@ -130,6 +131,7 @@ public final class TraceFetcher {
     }
 
     private static List<AssembledTrace> assemble(QueryRun run, Map<String, ShardReply> replies) {
+        Placement placement = new Placement(run.shards()::nodeAt);
         Map<TraceId, AssembledTrace> traces = new LinkedHashMap<>();
         replies.forEach((node, reply) -> {
             for (ByteString bytes : reply.getResourceSpansList()) {
@@ -139,7 +141,8 @@ public final class TraceFetcher {
                     List<SpanRecord> records = Otlp.spans(List.of(ResourceSpans.parseFrom(bytes)));
                     run.memory().release(parsedBytes);
                     for (SpanRecord record : records) {
-                        AssembledTrace trace = traces.computeIfAbsent(record.traceId(), AssembledTrace::new);
+                        AssembledTrace trace =
+                                traces.computeIfAbsent(record.traceId(), id -> new AssembledTrace(id, placement));
                         charge(run, trace, parsedBytes / records.size() + TREE_NODE_BYTES);
                         trace.add(record, node);
                     }

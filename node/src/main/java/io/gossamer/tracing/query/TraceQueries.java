@@ -105,8 +105,7 @@ public final class TraceQueries {
         TraceId id = parseId(request.getTraceId());
         return run(run -> {
             AssembledTrace trace = TraceFetcher.one(run, id).orElseThrow(() -> notFound(run, id));
-            TraceView view =
-                    new TraceView(trace, new FetchedProbes(run, List.of(trace)), shards, request.getRawTimes());
+            TraceView view = new TraceView(trace, new FetchedProbes(run, List.of(trace)), request.getRawTimes());
             GetTraceReply.Builder reply = GetTraceReply.newBuilder().setSummary(view.summary(Set.of()));
             if (request.getOtlp()) {
                 Otlp.resourceSpans(trace.records()).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
@@ -188,7 +187,7 @@ public final class TraceQueries {
     private Map<TraceId, TraceSummary> summarize(QueryRun run, List<AssembledTrace> traces, Set<String> link) {
         ProbeHistory probes = new FetchedProbes(run, traces);
         Map<TraceId, TraceSummary> summaries = new LinkedHashMap<>();
-        traces.forEach(trace -> summaries.put(trace.id(), new TraceView(trace, probes, shards, false).summary(link)));
+        traces.forEach(trace -> summaries.put(trace.id(), new TraceView(trace, probes, false).summary(link)));
         return summaries;
     }
 

@@ -2,7 +2,6 @@ package io.gossamer.tracing.query;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.TraceSpan;
 import io.gossamer.proto.TraceSummary;
@@ -10,46 +9,39 @@ import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.blame.Attribution;
 import io.gossamer.tracing.blame.ClockOffset;
 import io.gossamer.tracing.blame.ProbeHistory;
-import io.gossamer.tracing.blame.RemoteCall;
+import io.gossamer.tracing.blame.TraceAttribution;
 import io.gossamer.tracing.tree.CriticalPath;
 import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** A trace as the API presents it: on one clock, with its critical path and a verdict on each cross-host call. */
 final class TraceView {
-    private static final int ANCESTORS_MAX = 100;
     private static final int SERVICES_MAX = 1_000;
-    private static final Comparator<CallAttribution> WORST =
-            Comparator.comparing(Attribution::isFault).thenComparingDouble(CallAttribution::getNetworkSeconds);
 
     private final AssembledTrace trace;
     private final List<SpanNode> spans;
     private final boolean rawTimes;
     private final Map<String, ClockOffset> clocks;
-    private final Map<SpanNode, CallAttribution> calls = new LinkedHashMap<>();
+    private final List<CriticalPath.Section> criticalPath;
+    private final TraceAttribution calls;
     private final Map<SpanNode, Long> offsets = new HashMap<>();
     private final long originNanos;
 
-    TraceView(AssembledTrace trace, ProbeHistory probes, Shards shards, boolean rawTimes) {
+    TraceView(AssembledTrace trace, ProbeHistory probes, boolean rawTimes) {
         this.trace = trace;
         this.rawTimes = rawTimes;
         spans = trace.tree().spans();
@@ -65,43 +57,9 @@ final class TraceView {
                     span.timed
                             ? corrected(span, span.startNanos) - originNanos
                             : offsets.getOrDefault(span.parent(), 0L));
-            RemoteCall.of(span, shards::nodeAt)
-                    .ifPresent(call -> calls.put(span, withEffect(span, Attribution.judge(call, probes))));
         }
-        explainWaitingServers();
-    }
-
-    private static CallAttribution withEffect(SpanNode client, CallAttribution call) {
-        if (!call.getVerdict().equals(Attribution.NETWORK)) {
-            return call;
-        }
-        Set<String> waiting = new LinkedHashSet<>();
-        for (SpanNode span = client;
-                span != null && client.depth() - span.depth() < ANCESTORS_MAX;
-                span = span.parent()) {
-            waiting.add(span.service);
-        }
-        return call.toBuilder()
-                .addAllWaitingServices(waiting)
-                .setFailedInTransit(client.error && client.children().stream().noneMatch(server -> server.error))
-                .build();
-    }
-
-    private void explainWaitingServers() {
-        Map<SpanNode, CallAttribution> worstBelow = new HashMap<>();
-        for (int i = spans.size() - 1; i >= 0; i--) {
-            SpanNode span = spans.get(i);
-            CallAttribution below = worstBelow.get(span);
-            CallAttribution own = calls.get(span);
-            if (own != null && below != null) {
-                calls.put(span, Attribution.withDownstream(own, below));
-            }
-            CallAttribution slowed = own != null && own.getVerdict().equals(Attribution.NETWORK) ? own : below;
-            SpanNode parent = span.parent();
-            if (slowed != null && parent != null) {
-                worstBelow.merge(parent, slowed, (a, b) -> WORST.compare(a, b) >= 0 ? a : b);
-            }
-        }
+        criticalPath = CriticalPath.of(trace.tree().root(), this::offset);
+        calls = new TraceAttribution(trace.tree(), criticalPath, this::offset, probes, trace.placement());
     }
 
     /** The verdict on each cross-host call, by its client span. */
@@ -153,24 +111,13 @@ final class TraceView {
                         .limit(SERVICES_MAX)
                         .toList())
                 .addAllNodes(spans.stream().map(span -> span.host).distinct().toList());
-        Map<String, List<CallAttribution>> byVerdict = calls.values().stream()
-                .filter(call -> link.isEmpty() || (link.contains(call.getFrom()) && link.contains(call.getTo())))
-                .collect(Collectors.groupingBy(CallAttribution::getVerdict));
-        Stream.of(Attribution.NETWORK, Attribution.UNKNOWN, Attribution.APPLICATION)
-                .filter(byVerdict::containsKey)
-                .findFirst()
-                .ifPresent(summary::setVerdict);
-        byVerdict.getOrDefault(Attribution.NETWORK, List.of()).stream()
-                .max(WORST)
-                .ifPresent(summary::setNetworkCall);
+        calls.summarize(link, summary);
         return summary.build();
     }
 
     void describe(GetTraceReply.Builder reply) {
-        Map<SpanNode, List<CriticalPath.Section>> critical = CriticalPath.of(
-                        trace.tree().root(), this::offset)
-                .stream()
-                .collect(Collectors.groupingBy(CriticalPath.Section::span));
+        Map<SpanNode, List<CriticalPath.Section>> critical =
+                criticalPath.stream().collect(Collectors.groupingBy(CriticalPath.Section::span));
         Map<Origin, Integer> resources = new LinkedHashMap<>();
         for (SpanNode span : spans) {
             TraceSpan.Builder out = describe(span)
@@ -218,7 +165,7 @@ final class TraceView {
         if (span.timed) {
             out.setStart(Timestamps.fromNanos(span.startNanos));
         }
-        Optional.ofNullable(calls.get(span)).ifPresent(out::setCall);
+        calls.call(span).ifPresent(out::setCall);
         for (SpanRecord record : span.records) {
             Span part = record.span();
             out.putAllAttributes(texts(part.getAttributesList()));

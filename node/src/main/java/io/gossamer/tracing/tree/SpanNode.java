@@ -30,7 +30,7 @@ public final class SpanNode {
     public String remoteService = "";
     /** Tells apart processes of one service that report the same span id. */
     public int instance;
-    /** The name of the node that received the span. */
+    /** The host that the span ran on. Where only statistics are computed, the node that received it. */
     public String host = "";
     /** The stored parts of the span; empty where only statistics are computed. */
     public List<SpanRecord> records = List.of();

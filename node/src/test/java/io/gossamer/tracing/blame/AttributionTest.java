@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.gossamer.model.DelayRise;
 import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.ProbeWindow;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +35,21 @@ final class AttributionTest {
 
     private String judge(long clientMillis, long serverMillis) {
         CallAttribution call = Attribution.judge(
-                new RemoteCall("a", "b", AT, clientMillis * MILLI, AT, serverMillis * MILLI, serverMillis > 0),
+                new RemoteCall(
+                        "a",
+                        "b",
+                        AT,
+                        clientMillis * MILLI,
+                        AT,
+                        serverMillis * MILLI,
+                        serverMillis > 0,
+                        new RemoteCall.Details("front", "back", serverMillis == 0, 0, "")),
                 (from, to, at) -> from.equals(measuredBy) ? built() : List.of());
         assertThat(call.getServerSeconds() + call.getNetworkSeconds() + call.getOtherSeconds())
                 .isCloseTo(clientMillis / 1e3, within(1e-9));
-        return (call.getVerdict() + " " + call.getCause() + " " + call.getDirection()).strip();
+        return (call.getVerdict() + " " + call.getCause() + " " + call.getDirection()
+                        + call.getShortage().getKind())
+                .strip();
     }
 
     @Test
@@ -55,7 +66,7 @@ final class AttributionTest {
         assertThat(judge(157, 5)).isEqualTo("network delay forward");
         assertThat(judge(460, 5)).as("with handshakes").isEqualTo("network delay forward");
         assertThat(judge(2_150, 2_000)).isEqualTo("application server");
-        assertThat(judge(4_000, 5)).isEqualTo("application host");
+        assertThat(judge(4_000, 5)).isEqualTo("unknown inconclusive");
         measuredBy = "b";
         assertThat(judge(157, 5)).isEqualTo("network delay reverse");
     }
@@ -82,7 +93,47 @@ final class AttributionTest {
         windows.get(2).setSelfImpaired(true);
         assertThat(judge(412, 5)).isEqualTo("unknown inconclusive");
         windows.get(3).setLate(3);
-        assertThat(judge(412, 5)).isEqualTo("application host");
+        assertThat(judge(312, 5)).isEqualTo("application host");
+    }
+
+    @Test
+    void threeMillisecondsOfDelayCountInAShortCall() {
+        windows.forEach(window -> window.setRttNanos(4 * MILLI).setRttMaxNanos(4 * MILLI));
+        assertThat(judge(7, 3)).isEqualTo("network delay");
+        assertThat(judge(54, 50)).isEqualTo("application server");
+    }
+
+    @Test
+    void lightLossIsProvedByRetransmissions() {
+        windows.get(2).setTcpSegments(10_000).setTcpRetransmits(2);
+        assertThat(judge(212, 5)).isEqualTo("unknown inconclusive");
+        windows.get(2).setTcpSegments(100);
+        assertThat(judge(212, 5)).isEqualTo("network loss");
+        assertThat(judge(800, 5)).as("no retransmission timeout").isEqualTo("unknown inconclusive");
+    }
+
+    @Test
+    void aQueueThatManyProbesMeetIsCongestionAndOneSpikeIsADoubt() {
+        windows.get(2).setRttMaxNanos(90 * MILLI);
+        assertThat(judge(85, 5)).isEqualTo("unknown inconclusive");
+        windows.forEach(window -> window.setRttMaxNanos(90 * MILLI));
+        assertThat(judge(85, 5)).isEqualTo("network congestion");
+        assertThat(judge(85, 84)).isEqualTo("application server");
+    }
+
+    @Test
+    void hostEvidenceSplitsTheHostVerdict() {
+        measuredBy = "b";
+        HostFinding.Builder shortage = HostFinding.newBuilder().setNode("b").setSeverity(1);
+        windows.get(2).addShortages(shortage.clone().setKind("throttling").addServices("batch"));
+        assertThat(judge(100, 5)).isEqualTo("application host");
+        windows.get(2).addShortages(shortage.clone().setKind("cpu"));
+        assertThat(judge(100, 5)).isEqualTo("application host cpu");
+        windows.get(2).addShortages(shortage.clone().setKind("listen_queue"));
+        assertThat(judge(1_020, 5)).isEqualTo("application host listen_queue");
+        windows.get(2).addShortages(shortage.clone().setKind("throttling").addServices("back"));
+        assertThat(judge(212, 5)).isEqualTo("application host throttling");
+        assertThat(judge(212, 210)).isEqualTo("application server throttling");
     }
 
     @Test
