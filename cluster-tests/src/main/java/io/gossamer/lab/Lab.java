@@ -114,6 +114,11 @@ public final class Lab implements AutoCloseable {
         return webhook.arrivals().stream().map(Lab::told).toList();
     }
 
+    /** The same, as they were sent. */
+    public List<HeldWebhook.Arrival> notifications() {
+        return webhook.arrivals();
+    }
+
     private static Told told(HeldWebhook.Arrival arrival) {
         var notification = arrival.notification();
         return new Told(

@@ -14,7 +14,14 @@ import picocli.CommandLine.Command;
         },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {ListVerb.class, RunVerb.class, UpVerb.class, ScoreVerb.class},
+        subcommands = {
+            ListVerb.class,
+            RunVerb.class,
+            UpVerb.class,
+            ScoreVerb.class,
+            CausesCommand.class,
+            ShopCommand.class
+        },
         footer = {"", "Exit codes: 0 passed, 1 failed, 2 invalid usage, 3 the lab cannot run on this machine."})
 public final class LabMain implements Callable<Integer> {
     static final int RIGHT = 0;

@@ -12,17 +12,30 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * {@code bench blame [--seconds 30] [--loss 10] [--seed 1]}: precision and recall of the network verdict, with default probe settings.
+ * {@code bench blame [--seconds 20] [--loss 2] [--seed 1]}: precision and recall of the network verdict, with default probe settings.
  *
- * <p>A call is truly slowed by the network if it crossed the faulty link during the fault and its request took over 140 ms, as timed by the
- * sender. A network verdict on any other call, or with the wrong cause, is a false positive; an unknown verdict on such a call is a miss.
+ * <p>A call is truly slowed if it crossed the faulty link during the fault and either the injected delay is a quarter of its duration or,
+ * under loss and congestion, it took over 140 ms. Any verdict but the right network cause on such a call is a miss. A network verdict on
+ * a call over another link, with the wrong cause, or on a call that loss did not slow, is a false positive.
  */
 public final class BlameBench {
     private static final double SLOW_SECONDS = 0.14;
 
-    /** @param callee the far end of the faulty link; empty if the network is healthy */
+    /**
+     * @param callee the far end of the faulty link; empty if the network is healthy
+     * @param delaySeconds the injected delay; 0 for other faults
+     */
     private record Phase(
-            String name, String callee, String cause, String direction, List<ServiceLab.Request> requests) {}
+            String name,
+            String callee,
+            List<String> causes,
+            String direction,
+            double delaySeconds,
+            List<ServiceLab.Request> requests) {
+        static Phase healthy(String name, List<ServiceLab.Request> requests) {
+            return new Phase(name, "", List.of(), "", 0, requests);
+        }
+    }
 
     private static final class Score {
         int slowed;
@@ -32,15 +45,22 @@ public final class BlameBench {
         int rightWay;
         int wrongWay;
 
-        void add(Phase phase, ServiceLab.Request request, CallAttribution call) {
-            boolean truth = call.getTo().equals(phase.callee()) && request.seconds() > SLOW_SECONDS;
+        void add(Phase phase, TraceSpan span) {
+            CallAttribution call = span.getCall();
+            boolean crossed = call.getTo().equals(phase.callee());
+            boolean truth = crossed
+                    && (phase.delaySeconds() > 0
+                            ? 4 * phase.delaySeconds() >= span.getDurationSeconds()
+                            : span.getDurationSeconds() > SLOW_SECONDS);
+            boolean named = crossed && phase.causes().contains(call.getCause());
             slowed += truth ? 1 : 0;
             unknown += call.getVerdict().equals("unknown") ? 1 : 0;
-            if (truth && call.getCause().equals(phase.cause())) {
+            if (truth && named) {
                 found++;
                 rightWay += call.getDirection().equals(phase.direction()) ? 1 : 0;
                 wrongWay += List.of("", phase.direction()).contains(call.getDirection()) ? 0 : 1;
-            } else if (call.getVerdict().equals("network")) {
+            } else if (call.getVerdict().equals("network")
+                    && (!named || call.getCause().equals("loss"))) {
                 wrong++;
             }
         }
@@ -49,32 +69,66 @@ public final class BlameBench {
     private BlameBench() {}
 
     public static boolean run(Call call) throws Exception {
-        int seconds = call.number("seconds", 30);
+        int seconds = call.number("seconds", 20);
         try (ServiceLab lab = new ServiceLab(call.launcher(), call.number("seed", 1), Map.of())) {
             lab.start();
             List<Phase> phases = new ArrayList<>();
-            phases.add(fault(lab, "delay n2->n3 150ms", "n3", "forward", seconds));
-            phases.add(new Phase("sleep 150ms in back", "", "", "", lab.send("back=sleep", seconds)));
-            phases.add(fault(lab, "delay n2->n1 150ms", "n2", "reverse", seconds));
-            phases.add(new Phase("CPU starvation on n3", "", "", "", lab.sendStarved(seconds)));
-            phases.add(fault(lab, "loss n1->n2 " + call.number("loss", 10) + "%", "n2", "forward", 3 * seconds));
-            phases.add(new Phase("sleep 150ms in middle", "", "", "", lab.send("middle=sleep", seconds / 2.0)));
-            phases.add(new Phase("no fault", "", "", "", lab.send("healthy", seconds / 2.0)));
+            phases.add(delay(lab, "n2->n3", 3, "healthy", seconds));
+            phases.add(Phase.healthy("sleep 150ms in back", lab.send("back=sleep", seconds)));
+            phases.add(delay(lab, "n2->n3", 4, "middle=repeat", seconds));
+            phases.add(Phase.healthy("sleep 150ms in middle", lab.send("middle=sleep", seconds / 2.0)));
+            phases.add(delay(lab, "n2->n3", 35, "back=untraced", seconds));
+            phases.add(Phase.healthy("sleep, no server span", lab.send("back=untraced&back=sleep", seconds / 2.0)));
+            phases.add(delay(lab, "n2->n1", 150, "healthy", seconds));
+            phases.add(Phase.healthy("CPU starvation on n3", lab.sendStarved(seconds)));
+            phases.add(Phase.healthy("no fault", lab.send("healthy", seconds / 2.0)));
+            phases.add(loss(lab, call.number("loss", 2), 4 * seconds));
+            phases.add(congestion(lab, 3 * seconds / 2));
             return report(lab, phases);
         }
     }
 
-    private static Phase fault(ServiceLab lab, String order, String callee, String direction, int seconds)
-            throws Exception {
-        String[] words = order.split(" ", -1);
+    private static Phase delay(ServiceLab lab, String link, int millis, String query, int seconds) throws Exception {
+        String order = "delay " + link + " " + millis + "ms";
         lab.order(order);
-        Phase phase = new Phase(order, callee, words[0], direction, lab.send("healthy", seconds));
-        lab.order("heal " + words[1]);
-        return phase;
+        List<ServiceLab.Request> requests = lab.send(query, seconds);
+        lab.order("heal " + link);
+        boolean forward = link.equals("n2->n3");
+        return new Phase(
+                order + (query.equals("healthy") ? "" : ", " + query),
+                forward ? "n3" : "n2",
+                List.of("delay", "congestion"),
+                forward ? "forward" : "reverse",
+                millis / 1e3,
+                requests);
+    }
+
+    private static Phase loss(ServiceLab lab, int percent, int seconds) throws Exception {
+        String order = "loss n2->n3 " + percent + "%";
+        lab.order(order);
+        List<ServiceLab.Request> requests = lab.send("healthy", seconds);
+        lab.order("heal n2->n3");
+        return new Phase(order, "n3", List.of("loss"), "forward", 0, requests);
+    }
+
+    /** Bursts of other traffic fill a queue of 260 ms, overflow it, and let it drain. */
+    private static Phase congestion(ServiceLab lab, int seconds) throws Exception {
+        lab.order("rate n2->n3 2mbit queue 64k");
+        List<ServiceLab.Request> requests = new ArrayList<>();
+        for (int elapsed = 0; elapsed < seconds; elapsed += 5) {
+            lab.order("load n2->n3 2200kbit");
+            requests.addAll(lab.send("healthy", 3));
+            lab.order("load n2->n3 1500kbit");
+            requests.addAll(lab.send("healthy", 2));
+        }
+        lab.order("heal n2->n3");
+        // The last windows must close before the traces are judged.
+        Thread.sleep(12_000);
+        return new Phase("congestion n2->n3", "n3", List.of("delay", "congestion", "loss"), "forward", 0, requests);
     }
 
     private static boolean report(ServiceLab lab, List<Phase> phases) {
-        String row = "%-24s %9s %7s %7s %7s %7s %8s %10s %10s";
+        String row = "%-32s %9s %7s %7s %7s %7s %8s %10s %10s";
         SimReport.say(
                 row, "fault", "requests", "p50 ms", "slowed", "found", "false", "unknown", "right way", "wrong way");
         Score total = new Score();
@@ -87,8 +141,8 @@ public final class BlameBench {
                         .filter(clock -> clock.getNode().equals("n3"))
                         .forEach(clocks::add);
                 trace.getSpansList().stream().filter(TraceSpan::hasCall).forEach(span -> {
-                    score.add(phase, request, span.getCall());
-                    total.add(phase, request, span.getCall());
+                    score.add(phase, span);
+                    total.add(phase, span);
                 });
             }
             SimReport.say(

@@ -43,7 +43,7 @@ public final class ServiceLab implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
     /** A request and its latency as the user saw it. */
-    public record Request(String traceId, double seconds) {}
+    public record Request(String traceId, double seconds, int spans) {}
 
     private final Lab lab;
     private final List<Process> services = new ArrayList<>();
@@ -155,10 +155,15 @@ public final class ServiceLab implements AutoCloseable {
         do {
             long began = System.nanoTime();
             String id = SampleService.request(URI.create(url(0) + "?" + query));
-            requests.add(new Request(id, (System.nanoTime() - began) / 1e9));
+            requests.add(new Request(id, (System.nanoTime() - began) / 1e9, spans(query)));
             Thread.sleep(PAUSE_MILLIS);
         } while (System.nanoTime() < end);
         return requests;
+    }
+
+    private static int spans(String query) {
+        int calls = query.equals("middle=repeat") ? LabService.REPEATS : 1;
+        return SPANS_PER_REQUEST + 3 * (calls - 1) - (query.contains("back=untraced") ? 2 : 0);
     }
 
     /** Sends requests while the last service shares 2% of a core with a busy thread, and its daemon has 5%. */
@@ -183,7 +188,7 @@ public final class ServiceLab implements AutoCloseable {
                             .setTraceId(request.traceId())
                             .build());
             trace.set(reply);
-            return reply.getSpansCount() >= SPANS_PER_REQUEST
+            return reply.getSpansCount() >= request.spans()
                     && reply.getCoverage().getMissingCount() == 0;
         });
         return Objects.requireNonNull(trace.get());

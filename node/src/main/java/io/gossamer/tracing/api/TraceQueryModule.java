@@ -1,6 +1,5 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -8,6 +7,7 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.model.Member;
 import io.gossamer.proto.TraceLinksGrpc;
 import io.gossamer.proto.TraceQlGrpc;
@@ -32,13 +32,18 @@ public final class TraceQueryModule implements NodeModule {
     private final WorkerPool readers;
 
     public TraceQueryModule(
-            NodeContext context, MembershipModule membership, TracingModule tracing, LinkHistoryReader history, HostEvidence hosts) {
+            NodeContext context,
+            MembershipModule membership,
+            TracingModule tracing,
+            LinkHistoryReader history,
+            HostEvidence hosts) {
         this.context = context;
-        shard = new LocalShard(tracing::store, new StoredLinkWindows(membership.directory(), history, hosts), () -> membership
-                .view()
-                .member(membership.directory().self())
-                .map(Member::name)
-                .orElse(""));
+        shard = new LocalShard(
+                tracing::store, new StoredLinkWindows(membership.directory(), history, hosts), () -> membership
+                        .view()
+                        .member(membership.directory().self())
+                        .map(Member::name)
+                        .orElse(""));
         MeshShards shards = new MeshShards(membership, shard, tracing::holders);
         rosters = new RosterPublisher(context, tracing, shards);
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);

@@ -54,7 +54,7 @@ public final class Attribution {
         long rtt = link.rttNanos;
         // TCP doubles its window with each round trip.
         int forPayload = 64 - Long.numberOfLeadingZeros(details.payloadBytes() / INITIAL_WINDOW_BYTES);
-        long most = (opaque || rtt < SLOW_NANOS ? 1 : ROUND_TRIPS_MAX) + forPayload;
+        int most = (opaque || rtt < SLOW_NANOS ? 1 : ROUND_TRIPS_MAX) + forPayload;
         flight = rtt <= 0 ? 0 : Math.min(transit, rtt * Math.max(1, Math.min(most, (transit + rtt / 4) / rtt)));
     }
 
