@@ -12,6 +12,7 @@ import io.gossamer.tracing.tree.SpanNode;
 import io.gossamer.tracing.tree.SpanTree;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -187,6 +188,10 @@ public final class TraceAttribution {
                 .setNetworkSeconds(a.getNetworkSeconds() + b.getNetworkSeconds())
                 .setFailedInTransit(a.getFailedInTransit() || b.getFailedInTransit())
                 .build();
+    }
+
+    public Map<SpanNode, CallAttribution> all() {
+        return Collections.unmodifiableMap(calls);
     }
 
     public Optional<CallAttribution> call(SpanNode span) {

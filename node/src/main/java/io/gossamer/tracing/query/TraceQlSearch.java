@@ -100,7 +100,7 @@ final class TraceQlSearch {
         matching.forEach((trace, sets) -> matches.put(
                 trace.id(),
                 TraceQlMatch.newBuilder()
-                        .setSummary(new TraceView(trace, shown, run.shards(), false).summary(Set.of()))
+                        .setSummary(new TraceView(trace, shown, false).summary(Set.of()))
                         .addAllSpanSets(sets)
                         .addAllServices(services(trace))
                         .build()));
@@ -115,7 +115,7 @@ final class TraceQlSearch {
         if (!needsVerdicts) {
             return new QueryTrace(trace.tree(), QueryTrace.Verdicts.NONE);
         }
-        TraceView view = new TraceView(trace, probes, run.shards(), false);
+        TraceView view = new TraceView(trace, probes, false);
         return new QueryTrace(
                 trace.tree(), new QueryTrace.Verdicts(view.summary(Set.of()).getVerdict(), view.calls()));
     }

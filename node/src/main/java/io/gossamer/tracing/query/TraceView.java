@@ -2,6 +2,7 @@ package io.gossamer.tracing.query;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.TraceSpan;
 import io.gossamer.proto.TraceSummary;
@@ -64,7 +65,7 @@ final class TraceView {
 
     /** The verdict on each cross-host call, by its client span. */
     Map<SpanNode, CallAttribution> calls() {
-        return calls;
+        return calls.all();
     }
 
     private long corrected(SpanNode span, long nanos) {
