@@ -1,5 +1,6 @@
 package io.gossamer.cli;
 
+import io.gossamer.cli.client.ClientPreloader;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.NeedsAllVerbs;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -30,9 +32,31 @@ import picocli.CommandLine.Help.Ansi;
             "Exit codes:"
         })
 public final class Main extends Verb {
+    /** Commands that only call a daemon and are run often, where start-up time matters. */
+    private static final Set<String> QUERIES = Set.of(
+            "status",
+            "members",
+            "nodes",
+            "links",
+            "matrix",
+            "alerts",
+            "diagnose",
+            "services",
+            "traces",
+            "trace",
+            "logs",
+            "targets",
+            "target",
+            "events",
+            "history",
+            "raft");
+
     private Main() {}
 
     public static void main(String[] args) {
+        if (args.length > 0 && QUERIES.contains(args[0])) {
+            ClientPreloader.start();
+        }
         // Picocli looks for Groovy, and a class that is nowhere makes the JVM open every jar; and it prepares to read
         // types that
         // no option of ours has.

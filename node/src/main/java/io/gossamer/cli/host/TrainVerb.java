@@ -3,6 +3,7 @@ package io.gossamer.cli.host;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.CannedMesh;
+import io.gossamer.cli.client.ClientPreloader;
 import io.gossamer.cli.client.FilledMessage;
 import io.gossamer.cli.command.NeedsAllVerbs;
 import io.gossamer.cli.command.TopLevel;
@@ -52,6 +53,7 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
             "members -o json",
             "members -o csv",
             "members -o yaml",
+            "nodes ls",
             "status",
             "links",
             "matrix",
@@ -98,6 +100,8 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
 
     @Override
     protected ExitCode run() throws IOException {
+        ClientPreloader.start();
+        ClientPreloader.await();
         CommandLine commands = everything.get();
         try (CannedMesh mesh = new CannedMesh(answers())) {
             WORDS.forEach(words -> say(commands, words, mesh.address()));
