@@ -240,6 +240,8 @@ tracing:
     # ca_file:                          # a path
   # Attributes whose values Zipkin clients offer for completion.
   # autocomplete_keys: []               # a list, each text on one line
+  # Label sets of traces_spanmetrics_* and of traces_service_graph_* in /metrics; 0 turns both off.
+  # span_metrics_max: 500               # a whole number from 0 to 5000
   alerts:
     # Raise service_errors and service_latency alerts.
     # enabled: true                     # true or false

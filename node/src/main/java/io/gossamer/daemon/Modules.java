@@ -27,6 +27,7 @@ import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.daemon.config.MeshConfigModule;
 import io.gossamer.daemon.config.MeshConfigReplica;
 import io.gossamer.daemon.exporters.MonitoringModule;
+import io.gossamer.daemon.exporters.SpanSeriesModule;
 import io.gossamer.daemon.status.EventsModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
@@ -137,6 +138,7 @@ final class Modules implements AutoCloseable {
                 history,
                 new TraceSource(tracing::store, traceQuery.queries()::serviceStats),
                 alerting.mailer()));
+        add(new SpanSeriesModule(context, tracing, traceQuery));
         add(new MonitoringModule(context, membership, replication, links, targets, tracing.spans()));
 
         add(new ServiceAlertsModule(

@@ -117,6 +117,10 @@ public abstract class ReadVerb<R extends Message> extends Verb {
         terminal().out().flush();
     }
 
+    protected final boolean printsTable() {
+        return output.format() == OutputFormat.table;
+    }
+
     protected final MeshClient connect() {
         return connection.connect(terminal());
     }

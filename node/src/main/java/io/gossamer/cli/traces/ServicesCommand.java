@@ -8,19 +8,25 @@ import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
+import io.gossamer.cli.output.Style.Tone;
 import io.gossamer.cli.output.Table;
+import io.gossamer.proto.CallSample;
 import io.gossamer.proto.LinkImpactReply;
 import io.gossamer.proto.LinkImpactRequest;
 import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;
+import io.gossamer.proto.ServiceFilterValues;
+import io.gossamer.proto.ServiceMapNode;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,28 +57,78 @@ public final class ServicesCommand extends QueryCommand<Message> {
             description = "Show the calls between two nodes, or to and from one.")
     List<String> link = new ArrayList<>();
 
+    @Option(names = "--environment", paramLabel = "NAME", description = "Only this deployment environment.")
+    String environment = "";
+
+    @Option(names = "--namespace", paramLabel = "NAME", description = "Only this service or Kubernetes namespace.")
+    String namespace = "";
+
+    @Option(names = "--service-version", paramLabel = "VERSION", description = "Only this service version.")
+    String version = "";
+
+    @Option(names = "--zone", paramLabel = "NAME", description = "Only this availability zone.")
+    String zone = "";
+
+    private boolean isFiltered() {
+        return !(environment + namespace + version + zone).isEmpty();
+    }
+
     @Override
     protected Message fetch(MeshClient mesh) {
         if (!link.isEmpty()) {
-            if (link.size() > 2 || dependencies || !service.isEmpty()) {
+            if (link.size() > 2 || dependencies || !service.isEmpty() || isFiltered()) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "--link takes one or two nodes, and cannot be combined with a service or --dependencies");
+                        "--link takes one or two nodes, and cannot be combined with a service, a filter or --dependencies");
             }
             LinkImpactRequest.Builder request =
                     LinkImpactRequest.newBuilder().setFrom(link.get(0)).setTo(link.get(link.size() - 1));
             range.apply(terminal(), request::setStart, request::setEnd);
-            return query(mesh, TraceQueryGrpc.getLinkImpactMethod(), request.build(), LinkImpactReply::getCoverage);
+            LinkImpactReply reply =
+                    query(mesh, TraceQueryGrpc.getLinkImpactMethod(), request.build(), LinkImpactReply::getCoverage);
+            noteEstimate(reply.getEstimate());
+            return reply;
         }
-        ServiceStatsRequest.Builder request = ServiceStatsRequest.newBuilder().setService(service);
+        ServiceStatsRequest.Builder request = ServiceStatsRequest.newBuilder()
+                .setService(service)
+                .setEnvironment(environment)
+                .setNamespace(namespace)
+                .setVersion(version)
+                .setZone(zone);
         range.apply(terminal(), request::setStart, request::setEnd);
-        return dependencies
-                ? query(
-                        mesh,
-                        TraceQueryGrpc.getServiceDependenciesMethod(),
-                        request.build(),
-                        ServiceDependenciesReply::getCoverage)
-                : query(mesh, TraceQueryGrpc.getServiceStatsMethod(), request.build(), ServiceStatsReply::getCoverage);
+        if (dependencies) {
+            ServiceDependenciesReply reply = query(
+                    mesh,
+                    TraceQueryGrpc.getServiceDependenciesMethod(),
+                    request.build(),
+                    ServiceDependenciesReply::getCoverage);
+            checkFiltered(reply.getDependenciesCount(), reply.hasFilterValues());
+            noteEstimate(reply.getEstimate());
+            return reply;
+        }
+        ServiceStatsReply reply =
+                query(mesh, TraceQueryGrpc.getServiceStatsMethod(), request.build(), ServiceStatsReply::getCoverage);
+        checkFiltered(rows(reply).size(), reply.hasFilterValues());
+        return reply;
+    }
+
+    /** A daemon of release 0.2.0 ignores the filters, and its reply has no filter values. */
+    private void checkFiltered(int rows, boolean hasFilterValues) {
+        if (isFiltered() && rows > 0 && !hasFilterValues) {
+            throw new CommandException(ExitCode.USAGE, "this daemon cannot filter services; upgrade it or ask another");
+        }
+    }
+
+    private void noteEstimate(CallSample sample) {
+        if (sample.getOneIn() > 0) {
+            terminal()
+                    .err()
+                    .println("gossamer: estimated from "
+                            + (sample.getOneIn() == 1
+                                    ? "a sample of the span links"
+                                    : "1 in " + sample.getOneIn() + " traces")
+                            + "; a shorter range gives exact counts");
+        }
     }
 
     @Override
@@ -88,6 +144,37 @@ public final class ServicesCommand extends QueryCommand<Message> {
                 ? table(stats)
                 : reply instanceof LinkImpactReply impact ? table(impact) : table((ServiceDependenciesReply) reply);
         print(page, table, "No matching requests in this time range. Use --since to look further back.", "");
+        if (reply instanceof ServiceStatsReply stats) {
+            stats.getUnavailableList().forEach(node -> page.line(Tone.BAD, Escape.line(describe(node))));
+            suggest(table, stats.getFilterValues(), page);
+        } else if (reply instanceof ServiceDependenciesReply map) {
+            suggest(table, map.getFilterValues(), page);
+        }
+    }
+
+    private static String describe(ServiceMapNode node) {
+        String hosts = String.join(", ", node.getDownNodesList());
+        return switch (node.getState()) {
+            case "down" -> node.getName() + " is down: it ran on " + hosts;
+            case "degraded" -> node.getName() + " is degraded: it also ran on " + hosts;
+            default -> node.getName() + " is not fully counted: no answer from " + hosts;
+        };
+    }
+
+    /** After a filter that matched nothing, lists the values that it could have. */
+    private void suggest(Table table, ServiceFilterValues values, Page page) {
+        if (table.isEmpty()) {
+            suggest("Environments", environment, values.getEnvironmentsList(), page);
+            suggest("Namespaces", namespace, values.getNamespacesList(), page);
+            suggest("Versions", version, values.getVersionsList(), page);
+            suggest("Zones", zone, values.getZonesList(), page);
+        }
+    }
+
+    private static void suggest(String what, String wanted, List<String> values, Page page) {
+        if (!wanted.isEmpty() && !values.contains(wanted)) {
+            page.line(what + " in this range: " + (values.isEmpty() ? "none" : Escape.line(String.join(", ", values))));
+        }
     }
 
     private List<RequestStats> rows(ServiceStatsReply reply) {
@@ -119,10 +206,27 @@ public final class ServicesCommand extends QueryCommand<Message> {
 
     private static Table table(ServiceDependenciesReply reply) {
         Table table = new Table().left("CALLER", "CALLEE").right("CALLS", "ERRORS", "P50", "P95");
+        Map<String, Cell> names = new HashMap<>();
+        for (ServiceMapNode node : reply.getNodesList()) {
+            if (!node.getState().equals("up")) {
+                names.put(
+                        node.getName(),
+                        node.getState().isEmpty()
+                                ? Cell.of(node.getName() + " (" + node.getType() + ")")
+                                : Cell.of(node.getName() + " (" + node.getState() + ")", Tone.BAD));
+            }
+        }
         for (ServiceDependency edge : reply.getDependenciesList()) {
+            Cell caller = names.getOrDefault(edge.getCaller(), Cell.of(edge.getCaller()));
+            Cell callee = names.getOrDefault(edge.getCallee(), Cell.of(edge.getCallee()));
+            if (edge.getLastKnown()) {
+                Cell unknown = Cell.of("-", Tone.FAINT);
+                table.row(caller, callee, unknown, unknown, unknown, unknown);
+                continue;
+            }
             table.row(
-                    Cell.of(edge.getCaller()),
-                    Cell.of(edge.getCallee()),
+                    caller,
+                    callee,
                     number(edge.getCalls()),
                     errorRate(edge.getErrors(), edge.getCalls()),
                     delay(edge.getP50Seconds()),

@@ -6,6 +6,7 @@ import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
+import io.gossamer.proto.LinkedTracesReply;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceSpan;
 import picocli.CommandLine.Command;
@@ -30,9 +31,11 @@ public final class TraceCommand extends QueryCommand<GetTraceReply> {
     @Option(names = "--raw-times", description = "Do not correct clock skew between hosts.")
     boolean rawTimes;
 
+    private LinkedTracesReply linked = LinkedTracesReply.getDefaultInstance();
+
     @Override
     protected GetTraceReply fetch(MeshClient mesh) {
-        return query(
+        GetTraceReply reply = query(
                 mesh,
                 TraceQueryGrpc.getGetTraceMethod(),
                 GetTraceRequest.newBuilder()
@@ -40,6 +43,10 @@ public final class TraceCommand extends QueryCommand<GetTraceReply> {
                         .setRawTimes(rawTimes)
                         .build(),
                 GetTraceReply::getCoverage);
+        if (printsTable()) {
+            linked = LinkedTracesTable.fetch(mesh, id);
+        }
+        return reply;
     }
 
     @Override
@@ -50,5 +57,6 @@ public final class TraceCommand extends QueryCommand<GetTraceReply> {
     @Override
     protected void page(GetTraceReply reply, Page page) {
         Waterfall.print(reply, page, details);
+        LinkedTracesTable.print(linked, page);
     }
 }

@@ -53,7 +53,7 @@ final class OutcomeSeries implements MultiCollector {
     private final Map<List<String>, Counts> series = new HashMap<>();
     private long sweptNanos;
 
-    /** Metric names, without {@code _total}, and what is counted. */
+    /** Metric names, without {@code _total}, and what is counted. Failures without a name are not exported. */
     record Names(String attempts, String failures, String latency, String what) {
         static Names ofProbes(String kind) {
             return new Names(
@@ -103,10 +103,14 @@ final class OutcomeSeries implements MultiCollector {
     }
 
     synchronized void addRequest(List<String> labels, boolean failed, long nanos) {
+        addRequests(labels, failed, nanos, 1);
+    }
+
+    synchronized void addRequests(List<String> labels, boolean failed, long nanos, long count) {
         Counts counts = counts(labels);
-        counts.attempts++;
-        counts.failures += failed ? 1 : 0;
-        counts.observe(nanos, 1);
+        counts.attempts += count;
+        counts.failures += failed ? count : 0;
+        counts.observe(nanos, count);
     }
 
     private Counts counts(List<String> labels) {
@@ -131,8 +135,7 @@ final class OutcomeSeries implements MultiCollector {
         sweep(clock.monotonicNanos());
         CounterSnapshot.Builder attempts =
                 CounterSnapshot.builder().name(names.attempts).help("Number of " + names.what + ".");
-        CounterSnapshot.Builder failures =
-                CounterSnapshot.builder().name(names.failures).help("Failures among the " + names.what + ".");
+        CounterSnapshot.Builder failures = CounterSnapshot.builder().help("Failures among the " + names.what + ".");
         HistogramSnapshot.Builder latency =
                 HistogramSnapshot.builder().name(names.latency).help("Latency of the " + names.what + ".");
         series.forEach((values, counts) -> {
@@ -151,6 +154,9 @@ final class OutcomeSeries implements MultiCollector {
                     .classicHistogramBuckets(ClassicHistogramBuckets.of(BOUNDS, counts.buckets))
                     .build());
         });
-        return MetricSnapshots.of(attempts.build(), failures.build(), latency.build());
+        return names.failures.isEmpty()
+                ? MetricSnapshots.of(attempts.build(), latency.build())
+                : MetricSnapshots.of(
+                        attempts.build(), failures.name(names.failures).build(), latency.build());
     }
 }

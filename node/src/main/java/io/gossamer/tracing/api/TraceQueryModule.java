@@ -14,11 +14,14 @@ import io.gossamer.proto.TraceQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.history.LinkHistoryReader;
+import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.query.LinkedTraces;
 import io.gossamer.tracing.query.LocalShard;
 import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Answers queries about traces, logs and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
@@ -89,6 +92,11 @@ public final class TraceQueryModule implements NodeModule {
 
     public TraceQlQueries traceQl() {
         return traceQl;
+    }
+
+    /** Finds the service that answered a client span, if its span is stored. Does not block. */
+    public CompletableFuture<Optional<String>> calleeOf(TraceId trace, long spanId) {
+        return coordinators.submit(() -> queries.run(run -> queries.services().calleeOf(run, trace, spanId)));
     }
 
     public TraceQueries queries() {

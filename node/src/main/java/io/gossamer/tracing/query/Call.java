@@ -50,15 +50,21 @@ record Call(
     static @Nullable Call ofLink(TraceId trace, SpanNode span, SpanNode target) {
         boolean consumer = span.kind == SpanKind.SPAN_KIND_CONSUMER;
         boolean message = consumer && target.kind == SpanKind.SPAN_KIND_PRODUCER;
-        boolean countedAsParent =
-                target.id == span.parentId && (span.isServer() || (message && span.remoteService.isEmpty()));
+        boolean countedAsParent = target.id == span.parentId
+                && (span.isServer() || (message && span.remoteService.isEmpty() && !span.isParentMissing()));
         if (countedAsParent
                 || target.service.isEmpty()
                 || span.service.isEmpty()
                 || (!message && target.service.equals(span.service))) {
             return null;
         }
-        return new Call(new Edge(target.service, span.service, consumer), trace, span, target, span.error, true);
+        return new Call(
+                new Edge(target.service, span.service, consumer),
+                trace,
+                span,
+                target,
+                span.error,
+                !span.links.isEmpty());
     }
 
     private static @Nullable SpanNode upstream(SpanNode span, String service) {

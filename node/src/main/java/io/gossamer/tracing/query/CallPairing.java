@@ -75,15 +75,16 @@ final class CallPairing {
     private final List<Link> links = new ArrayList<>();
     private boolean estimated;
 
-    /** @param spansMax about how many spans to pair at most */
+    /** @param spansMax the most spans that are paired exactly; a sample has an eighth to a quarter as many */
     CallPairing(QueryRun run, SpanCounts counts, Deployment filter, int spansMax, CallGraph graph) {
         this.run = run;
         this.counts = counts;
         this.filter = filter;
         this.graph = graph;
         range = counts.occupied();
-        long shares = Math.min(1 << 20, (counts.total() + spansMax - 1) / spansMax);
-        oneIn = Integer.highestOneBit((int) (2 * shares - 1));
+        // The totals do most of the work of an estimate, so a sample can be much smaller than an exact join.
+        long shares = Math.min(1 << 20, (4 * counts.total() + spansMax - 1) / spansMax);
+        oneIn = counts.total() <= spansMax ? 1 : Integer.highestOneBit((int) (2 * shares - 1));
         estimated = oneIn > 1;
         totals = new Totals(SpanTotalsRequest.newBuilder()
                 .setCalls(true)
@@ -147,6 +148,7 @@ final class CallPairing {
     private void addSampled(TraceId id, SpanTree tree) {
         run.memory().charge((long) SPAN_HEAP_BYTES * tree.spans().size());
         trees.put(id, tree);
+        counts.forgetOldDeployments(tree);
         for (SpanNode span : tree.spans()) {
             learnAddress(span);
             if (range.contains(span.startNanos)) {
@@ -183,6 +185,13 @@ final class CallPairing {
         for (SpanLink target : span.links) {
             run.memory().charge(LINK_HEAP_BYTES);
             links.add(new Link(id, span, target));
+        }
+        // The producer of a late consumer is before the range, and is looked up like the target of a link.
+        if (span.kind == SpanKind.SPAN_KIND_CONSUMER && span.isParentMissing() && span.remoteService.isEmpty()) {
+            SpanLink parent = new SpanLink(id, span.parentId);
+            if (!span.links.contains(parent)) {
+                links.add(new Link(id, span, parent));
+            }
         }
     }
 
@@ -253,6 +262,7 @@ final class CallPairing {
                 SpanTree tree = trace.tree();
                 run.memory().charge((long) SPAN_HEAP_BYTES * tree.spans().size());
                 tree.spans().forEach(MapColumns::replaceRecords);
+                counts.forgetOldDeployments(tree);
                 sink.accept(trace.id(), tree);
             }
         });

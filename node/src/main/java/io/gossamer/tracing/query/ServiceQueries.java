@@ -15,6 +15,7 @@ import io.gossamer.proto.SpanTotalsRequest;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanGroup;
+import io.gossamer.storage.trace.TraceId;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.tree.SpanNode;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Queries about services: names, request statistics, the map, and the calls that cross a link. Thread-safe. */
 public final class ServiceQueries {
-    /** Joining this many spans by id takes about a tenth of a second and a megabyte between nodes. */
+    /** Joining this many spans by id moves about two megabytes between nodes. */
     static final int PAIRED_SPANS_MAX = 50_000;
 
     private record Paired(TimeRange range, long version, Deployment filter, CallGraph graph) {}
@@ -90,6 +92,7 @@ public final class ServiceQueries {
 
     private static void read(QueryRun run, SpanCounts counts, boolean summarized, Totals totals) {
         StatsScan.Sink sink = (range, id, tree) -> {
+            counts.forgetOldDeployments(tree);
             for (SpanNode span : tree.spans()) {
                 if (range.contains(span.startNanos) && (!summarized || counts.oldNodes.contains(span.host))) {
                     totals.add(id, span);
@@ -192,6 +195,17 @@ public final class ServiceQueries {
         CallGraph graph = pair(run, counts, Deployment.NONE, new UnavailableServices(run, Deployment.NONE));
         LinkImpactReply.Builder reply = LinkImpactReply.newBuilder().addAllCalls(graph.crossings(ends));
         return graph.estimate == null || graph.estimate.getOneIn() == 1 ? reply : reply.setEstimate(graph.estimate);
+    }
+
+    /** The service of the server span under a client span. */
+    public Optional<String> calleeOf(QueryRun run, TraceId trace, long spanId) {
+        return TraceFetcher.one(run, trace).stream()
+                .flatMap(found -> found.outline().spans().stream())
+                .filter(span -> span.id == spanId && span.isClient())
+                .flatMap(span -> span.children().stream())
+                .filter(SpanNode::isServer)
+                .map(span -> span.service)
+                .findFirst();
     }
 
     /** Counts every call by Zipkin's rules, at a cost that grows with the spans in the range. */

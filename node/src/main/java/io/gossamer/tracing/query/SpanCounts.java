@@ -1,6 +1,8 @@
 package io.gossamer.tracing.query;
 
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.trace.Deployment;
+import io.gossamer.tracing.tree.SpanTree;
 import java.util.HashSet;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -56,6 +58,15 @@ final class SpanCounts {
     int stepMinutes() {
         long extent = minutes.lastKey() - minutes.firstKey();
         return extent <= 90 ? 1 : extent <= 12 * 60 ? 10 : 60;
+    }
+
+    /** Old nodes reveal the deployment only of the few spans that are read by id. A filter must not match just those. */
+    void forgetOldDeployments(SpanTree tree) {
+        if (!oldNodes.isEmpty()) {
+            tree.spans().stream()
+                    .filter(span -> oldNodes.contains(span.host))
+                    .forEach(span -> span.deployment = Deployment.NONE);
+        }
     }
 
     Set<String> summarizingNodes() {

@@ -1,0 +1,141 @@
+package io.gossamer.daemon.exporters;
+
+import io.gossamer.storage.trace.Peer;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.text.Escape;
+import io.gossamer.time.Clock;
+import io.opentelemetry.proto.trace.v1.Span.SpanKind;
+import io.opentelemetry.proto.trace.v1.Status.StatusCode;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The span and service-graph series that Grafana's Tempo data source reads. A call is counted by the node that has its client span, so
+ * sums over nodes count it once. Thread-safe.
+ */
+final class SpanSeries {
+    private static final int LABEL_LENGTH_MAX = 128;
+    private static final int NAMES_PER_SERVICE_MAX = 100;
+    private static final Duration IDLE = Duration.ofHours(1);
+    /** Grafana's names for the caller of a root span, and for an end that sends no spans. */
+    private static final String USER = "user";
+
+    private static final String VIRTUAL = "virtual_node";
+
+    private final OutcomeSeries spans;
+    private final OutcomeSeries graph;
+    private final CalleeTracker callees;
+    private final Clock clock;
+    private final int labelSetsMax;
+    private final Map<String, Set<String>> spanNames = new HashMap<>();
+    private final Map<String, Set<String>> peerNames = new HashMap<>();
+    private long namesClearedNanos;
+
+    SpanSeries(PrometheusRegistry registry, int labelSetsMax, CalleeTracker.Lookup lookup, Clock clock) {
+        this.clock = clock;
+        this.labelSetsMax = labelSetsMax;
+        namesClearedNanos = clock.monotonicNanos();
+        spans = new OutcomeSeries(
+                new OutcomeSeries.Names(
+                        "traces_spanmetrics_calls", "", "traces_spanmetrics_latency", "spans received by this node"),
+                List.of("service", "span_name", "span_kind", "status_code"),
+                labelSetsMax,
+                IDLE,
+                clock);
+        graph = new OutcomeSeries(
+                new OutcomeSeries.Names(
+                        "traces_service_graph_request",
+                        "traces_service_graph_request_failed",
+                        "traces_service_graph_request_server_seconds",
+                        "calls between services, as their callers on this node saw them"),
+                List.of("client", "server", "connection_type"),
+                labelSetsMax,
+                IDLE,
+                clock);
+        callees = new CalleeTracker(lookup, clock, this::addCalls);
+        registry.register(spans);
+        registry.register(graph);
+    }
+
+    synchronized void onSpans(List<SpanRecord> records) {
+        for (SpanRecord span : records) {
+            String service = label(span.service());
+            SpanKind kind = span.kind() == SpanKind.UNRECOGNIZED ? SpanKind.SPAN_KIND_UNSPECIFIED : span.kind();
+            String name =
+                    span.flat() == null ? span.span().getName() : span.flat().name();
+            StatusCode status = (span.flat() == null ? span.span() : span.flat().rest())
+                    .getStatus()
+                    .getCode();
+            spans.addRequest(
+                    List.of(service, admit(spanNames, service, label(name)), kind.name(), status.name()),
+                    false,
+                    span.durationNanos());
+            switch (kind) {
+                case SPAN_KIND_SERVER -> {
+                    if (span.parentId() == 0 && !span.shared()) {
+                        graph.addRequest(List.of(USER, service, VIRTUAL), span.error(), span.durationNanos());
+                    }
+                }
+                case SPAN_KIND_CLIENT, SPAN_KIND_PRODUCER, SPAN_KIND_CONSUMER -> addCall(span, service, name);
+                default -> {}
+            }
+        }
+    }
+
+    private void addCall(SpanRecord span, String service, String operation) {
+        Peer peer = Peer.of(span);
+        boolean client = span.kind() == SpanKind.SPAN_KIND_CLIENT;
+        if (client && (peer.type() == Peer.Type.ADDRESS || peer.type() == Peer.Type.NONE)) {
+            callees.add(span, service, operation, peer.name());
+        } else if (!peer.name().isEmpty()) {
+            String other = admit(peerNames, service, label(peer.name()));
+            String type =
+                    !client || peer.type() == Peer.Type.QUEUE ? "messaging_system" : peer.isBackend() ? "database" : "";
+            graph.addRequest(
+                    span.kind() == SpanKind.SPAN_KIND_CONSUMER
+                            ? List.of(other, service, type)
+                            : List.of(service, other, type),
+                    span.error(),
+                    span.durationNanos());
+        }
+    }
+
+    private void addCalls(String client, String server, boolean traced, boolean failed, long nanos, long count) {
+        String name = traced ? label(server) : admit(peerNames, client, label(server));
+        graph.addRequests(List.of(client, name, traced ? "" : VIRTUAL), failed, nanos, count);
+    }
+
+    /** Call this every few seconds. Does not block. */
+    synchronized void tick() {
+        callees.tick();
+        if (clock.monotonicNanos() - namesClearedNanos > IDLE.toNanos()) {
+            namesClearedNanos = clock.monotonicNanos();
+            spanNames.clear();
+            peerNames.clear();
+        }
+    }
+
+    /** Keeps one service from taking all label sets. */
+    private String admit(Map<String, Set<String>> namesByService, String service, String name) {
+        Set<String> names = namesByService.get(service);
+        if (names == null) {
+            if (namesByService.size() >= labelSetsMax) {
+                return OutcomeSeries.OVERFLOW;
+            }
+            names = new HashSet<>();
+            namesByService.put(service, names);
+        }
+        boolean fits = names.contains(name)
+                || (names.size() < Math.min(NAMES_PER_SERVICE_MAX, labelSetsMax / 2 + 1) && names.add(name));
+        return fits ? name : OutcomeSeries.OVERFLOW;
+    }
+
+    private static String label(String text) {
+        return text.length() <= LABEL_LENGTH_MAX ? text : Escape.truncate(text, LABEL_LENGTH_MAX);
+    }
+}

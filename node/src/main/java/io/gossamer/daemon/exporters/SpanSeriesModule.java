@@ -1,0 +1,39 @@
+package io.gossamer.daemon.exporters;
+
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.api.TraceQueryModule;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Exports {@link SpanSeries}. Its timer starts with the first span. */
+public final class SpanSeriesModule implements NodeModule {
+    private final NodeContext context;
+    private final TracingModule tracing;
+    private final TraceQueryModule queries;
+
+    public SpanSeriesModule(NodeContext context, TracingModule tracing, TraceQueryModule queries) {
+        this.context = context;
+        this.tracing = tracing;
+        this.queries = queries;
+    }
+
+    @Override
+    public void register(Registry registry) {
+        int labelSetsMax = context.config().section(SpanSeriesConfig.SECTION).labelSetsMax();
+        if (labelSetsMax == 0) {
+            return;
+        }
+        SpanSeries series = new SpanSeries(
+                registry.metrics().meters().getPrometheusRegistry(), labelSetsMax, queries::calleeOf, context.clock());
+        AtomicBoolean started = new AtomicBoolean();
+        tracing.spans().subscribe(spans -> {
+            if (!started.getAndSet(true)) {
+                context.scheduler().every(Duration.ofSeconds(1), "span series", series::tick);
+            }
+            series.onSpans(spans);
+        });
+    }
+}
