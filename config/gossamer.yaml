@@ -261,6 +261,10 @@ tracing:
     # latency: 0s                       # a duration from 0s to 24h
     # Thresholds per service: {checkout: {latency: 300ms, error_ratio: 1%}}.
     # services: {}                      # a mapping, each value a mapping of {error_ratio, slow_ratio, latency}
+    # Send one notification for the service alerts that have a common cause.
+    # group_by_cause: true              # true or false
+    # The longest that a firing service alert waits for its cause before it is sent by itself.
+    # cause_wait: 30s                   # a duration from 0s to 5m
 
 tls:
   # Further names and addresses for this node's automatic certificate.

@@ -106,7 +106,7 @@ final class BlameIT {
                 alert -> alert.getRule().equals("service_errors") && alert.getState() == AlertState.FIRING);
         assertThat(errors.getSubject()).isEqualTo("front");
         assertThat(errors.getInhibited()).isFalse();
-        assertThat(errors.getSummary()).containsPattern("example trace [0-9a-f]{32}");
+        assertThat(errors.getEvidence(0).getStatement()).containsPattern("example traces: [0-9a-f]{32}");
         Await.until(
                 "the webhook",
                 120,

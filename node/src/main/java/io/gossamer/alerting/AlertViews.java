@@ -78,6 +78,7 @@ final class AlertViews {
                 .setSilenced(!record.getSilencedBy().isEmpty())
                 .setInhibited(!record.getInhibitedBy().isEmpty())
                 .setInhibitedBy(record.getInhibitedBy())
+                .setCauseId(record.getCauseId())
                 .setResolveReason(record.getResolveReason());
         if (record.hasFiringAt()) {
             long pendingNanos =

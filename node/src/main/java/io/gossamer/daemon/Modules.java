@@ -31,6 +31,7 @@ import io.gossamer.daemon.exporters.SpanSeriesModule;
 import io.gossamer.daemon.status.EventsModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
+import io.gossamer.diagnosis.DiagnosisModule;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.HistoryStore;
 import io.gossamer.history.hosts.HostsModule;
@@ -143,7 +144,10 @@ final class Modules implements AutoCloseable {
 
         add(new ServiceAlertsModule(
                 context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));
-        add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
+        AnalysisModule analysis =
+                add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
+        add(new DiagnosisModule(
+                context, membership, replication, alerting, analysis, tracing, traceQuery, hosts.evidence()));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));

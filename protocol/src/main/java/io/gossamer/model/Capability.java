@@ -26,6 +26,8 @@ public enum Capability {
     RECIPIENT_STATE(12),
     /** Trace queries. */
     TRACE_QUERY(6),
+    /** Samples for root-cause analysis. */
+    ROOT_CAUSE(8),
     /** Samples of host resources. */
     HOST_EVIDENCE(14),
     /** Relays, compact summaries and 10,000 targets. */

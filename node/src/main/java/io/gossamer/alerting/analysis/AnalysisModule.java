@@ -25,11 +25,14 @@ import io.gossamer.network.probe.path.PathTrace;
 import io.gossamer.network.probe.path.TracedPath;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.AnalysisGrpc;
+import io.gossamer.proto.DiagnoseReply;
+import io.gossamer.proto.DiagnoseRequest;
 import io.gossamer.proto.LevelChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +66,7 @@ public final class AnalysisModule implements NodeModule {
     private volatile boolean tracing;
     private int secondsSinceTrace;
     private @Nullable Thread saver;
+    private @Nullable AnalysisService service;
 
     public AnalysisModule(
             NodeContext context,
@@ -106,14 +110,14 @@ public final class AnalysisModule implements NodeModule {
     public void register(Registry registry) {
         prepareReload(context.config()).run();
         analyzer.restore(file.read());
-        new AnalysisService(
-                        context,
-                        membership,
-                        this::control,
-                        targets::historyId,
-                        analyzer,
-                        membership.relays().declare(AnalysisGrpc.getLocalFindingsMethod()))
-                .register(registry.rpcs());
+        service = new AnalysisService(
+                context,
+                membership,
+                this::control,
+                targets::historyId,
+                analyzer,
+                membership.relays().declare(AnalysisGrpc.getLocalFindingsMethod()));
+        service.register(registry.rpcs());
         registry.metrics().add(tally);
         registry.addProblems(() -> pluginProblems);
         links.meter()
@@ -132,6 +136,11 @@ public final class AnalysisModule implements NodeModule {
             context.events()
                     .add("analysis.detector_failed", context.config().node().name(), problem);
         });
+    }
+
+    /** Localises loss and delay from the probes of the whole mesh. */
+    public CompletableFuture<DiagnoseReply> diagnose(DiagnoseRequest request) {
+        return Objects.requireNonNull(service).diagnose(request);
     }
 
     @Override

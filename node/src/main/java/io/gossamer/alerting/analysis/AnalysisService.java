@@ -50,7 +50,7 @@ record AnalysisService(
         rpcs.unary(AnalysisGrpc.getLocalFindingsMethod(), Permission.READ, (request, caller) -> localFindings(request));
     }
 
-    private CompletableFuture<DiagnoseReply> diagnose(DiagnoseRequest asked) {
+    CompletableFuture<DiagnoseReply> diagnose(DiagnoseRequest asked) {
         DiagnoseRequest request = asked.toBuilder()
                 .setNode(canonical(asked.getNode()))
                 .setPeer(canonical(asked.getPeer()))

@@ -96,6 +96,11 @@ public final class AlertRules {
         return registry.annotate(detection);
     }
 
+    /** Says which alerts have a known cause, given all detections of an evaluation. */
+    public CausePlan explain(List<Detection> detections) {
+        return registry.explain(detections);
+    }
+
     /** Adopts the registry's current rules and returns their detectors. Called before each evaluation, so rules never change during one. */
     public List<Detector> refreshContributed() {
         List<DetectorRegistry.Contribution> contributions = registry.contributions();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +31,8 @@ public final class DetectorRegistry {
 
     private volatile UnaryOperator<Detection> annotator = UnaryOperator.identity();
 
+    private volatile Function<List<Detection>, CausePlan> causes = detections -> CausePlan.NONE;
+
     record Contribution(String source, AlertRule rule, Detector detector) {}
 
     /** Sets where detector failures are reported, at most once per rule in five minutes. */
@@ -40,6 +43,21 @@ public final class DetectorRegistry {
     /** Sets a function that may add context to any rule's detections. It runs on the alert thread and must not block. */
     public void annotateWith(UnaryOperator<Detection> function) {
         annotator = function;
+    }
+
+    /** Sets what links alerts to their causes. It runs on the alert thread after all detectors, and must not block. */
+    public void explainWith(Function<List<Detection>, CausePlan> function) {
+        causes = function;
+    }
+
+    /** If the function fails, alerts go out one by one. */
+    CausePlan explain(List<Detection> detections) {
+        try {
+            return causes.apply(detections);
+        } catch (RuntimeException failure) {
+            problems.accept("Failed to link alerts to their causes; sending them separately: " + failure);
+            return CausePlan.NONE;
+        }
     }
 
     Detection annotate(Detection detection) {

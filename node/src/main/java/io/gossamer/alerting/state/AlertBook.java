@@ -5,6 +5,7 @@ import io.gossamer.alerting.mute.Silences;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRule;
 import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
@@ -67,6 +68,7 @@ final class AlertBook {
     private final AlertRules rules;
     private final Outbox outbox;
     private ControlLimits limits = ControlLimits.SHIPPED;
+    private CauseLinks causes = new CauseLinks(CausePlan.NONE);
 
     AlertBook(AlertRules rules, Outbox outbox) {
         this.rules = rules;
@@ -76,6 +78,11 @@ final class AlertBook {
     /** Sets the limits under which the next changes will be applied. */
     void useLimits(ControlLimits applied) {
         limits = applied;
+    }
+
+    /** Sets the causes for the next step. */
+    void useCauses(CausePlan plan) {
+        causes = new CauseLinks(plan);
     }
 
     /**
@@ -259,11 +266,14 @@ final class AlertBook {
         String silencedBy = Silences.silencedBy(view, decided.get(), detection, now.getStateNanos());
         after.setInhibitedBy(inhibitor.isEmpty() ? outbox.inhibitedBy(decided.get()) : inhibitor)
                 .setSilencedBy(silencedBy);
+        causes.link(view, after, now);
         // What is clear already and fires on for its time is no news, when nobody speaks for it any more.
         boolean isDetected = !after.hasClearSince();
         boolean isMuted = !after.getInhibitedBy().isEmpty() || !silencedBy.isEmpty();
         if (after.getPhase() == AlertPhase.PHASE_FIRING && isDetected && !isMuted) {
+            int earlier = after.getNotificationsCount();
             outbox.oweFiring(after, now);
+            causes.withhold(view, after, earlier, now);
         } else if (after.getPhase() == AlertPhase.PHASE_RESOLVED) {
             outbox.oweResolved(after, now);
         }

@@ -147,6 +147,7 @@ public final class Evaluator {
         }
         boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
         book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
+        book.useCauses(rules.explain(detections));
         List<AlertChange> changes =
                 book.step(view, detections, (rule, key) -> judge(picture, rule, key), inhibition::inhibitedBy, now);
         for (Command part : Commands.alertsInParts(stamp, changes)) {

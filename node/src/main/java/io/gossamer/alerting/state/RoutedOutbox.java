@@ -78,7 +78,9 @@ final class RoutedOutbox {
     private static long waitedNanos(AlertRecord.Builder alert, String receiver, StateMoment now) {
         for (NotificationRecord record : alert.getNotificationsList()) {
             if (record.getReceiver().equals(receiver)) {
-                StateMoment since = record.getSequence() == 1 ? record.getQueuedAt() : alert.getFiringAt();
+                // The first record of an alert with a cause may have been withheld until now.
+                boolean first = record.getSequence() == 1 && alert.getCauseId().isEmpty();
+                StateMoment since = first ? record.getQueuedAt() : alert.getFiringAt();
                 return now.getStateNanos() - since.getStateNanos();
             }
         }

@@ -1,5 +1,6 @@
 package io.gossamer.cli.analysis;
 
+import com.google.protobuf.Timestamp;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
@@ -14,13 +15,16 @@ import io.gossamer.cli.output.Units;
 import io.gossamer.proto.AnalysisGrpc;
 import io.gossamer.proto.DiagnoseReply;
 import io.gossamer.proto.DiagnoseRequest;
+import io.gossamer.proto.DiagnosisGrpc;
 import io.gossamer.proto.LevelChange;
 import io.gossamer.proto.LikelyCause;
 import io.gossamer.proto.RankedSuspect;
+import io.gossamer.proto.RootCauseRequest;
 import io.gossamer.text.Times;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Stack;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -36,10 +40,11 @@ import picocli.CommandLine.Parameters;
         name = "diagnose",
         preprocessor = DiagnoseCommand.TimeOrAddress.class,
         description = {
-            "Show what changed, when, and the likely cause.",
+            "Rank the likely causes of a fault, across services, hosts and the network.",
             "",
             "Examples:",
             "  gossamer diagnose",
+            "  gossamer diagnose --service checkout --since 3h --until 2h",
             "  gossamer diagnose n1 n4 --at 2h",
             ""
         })
@@ -68,6 +73,27 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
             description = "statistical or neural (default: the daemon's setting).")
     String localiser = "";
 
+    @Option(names = "--service", paramLabel = "NAME", description = "Only causes within this service's requests.")
+    String service = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Start of the range (default: 5 minutes before its end).")
+    String since = "";
+
+    @Option(names = "--until", paramLabel = "TIME", description = "End of the range, like --time (default: now).")
+    String until = "";
+
+    @Option(
+            names = "--baseline-since",
+            paramLabel = "TIME",
+            description = "Start of the healthy time to compare with (default: the time before the range).")
+    String baselineSince = "";
+
+    @Option(names = "--baseline-until", paramLabel = "TIME", description = "End of that time.")
+    String baselineUntil = "";
+
     /** Every command takes {@code --at HOST}. Here a value that reads as a time selects the time instead. */
     static final class TimeOrAddress implements IParameterPreprocessor {
         private static final Pattern TIME = Pattern.compile(
@@ -93,14 +119,56 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     protected DiagnoseReply fetch(MeshClient mesh) {
         DiagnoseRequest.Builder request =
                 DiagnoseRequest.newBuilder().setNode(node).setPeer(peer).setLocaliser(localiser);
-        if (!time.isEmpty() && !time.equalsIgnoreCase("now")) {
+        if (!time.isEmpty() && !until.isEmpty()) {
+            throw new CommandException(ExitCode.USAGE, "--time and --until mean the same; give only one");
+        }
+        boolean aboutServices = !(service + since + baselineSince + baselineUntil).isEmpty();
+        if (aboutServices && !node.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "NODE selects network findings; it cannot be combined with a service, range or baseline");
+        }
+        RootCauseRequest.Builder causes = RootCauseRequest.newBuilder().setService(service);
+        parse(since).ifPresent(causes::setStart);
+        parse(time + until).ifPresent(causes::setEnd);
+        parse(baselineSince).ifPresent(causes::setBaselineStart);
+        parse(baselineUntil).ifPresent(causes::setBaselineEnd);
+        // Imported data may end in the future; probes do not.
+        if (causes.hasEnd()
+                && (since.isEmpty()
+                        || Units.instant(causes.getEnd())
+                                .isBefore(terminal().now().get()))) {
+            request.setAt(causes.getEnd());
+        }
+        DiagnoseReply.Builder reply =
+                mesh
+                        .call(AnalysisGrpc.getDiagnoseMethod(), request.build(), atLeast(Duration.ofSeconds(25)))
+                        .toBuilder();
+        if (node.isEmpty()) {
             try {
-                request.setAt(Units.timestamp(Times.parse(time, terminal().now().get(), ZoneId.systemDefault())));
-            } catch (IllegalArgumentException wrong) {
-                throw new CommandException(ExitCode.USAGE, "invalid time: " + wrong.getMessage(), wrong);
+                reply.setRootCause(
+                        mesh.call(DiagnosisGrpc.getRootCauseMethod(), causes.build(), atLeast(Duration.ofSeconds(60))));
+            } catch (CommandException failed) {
+                if (aboutServices) {
+                    throw failed;
+                }
+                // An older or busy daemon still reports on the network.
+                reply.getRootCauseBuilder().setSummary("Services were not examined: " + failed.getMessage());
             }
         }
-        return mesh.call(AnalysisGrpc.getDiagnoseMethod(), request.build(), atLeast(Duration.ofSeconds(25)));
+        return reply.build();
+    }
+
+    private Optional<Timestamp> parse(String text) {
+        if (text.isEmpty() || text.equalsIgnoreCase("now")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    Units.timestamp(Times.parse(text, terminal().now().get(), ZoneId.systemDefault())));
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandException(ExitCode.USAGE, "invalid time: " + wrong.getMessage(), wrong);
+        }
     }
 
     @Override
@@ -110,6 +178,12 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
 
     @Override
     protected void page(DiagnoseReply reply, Page page) {
+        if (reply.hasRootCause()) {
+            SuspectPrinter.print(reply.getRootCause(), page);
+        }
+        if (!service.isEmpty()) {
+            return;
+        }
         reply.getCausesList().forEach(cause -> printCause(cause, page));
         reply.getAlertsList().forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
         if (reply.getSeries() == 0) {

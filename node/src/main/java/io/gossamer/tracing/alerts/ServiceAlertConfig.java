@@ -115,7 +115,7 @@ public record ServiceAlertConfig(
         return services.getOrDefault(service, defaults);
     }
 
-    Duration window() {
+    public Duration window() {
         return interval.multipliedBy(WINDOW_INTERVALS);
     }
 

@@ -107,8 +107,6 @@ final class ServiceDetector implements Detector {
             labels.put(Inhibition.CAUSE_LINK_LABEL, link);
             summary.append(", because of the link ").append(link.replace(",", " ↔ "));
         });
-        examples.stream().findFirst().ifPresent(id -> summary.append("; example trace ")
-                .append(id));
         List<Finding.Evidence> evidence = shares.stream()
                 .map(share -> new Finding.Evidence(
                         share.node(),

@@ -5,14 +5,14 @@ import io.gossamer.proto.ServiceHealthReport.Requests;
 import java.util.List;
 
 /** The two conditions on a service's requests. */
-enum ServiceRule {
+public enum ServiceRule {
     ERRORS("service_errors", "failed"),
     LATENCY("service_latency", "were slow");
 
     /** How many of a node's requests for a service were bad, with example trace ids. */
     record Share(NodeId node, long bad, long total, List<String> examples) {}
 
-    final String ruleName;
+    public final String ruleName;
     /** Completes "3 of 10 requests …". */
     final String phrase;
 

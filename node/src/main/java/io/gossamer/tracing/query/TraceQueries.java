@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
@@ -75,6 +76,11 @@ public final class TraceQueries {
 
     public ServiceQueries services() {
         return services;
+    }
+
+    /** The one node that has this address or host name. */
+    public Optional<String> nodeAt(String address) {
+        return shards.nodeAt(address);
     }
 
     /** Accepts hex digits, a UUID or a W3C traceparent. */

@@ -56,7 +56,7 @@ final class ServiceDetectorTest {
         requests(1, 16, 5, false);
         assertThat(interval())
                 .extracting(Finding::summary)
-                .containsExactly("20.0% of 20 requests to shop failed in 1m; example trace " + TRACE);
+                .containsExactly("20.0% of 20 requests to shop failed in 1m");
         IntStream.range(0, 4).forEach(i -> assertThat(interval()).hasSize(1));
         assertThat(interval()).isEmpty();
         assertThat(detector.judge(null, "service:shop")).isInstanceOf(Verdict.Cleared.class);

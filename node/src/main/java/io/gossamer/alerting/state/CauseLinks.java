@@ -1,0 +1,152 @@
+package io.gossamer.alerting.state;
+
+import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.control.ControlView;
+import io.gossamer.proto.AlertPhase;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.NotificationState;
+import io.gossamer.proto.StateMoment;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Links alerts to their causes, and withholds an alert's first notification from a receiver that has been sent its cause. A withheld
+ * notification is decided again at every evaluation, so it goes out as soon as the reason for withholding it ends.
+ */
+@NullMarked
+final class CauseLinks {
+    /** Trouble that starts this long after its cause was sent is news. */
+    static final long SAME_INCIDENT_NANOS = Duration.ofMinutes(3).toNanos();
+
+    /** Service alerts look back over a window, so they outlast a link or host that has recovered. */
+    static final long OUTLAST_NANOS = Duration.ofSeconds(90).toNanos();
+
+    /** How long a cause's notification may wait in its group, or be retried, and still stand for other alerts. */
+    static final long QUEUED_NANOS_MAX = Duration.ofMinutes(2).toNanos();
+
+    /** The receiver that records every alert. */
+    private static final String LOG = "log";
+
+    private final CausePlan plan;
+
+    CauseLinks(CausePlan plan) {
+        this.plan = plan;
+    }
+
+    /** Records the alert's cause, or its diagnosis if it is one. A link stays while the analysis is silent. */
+    void link(ControlView view, AlertRecord.Builder alert, StateMoment now) {
+        boolean settled = alert.hasClearSince() || alert.getPhase() == AlertPhase.PHASE_RESOLVED;
+        String inhibitedBefore = view.open()
+                .getOrDefault(alert.getId(), AlertRecord.getDefaultInstance())
+                .getInhibitedBy();
+        // A link that only mirrors an inhibition ends with it, so that it withholds nothing.
+        String kept = !settled && alert.getCauseId().equals(inhibitedBefore) ? "" : alert.getCauseId();
+        String causeId = plan.causes().getOrDefault(alert.getId(), kept);
+        alert.setCauseId(find(view, causeId)
+                .filter(cause -> settled || !isOver(cause, now))
+                .or(() -> find(view, alert.getInhibitedBy()))
+                .map(AlertRecord::getId)
+                .orElse(""));
+        CauseSuspect diagnosis = plan.diagnoses().get(alert.getId());
+        if (diagnosis != null) {
+            record(alert, diagnosis, now);
+        }
+    }
+
+    private static void record(AlertRecord.Builder alert, CauseSuspect diagnosis, StateMoment now) {
+        CauseSuspect before = alert.getCause();
+        boolean changed = !before.getSubject().equals(diagnosis.getSubject())
+                || (diagnosis.getSymptom().equals("errors")
+                        && !before.getSymptom().equals("errors"));
+        if (changed
+                && alert.hasCause()
+                && alert.getRule().equals(CausePlan.RULE)
+                && alert.getNotificationsCount() > 0) {
+            // The outbox sends an alert again when it has grown.
+            alert.setGrownAt(now);
+        }
+        if (changed || alert.getDescribedAt().equals(now)) {
+            alert.setCause(diagnosis);
+        }
+    }
+
+    private static boolean isOver(AlertRecord cause, StateMoment now) {
+        long outlast = cause.getRule().equals(CausePlan.RULE) ? 0 : OUTLAST_NANOS;
+        return cause.hasResolvedAt()
+                && now.getStateNanos() - cause.getResolvedAt().getStateNanos() >= outlast;
+    }
+
+    /** Takes back those of the alert's notifications from index {@code added} on that its cause makes unnecessary, or may soon. */
+    void withhold(ControlView view, AlertRecord.Builder alert, int added, StateMoment now) {
+        if (added == alert.getNotificationsCount() || plan.symptomRules().isEmpty()) {
+            return;
+        }
+        Optional<AlertRecord> cause = find(view, alert.getCauseId());
+        boolean waits = waits(alert, cause, now);
+        Set<String> acknowledgedRoutes = new HashSet<>();
+        for (int i = added; i < alert.getNotificationsCount(); i++) {
+            NotificationRecord record = alert.getNotifications(i);
+            if (record.getSequence() > 1 || record.getReceiver().equals(LOG)) {
+                continue;
+            }
+            boolean covered = cause.isPresent() && covers(cause.get(), alert, record.getReceiver(), now);
+            if (covered && cause.get().hasAcknowledged() && !record.getRoute().isEmpty()) {
+                // The later records of this route are its escalations.
+                acknowledgedRoutes.add(record.getRoute());
+            }
+            if (waits || covered || acknowledgedRoutes.contains(record.getRoute())) {
+                alert.removeNotifications(i--);
+            }
+        }
+    }
+
+    private boolean waits(AlertRecord.Builder alert, Optional<AlertRecord> cause, StateMoment now) {
+        boolean undecided = cause.isPresent()
+                ? cause.get().getPhase() == AlertPhase.PHASE_PENDING
+                        && cause.get().getSilencedBy().isEmpty()
+                : !plan.examined().contains(alert.getId());
+        return undecided
+                && plan.symptomRules().contains(alert.getRule())
+                && now.getStateNanos() - alert.getFiringAt().getStateNanos()
+                        < plan.waitMax().toNanos();
+    }
+
+    private static boolean covers(AlertRecord cause, AlertRecord.Builder alert, String receiver, StateMoment now) {
+        if (rank(cause.getSeverity()) < rank(alert.getSeverity())) {
+            return false;
+        }
+        for (NotificationRecord record : cause.getNotificationsList()) {
+            long queuedNanos = record.getQueuedAt().getStateNanos();
+            boolean arrives = record.getState() == NotificationState.NOTIFICATION_SENT
+                    || (record.getState() == NotificationState.NOTIFICATION_QUEUED
+                            && cause.getSilencedBy().isEmpty()
+                            && cause.getInhibitedBy().isEmpty()
+                            && now.getStateNanos() - queuedNanos < QUEUED_NANOS_MAX);
+            if (arrives
+                    && record.getReceiver().equals(receiver)
+                    && record.getTransition().equals(Outbox.FIRING)
+                    && alert.getPendingAt().getStateNanos() - queuedNanos < SAME_INCIDENT_NANOS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static int rank(String severity) {
+        return List.of("info", "warning", "critical").indexOf(severity);
+    }
+
+    private static Optional<AlertRecord> find(ControlView view, String id) {
+        return id.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(view.open().get(id)).or(() -> view.resolved().stream()
+                        .filter(alert -> alert.getId().equals(id))
+                        .findFirst());
+    }
+}

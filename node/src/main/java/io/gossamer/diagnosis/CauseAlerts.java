@@ -1,0 +1,208 @@
+package io.gossamer.diagnosis;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.detect.Detection;
+import io.gossamer.diagnosis.rank.Ranked;
+import io.gossamer.diagnosis.rank.Wording;
+import io.gossamer.model.Finding;
+import io.gossamer.notify.Digest;
+import io.gossamer.proto.AlertPhase;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.text.Escape;
+import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns the latest findings into {@code root_cause} alerts and links between alerts, for one evaluation. All it remembers is in the
+ * replicated alerts, so a new leader carries on.
+ */
+final class CauseAlerts {
+    static final String KIND_LABEL = "cause_kind";
+
+    /** A service alert is linked only if its causes account for this much of it together. */
+    private static final double EXPLAINED_MIN = 0.6;
+
+    /** A confirmed diagnosis is better evidence than a threshold that holds, so it may fire this much earlier. */
+    private static final Duration HEAD_START_MAX = Duration.ofSeconds(30);
+
+    final List<Detection> detections = new ArrayList<>();
+
+    private final Map<String, String> links = new HashMap<>();
+    private final Map<String, CauseSuspect> diagnoses = new HashMap<>();
+    private final Set<String> examined;
+    private final MeshPicture picture;
+    private final Findings findings;
+    private final ServiceAlertConfig config;
+    private final long stateNanos;
+    private final Map<String, Set<String>> pairsByKey;
+
+    /** The open {@code root_cause} alerts that no finding has claimed yet. */
+    private final List<AlertRecord> unclaimed;
+
+    /** @param pairsByKey for network alerts about many links, the keys of those links */
+    CauseAlerts(
+            MeshPicture picture,
+            long stateNanos,
+            Findings findings,
+            ServiceAlertConfig config,
+            Map<String, Set<String>> pairsByKey) {
+        this.picture = picture;
+        this.stateNanos = stateNanos;
+        this.findings = findings;
+        this.config = config;
+        this.pairsByKey = pairsByKey;
+        examined = new HashSet<>(findings.examined());
+        unclaimed = picture.control().open().values().stream()
+                .filter(alert -> alert.getRule().equals(CausePlan.RULE))
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<AlertRecord> symptoms = Symptoms.current(picture.control());
+        IdentityHashMap<Ranked, AlertRecord> own = new IdentityHashMap<>();
+        for (Ranked cause : findings.causes()) {
+            claim(alert -> alert.getSubject().equals(cause.suspect().getSubject()))
+                    .ifPresent(alert -> own.put(cause, alert));
+        }
+        for (Ranked cause : findings.causes()) {
+            List<AlertRecord> explained = symptoms.stream()
+                    .filter(alert -> Symptoms.share(cause, alert) >= Ranked.SHARE_MIN)
+                    .toList();
+            if (!explained.isEmpty()) {
+                add(cause, explained, Optional.ofNullable(own.get(cause)).or(() -> superseded(explained)));
+            }
+        }
+        detections.sort(Comparator.comparing(detection -> detection.finding().key()));
+    }
+
+    CausePlan plan(Duration waitMax) {
+        return new CausePlan(Symptoms.RULES, examined, links, diagnoses, waitMax);
+    }
+
+    private Optional<AlertRecord> claim(Predicate<AlertRecord> condition) {
+        Optional<AlertRecord> found = unclaimed.stream().filter(condition).findFirst();
+        found.ifPresent(unclaimed::remove);
+        return found;
+    }
+
+    /** The alert of an earlier diagnosis of the same symptoms, which this one replaces. */
+    private Optional<AlertRecord> superseded(List<AlertRecord> symptoms) {
+        return claim(alert ->
+                symptoms.stream().anyMatch(symptom -> symptom.getCauseId().equals(alert.getId())));
+    }
+
+    private void add(Ranked cause, List<AlertRecord> symptoms, Optional<AlertRecord> own) {
+        boolean sent = own.filter(CauseAlerts::isFiring).isPresent();
+        if (sent && !findings.isConfirmed(cause)) {
+            return;
+        }
+        CauseSuspect suspect = own.filter(alert -> alert.hasCause()
+                        && alert.getSubject().equals(cause.suspect().getSubject())
+                        && Timestamps.compare(
+                                        alert.getCause().getOnset(),
+                                        cause.suspect().getOnset())
+                                < 0)
+                .map(alert ->
+                        Wording.withOnset(cause.suspect(), alert.getCause().getOnset()))
+                .orElse(cause.suspect());
+        List<AlertRecord> related = relatedAlerts(suspect);
+        Optional<AlertRecord> lead = sent
+                ? own
+                : related.stream()
+                        .filter(alert -> isFiring(alert) && canLead(alert))
+                        .findFirst();
+        if (sent || lead.isEmpty()) {
+            // A network alert that is about to fire names the fault best, so it gets until the symptoms fire.
+            boolean early = related.stream().noneMatch(this::canLead);
+            boolean ripe = own.isPresent()
+                    && findings.isConfirmed(cause)
+                    && symptoms.stream().anyMatch(each -> isDue(each, early));
+            String key = own.map(AlertRecord::getKey)
+                    .orElseGet(() -> "cause:"
+                            + Digest.of(suspect.getSubject() + symptoms.get(0).getId()));
+            detections.add(new Detection(finding(key, suspect), ripe));
+            lead = own;
+        }
+        List<AlertRecord> linked = new ArrayList<>(
+                symptoms.stream().filter(each -> isMainCause(cause, each)).toList());
+        if (lead.isEmpty()) {
+            // The cause's alert is created by this evaluation.
+            linked.forEach(symptom -> examined.remove(symptom.getId()));
+            return;
+        }
+        String leadId = lead.get().getId();
+        if (isFiring(lead.get())) {
+            linked.addAll(related);
+        }
+        linked.stream()
+                .filter(alert -> !alert.getId().equals(leadId))
+                .forEach(alert -> links.put(alert.getId(), leadId));
+        diagnoses.putIfAbsent(leadId, suspect);
+    }
+
+    private boolean isMainCause(Ranked cause, AlertRecord symptom) {
+        double total = 0;
+        Ranked main = cause;
+        for (Ranked each : findings.causes()) {
+            double share = Symptoms.share(each, symptom);
+            total += share >= Ranked.SHARE_MIN ? share : 0;
+            main = share > Symptoms.share(main, symptom) ? each : main;
+        }
+        return total >= EXPLAINED_MIN && Symptoms.share(main, symptom) == Symptoms.share(cause, symptom);
+    }
+
+    private boolean isDue(AlertRecord symptom, boolean early) {
+        long hold = config.holdFor().toNanos();
+        long headStart = early ? Math.min(hold / 2, HEAD_START_MAX.toNanos()) : 0;
+        return !Symptoms.isMuted(symptom)
+                && (isFiring(symptom) || stateNanos - symptom.getPendingAt().getStateNanos() >= hold - headStart);
+    }
+
+    /** The open alerts about the suspect's host or link, oldest first. */
+    private List<AlertRecord> relatedAlerts(CauseSuspect suspect) {
+        String link =
+                suspect.getKind().equals(Ranked.NETWORK) ? NetworkAlerts.pairKey(picture, suspect.getNodesList()) : "";
+        return picture.control().open().values().stream()
+                .filter(alert ->
+                        NetworkAlerts.reports(alert, pairsByKey.getOrDefault(alert.getKey(), Set.of()), suspect, link))
+                .sorted(Comparator.comparingLong(alert -> alert.getPendingAt().getStateNanos()))
+                .toList();
+    }
+
+    private boolean canLead(AlertRecord alert) {
+        return !Symptoms.isMuted(alert) && Incidents.rank(alert.getSeverity()) >= Incidents.rank(config.severity());
+    }
+
+    private static boolean isFiring(AlertRecord alert) {
+        return alert.getPhase() == AlertPhase.PHASE_FIRING;
+    }
+
+    private Finding finding(String key, CauseSuspect suspect) {
+        Map<String, String> labels = new HashMap<>();
+        labels.put("service", Escape.truncate(suspect.getService(), 64));
+        labels.put(KIND_LABEL, suspect.getKind());
+        labels.put("symptom", suspect.getSymptom());
+        if (suspect.getKind().equals(Ranked.HOST)) {
+            labels.put("node", suspect.getSubject());
+        }
+        List<Finding.Evidence> evidence = Stream.concat(
+                        suspect.getEvidenceList().stream().map(CauseSuspect.Evidence::getText),
+                        Stream.of("Affected requests; example traces: "
+                                + String.join(" ", suspect.getExampleTracesList())))
+                .map(text -> new Finding.Evidence(picture.self(), text, false))
+                .toList();
+        return new Finding(CausePlan.RULE, key, suspect.getSubject(), suspect.getSummary(), labels, evidence);
+    }
+}

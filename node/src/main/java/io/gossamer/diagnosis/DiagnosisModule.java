@@ -1,0 +1,182 @@
+package io.gossamer.diagnosis;
+
+import io.gossamer.alerting.AlertingModule;
+import io.gossamer.alerting.analysis.AnalysisModule;
+import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.ControlView;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.diagnosis.sample.LocalSampler;
+import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.AlertsRequest;
+import io.gossamer.proto.CauseSampleGrpc;
+import io.gossamer.proto.CauseSampleReply;
+import io.gossamer.proto.CauseSampleRequest;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.DiagnosisGrpc;
+import io.gossamer.proto.Incident;
+import io.gossamer.proto.ListIncidentsReply;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.text.Escape;
+import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.tracing.api.TraceQueryModule;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Serves root-cause queries and incidents, and names the cause of service alerts. Its threads start when there is work. */
+public final class DiagnosisModule implements NodeModule {
+    private static final String SOURCE = "diagnosis";
+
+    private final NodeContext context;
+    private final ReplicationModule replication;
+    private final AlertingModule alerting;
+    private final TracingModule tracing;
+    private final RootCauseAnalysis analysis;
+    private final BackgroundAnalyst analyst;
+
+    /** Separate threads, so that users' queries do not queue before a page, and two analysing nodes do not wait for each other. */
+    private final WorkerPool queries;
+
+    private final WorkerPool background;
+    private final WorkerPool readers;
+
+    public DiagnosisModule(
+            NodeContext context,
+            MembershipModule membership,
+            ReplicationModule replication,
+            AlertingModule alerting,
+            AnalysisModule probes,
+            TracingModule tracing,
+            TraceQueryModule traces,
+            HostEvidence hosts) {
+        this.context = context;
+        this.replication = replication;
+        this.alerting = alerting;
+        this.tracing = tracing;
+        queries = new WorkerPool(Niceness.threads("gossamer-diagnosis-query"), 1, context.apiTally());
+        background = new WorkerPool(Niceness.threads("gossamer-diagnosis"), 1, context.apiTally());
+        readers = new WorkerPool(Niceness.threads("gossamer-diagnosis-sample"), 1, context.apiTally());
+        Supplier<ServiceAlertConfig> config = () -> context.config().section(ServiceAlertConfig.SECTION);
+        MeshNodes.Access nodes = new MeshNodes.Access(
+                membership,
+                membership.relays().declare(CauseSampleGrpc.getReadCauseSampleMethod()),
+                this::readSample,
+                traces.queries()::nodeAt);
+        analysis = new RootCauseAnalysis(new RootCauseAnalysis.Sources(
+                context.clock(), this::control, config, nodes, traces.queries(), hosts, probes::diagnose));
+        analyst = new BackgroundAnalyst(
+                analysis, context.clock(), config, background, examples -> tracing.keep(examples, "cause"));
+    }
+
+    @Override
+    public void register(Registry registry) {
+        RpcRegistry rpcs = registry.rpcs();
+        rpcs.async(
+                DiagnosisGrpc.getRootCauseMethod(),
+                Permission.READ,
+                (request, caller) -> queries.submit(() -> analysis.query(request)));
+        rpcs.unary(
+                DiagnosisGrpc.getListIncidentsMethod(),
+                Permission.READ,
+                (request, caller) -> ListIncidentsReply.newBuilder()
+                        .addAllIncidents(incidents(request.getIncludeResolved()))
+                        .build());
+        rpcs.unary(
+                DiagnosisGrpc.getGetIncidentMethod(), Permission.READ, (request, caller) -> incident(request.getId()));
+        rpcs.async(
+                CauseSampleGrpc.getReadCauseSampleMethod(),
+                Permission.PEER,
+                (request, caller) -> readers.submit(() -> readSample(request)));
+        prepareRule(context.config()).run();
+    }
+
+    @Override
+    public Runnable prepareReload(GossamerConfig next) {
+        return prepareRule(next);
+    }
+
+    private Runnable prepareRule(GossamerConfig config) {
+        ServiceAlertConfig alerts = config.section(ServiceAlertConfig.SECTION);
+        DiagnosisConfig own = config.section(DiagnosisConfig.SECTION);
+        boolean enabled = alerts.enabled() && own.groupByCause();
+        CauseDetector detector = new CauseDetector(analyst, alerts, own.causeWait(), replication::stateNanosNow);
+        Runnable apply = alerting.detectors().prepare(SOURCE, enabled ? List.of(detector) : List.of());
+        return () -> {
+            apply.run();
+            alerting.detectors().explainWith(enabled ? detector::explain : detections -> CausePlan.NONE);
+        };
+    }
+
+    /** The most urgent first. Their alerts come without evidence and notifications. */
+    public List<Incident> incidents(boolean includeResolved) {
+        return all(true).stream()
+                .filter(incident -> includeResolved || !incident.hasResolvedAt())
+                .toList();
+    }
+
+    private Incident incident(String id) {
+        return all(false).stream()
+                .filter(incident -> incident.getAlertsList().stream()
+                        .anyMatch(alert -> alert.getId().equals(id)))
+                .findFirst()
+                .orElseThrow(() -> new CallFailure(
+                        CallFailure.Kind.NOT_FOUND,
+                        "there is no incident '" + Escape.truncate(id, 64) + "'",
+                        "an alert is an incident from when it fires until seven days after it resolves"));
+    }
+
+    private List<Incident> all(boolean brief) {
+        ControlView view = control();
+        Map<String, CauseSuspect> diagnoses = Stream.concat(view.open().values().stream(), view.resolved().stream())
+                .filter(AlertRecord::hasCause)
+                .collect(Collectors.toMap(AlertRecord::getId, AlertRecord::getCause, (a, b) -> a));
+        AlertsRequest request = AlertsRequest.newBuilder()
+                .setIncludeResolved(true)
+                .setBrief(brief)
+                .build();
+        return Incidents.of(
+                alerting.service().localAlerts(request).getAlertsList(), id -> Optional.ofNullable(diagnoses.get(id)));
+    }
+
+    private ControlView control() {
+        return replication.control().view();
+    }
+
+    private CauseSampleReply readSample(CauseSampleRequest request) {
+        Optional<TraceStore> store = tracing.store();
+        try {
+            return store.isPresent()
+                    ? LocalSampler.read(store.get(), request)
+                    : CauseSampleReply.newBuilder().setNoStore(true).build();
+        } catch (StorageException failed) {
+            throw new CallFailure(
+                    CallFailure.Kind.UNAVAILABLE,
+                    "failed to read local storage: " + failed.getMessage(),
+                    "see the node's log",
+                    failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        queries.close();
+        background.close();
+        readers.close();
+    }
+}

@@ -1,0 +1,142 @@
+package io.gossamer.diagnosis;
+
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.diagnosis.rank.Infrastructure;
+import io.gossamer.diagnosis.rank.Ranked;
+import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.history.series.TimeRange;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.HostFinding;
+import io.gossamer.proto.TraceSummary;
+import io.gossamer.text.Escape;
+import io.gossamer.tracing.blame.Attribution;
+import io.gossamer.tracing.query.TraceQueries;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers the ranking's questions about links and hosts from probe history, alerts and host samples. Confined to one analysis. */
+final class MeshInfrastructure implements Infrastructure {
+    private static final long HOSTS_TIMEOUT_SECONDS = 5;
+
+    private final TraceQueries queries;
+    private final HostEvidence hosts;
+    private final MeshNodes nodes;
+    private final List<AlertRecord> alerts;
+    private final TimeRange range;
+    private final TimeRange baseline;
+
+    /** What could not be checked. */
+    final Set<String> warnings = new TreeSet<>();
+
+    /** @param alerts those that were firing in the range */
+    MeshInfrastructure(
+            TraceQueries queries,
+            HostEvidence hosts,
+            MeshNodes nodes,
+            List<AlertRecord> alerts,
+            TimeRange range,
+            TimeRange baseline) {
+        this.queries = queries;
+        this.hosts = hosts;
+        this.nodes = nodes;
+        this.alerts = alerts;
+        this.range = range;
+        this.baseline = baseline;
+    }
+
+    @Override
+    public Optional<Component> explain(Calls calls) {
+        return lostHost(calls).or(() -> faultyLink(calls));
+    }
+
+    private Optional<Component> lostHost(Calls calls) {
+        Set<String> callees = new TreeSet<>();
+        calls.addresses().forEach(address -> nodes.nodeAt(address).ifPresent(callees::add));
+        if (callees.isEmpty() && calls.failed()) {
+            callees.addAll(calls.calleeNodes());
+        }
+        for (String node : callees) {
+            for (AlertRecord alert : alerts) {
+                if (NetworkAlerts.isOutageOf(alert, node)) {
+                    return Optional.of(new Component(
+                            Ranked.HOST, node, List.of(node), "the host is unreachable", sentence(alert.getSummary())));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A link is at fault if, in most of the examples, its probes account for the call's failure or most of its added time. */
+    private Optional<Component> faultyLink(Calls calls) {
+        List<TraceSummary> examples;
+        try {
+            examples = queries.summaries(calls.examples(), Set.of());
+        } catch (CallFailure failed) {
+            warnings.add("The network was not checked: " + failed.sentence());
+            return Optional.empty();
+        }
+        Map<List<String>, List<CallAttribution>> byLink = examples.stream()
+                .map(TraceSummary::getNetworkCall)
+                .filter(call -> Attribution.isFault(call)
+                        && call.getWaitingServicesList().contains(calls.caller())
+                        && isPartOf(call, calls)
+                        && (calls.failed()
+                                ? call.getFailedInTransit()
+                                : call.getNetworkSeconds() >= calls.addedSeconds() / 2))
+                .collect(Collectors.groupingBy(
+                        call -> Stream.of(call.getFrom(), call.getTo()).sorted().toList()));
+        return byLink.entrySet().stream()
+                .filter(link -> 2 * link.getValue().size() > calls.examples().size())
+                .findFirst()
+                .map(link -> new Component(
+                        Ranked.NETWORK,
+                        String.join(" ↔ ", link.getKey()),
+                        link.getKey(),
+                        switch (link.getValue().get(0).getCause()) {
+                            case "loss" -> "the link loses packets";
+                            case "down" -> "the link is down";
+                            case "delay" -> "the link is slow";
+                            default -> "the link is congested";
+                        },
+                        sentence(link.getValue().get(0).getEvidence())));
+    }
+
+    /** The worst call of a trace may be another one, further down. */
+    private static boolean isPartOf(CallAttribution call, Calls calls) {
+        return !call.getWaitingServicesList().contains(calls.callee())
+                && (calls.calleeNodes().isEmpty() || calls.calleeNodes().contains(call.getTo()));
+    }
+
+    @Override
+    public List<HostFinding> shortages(Set<String> names) {
+        try {
+            return hosts.findings(names, range, baseline)
+                    .get(HOSTS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .getFindingsList();
+        } catch (ExecutionException | TimeoutException | CallFailure failed) {
+            warnings.add(
+                    "Host resources were not checked, because the hosts did not answer in time or refused the range.");
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        return List.of();
+    }
+
+    @Override
+    public Optional<String> nodeAt(String address) {
+        return nodes.nodeAt(address);
+    }
+
+    static String sentence(String text) {
+        return Escape.truncate(text.endsWith(".") ? text : text + ".", 400);
+    }
+}

@@ -1,0 +1,140 @@
+package io.gossamer.diagnosis;
+
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.RelayedQuery;
+import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.model.Capability;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.proto.CauseSampleReply;
+import io.gossamer.proto.CauseSampleRequest;
+import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.QueryCoverage;
+import io.gossamer.proto.Unreached;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The nodes as one analysis sees them. A node that fails or has no store is not asked again. Confined to one thread. */
+final class MeshNodes implements Sampler.Nodes {
+    /** Long enough for a busy node, and short enough that a silent one leaves time to name the cause. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+    /** How to reach the nodes. Thread-safe. */
+    record Access(
+            MembershipModule membership,
+            RelayedQuery<CauseSampleRequest, CauseSampleReply> query,
+            Function<CauseSampleRequest, CauseSampleReply> local,
+            Function<String, Optional<String>> nodeAt) {}
+
+    private final Access access;
+    private final Map<String, NodeRef> stores = new TreeMap<>();
+    private final Map<String, String> missing = new TreeMap<>();
+    private final Map<String, Optional<String>> places = new HashMap<>();
+    private final int asked;
+
+    MeshNodes(Access access) {
+        this.access = access;
+        for (Member member : access.membership().view().members()) {
+            if (member.state() == MemberState.LEFT || !member.profile().supports(Capability.TRACE_QUERY)) {
+                continue;
+            }
+            if (!member.state().isCounted()) {
+                missing.put(member.name(), member.state().name().toLowerCase(Locale.ROOT));
+            } else if (!member.profile().supports(Capability.ROOT_CAUSE)) {
+                missing.put(member.name(), "runs an older release");
+            } else {
+                stores.put(member.name(), access.membership().directory().ref(member.id()));
+            }
+        }
+        missing.keySet().removeAll(stores.keySet());
+        asked = stores.size() + missing.size();
+    }
+
+    @Override
+    public int count() {
+        return stores.size();
+    }
+
+    /** Replies are decoded on this thread as they arrive, so that they neither pile up nor hold up the network's threads. */
+    @Override
+    public void ask(CauseSampleRequest request, BiConsumer<String, CauseSampleReply> onReply) {
+        BiConsumer<String, CauseSampleReply> take = (node, reply) -> {
+            if (reply.getNoStore()) {
+                stores.remove(node);
+            } else {
+                onReply.accept(node, reply);
+            }
+        };
+        Map<Boolean, List<NodeRef>> bySelf = stores.values().stream()
+                .collect(Collectors.partitioningBy(access.membership().directory()::isSelf));
+        BlockingQueue<Runnable> arrived = new LinkedBlockingQueue<>();
+        CompletableFuture<List<Unreached>> pending = access.query()
+                .gather(
+                        bySelf.getOrDefault(false, List.of()),
+                        request,
+                        TIMEOUT,
+                        (from, reply) ->
+                                arrived.add(() -> take.accept(from.get(0).getName(), reply)));
+        Runnable end = () -> {};
+        CompletableFuture<List<Unreached>> done = pending.whenComplete((unreached, failure) -> arrived.add(end));
+        for (NodeRef self : bySelf.getOrDefault(true, List.of())) {
+            try {
+                take.accept(self.getName(), access.local().apply(request));
+            } catch (CallFailure failed) {
+                fail(self.getName(), failed.sentence());
+            }
+        }
+        try {
+            for (Runnable next = arrived.take(); !next.equals(end); next = arrived.take()) {
+                next.run();
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new CallFailure(CallFailure.Kind.UNAVAILABLE, "this node is stopping", "ask another node");
+        }
+        done.join().forEach(node -> fail(node.getNode().getName(), node.getReason()));
+    }
+
+    private void fail(String node, String reason) {
+        stores.remove(node);
+        missing.put(node, reason);
+    }
+
+    @Override
+    public String place(Map<String, String> resource, String receiver) {
+        return Stream.of("host.name", "k8s.node.name", "host.ip")
+                .map(key -> resource.getOrDefault(key, ""))
+                .flatMap(address -> nodeAt(address).stream())
+                .findFirst()
+                .orElse(receiver);
+    }
+
+    Optional<String> nodeAt(String address) {
+        return address.isEmpty() ? Optional.empty() : places.computeIfAbsent(address, access.nodeAt());
+    }
+
+    Set<String> missing() {
+        return Set.copyOf(missing.keySet());
+    }
+
+    QueryCoverage.Builder coverage() {
+        QueryCoverage.Builder coverage = QueryCoverage.newBuilder().setAsked(asked);
+        missing.forEach(
+                (node, reason) -> coverage.addMissingBuilder().setNode(node).setReason(reason));
+        return coverage;
+    }
+}

@@ -1,0 +1,102 @@
+package io.gossamer.diagnosis;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.rank.Ranked;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.DiagnoseReply;
+import io.gossamer.proto.HostFinding;
+import io.gossamer.proto.LikelyCause;
+import io.gossamer.proto.RankedSuspect;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Suspects that only probes, alerts or host samples show. They rank below a cause that is seen to hurt requests badly. */
+final class NetworkSuspects {
+    private static final double OUTAGE_SCORE = 2;
+    private static final double DEGRADATION_SCORE = 1;
+    private static final int ADDED_MAX = 10;
+
+    private NetworkSuspects() {}
+
+    /** Returns all suspects, best first, leaving out new ones that the traces have already named. */
+    static List<CauseSuspect> merge(
+            List<CauseSuspect> fromTraces,
+            List<AlertRecord> alerts,
+            DiagnoseReply probes,
+            List<HostFinding> shortages) {
+        Stream<CauseSuspect> outages = alerts.stream()
+                .filter(alert -> alert.getInhibitedBy().isEmpty()
+                        && (NetworkAlerts.isOutage(alert) || alert.getRule().equals(Rules.NODE_IMPAIRED)))
+                .map(NetworkSuspects::of);
+        List<CauseSuspect> all = new ArrayList<>(fromTraces);
+        Stream.of(
+                        outages,
+                        probes.getCausesList().stream()
+                                .filter(cause -> cause.getSuspectsCount() > 0)
+                                .map(NetworkSuspects::of),
+                        shortages.stream()
+                                .filter(each -> each.getSeverity() >= 0.5)
+                                .map(NetworkSuspects::of))
+                .flatMap(each -> each)
+                .limit(ADDED_MAX)
+                .forEach(suspect -> {
+                    if (all.stream().noneMatch(known -> isSame(known, suspect))) {
+                        all.add(suspect);
+                    }
+                });
+        all.sort(Comparator.comparingDouble(CauseSuspect::getScore).reversed());
+        return all;
+    }
+
+    private static boolean isSame(CauseSuspect known, CauseSuspect suspect) {
+        List<String> words = List.of(suspect.getSubject().split("[\\s,{}|]+"));
+        return known.getKind().equals(suspect.getKind())
+                && (known.getSubject().equals(suspect.getSubject())
+                        || (known.getNodesCount() > 0 && words.containsAll(known.getNodesList())));
+    }
+
+    private static CauseSuspect of(AlertRecord alert) {
+        String kind = alert.containsLabels("node") ? Ranked.HOST : Ranked.NETWORK;
+        CauseSuspect.Builder suspect = suspect(kind, alert.getSubject(), alert.getSummary())
+                .setScore(NetworkAlerts.isOutage(alert) ? OUTAGE_SCORE : DEGRADATION_SCORE)
+                .setConfidence(NetworkAlerts.isOutage(alert) ? Ranked.HIGH : Ranked.MEDIUM)
+                .setOnset(Timestamps.fromMillis(alert.getPendingAt().getWallUnixMillis()))
+                .addAllNodes(NetworkAlerts.nodes(alert));
+        alert.getEvidenceList().stream()
+                .filter(each -> !each.getClears())
+                .limit(3)
+                .forEach(each -> suspect.addEvidenceBuilder()
+                        .setSignal(kind)
+                        .setText(MeshInfrastructure.sentence(each.getStatement())));
+        return suspect.build();
+    }
+
+    private static CauseSuspect of(LikelyCause cause) {
+        RankedSuspect best = cause.getSuspects(0);
+        CauseSuspect.Builder suspect = suspect(Ranked.NETWORK, best.getComponent(), cause.getSummary());
+        suspect.addEvidenceBuilder().setSignal(Ranked.NETWORK).setText(MeshInfrastructure.sentence(best.getEvidence()));
+        return (cause.hasOnset() ? suspect.setOnset(cause.getOnset()) : suspect).build();
+    }
+
+    private static CauseSuspect of(HostFinding shortage) {
+        return suspect(Ranked.HOST, shortage.getNode(), shortage.getSummary())
+                .setScore(shortage.getSeverity())
+                .setConfidence(Ranked.LOW)
+                .setOnset(shortage.getOnset())
+                .addNodes(shortage.getNode())
+                .build();
+    }
+
+    private static CauseSuspect.Builder suspect(String kind, String subject, String summary) {
+        return CauseSuspect.newBuilder()
+                .setKind(kind)
+                .setSubject(subject)
+                .setSummary(MeshInfrastructure.sentence(summary))
+                .setScore(DEGRADATION_SCORE)
+                .setConfidence(Ranked.MEDIUM);
+    }
+}

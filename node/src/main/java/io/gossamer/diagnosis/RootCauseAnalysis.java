@@ -1,0 +1,300 @@
+package io.gossamer.diagnosis;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.control.ControlView;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.diagnosis.rank.Baseline;
+import io.gossamer.diagnosis.rank.Ranked;
+import io.gossamer.diagnosis.rank.Ranker;
+import io.gossamer.diagnosis.rank.Sample;
+import io.gossamer.diagnosis.sample.Period;
+import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.DiagnoseReply;
+import io.gossamer.proto.DiagnoseRequest;
+import io.gossamer.proto.RootCauseReply;
+import io.gossamer.proto.RootCauseRequest;
+import io.gossamer.text.Escape;
+import io.gossamer.time.Clock;
+import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.tracing.query.TimeRange;
+import io.gossamer.tracing.query.TraceQueries;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs an analysis: chooses the periods, draws the samples and ranks the suspects. Blocking and thread-safe. */
+final class RootCauseAnalysis {
+    private static final long DEFAULT_RANGE_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long CACHE_NANOS = Duration.ofMinutes(2).toNanos();
+    private static final long PROBES_TIMEOUT_SECONDS = 8;
+    private static final int BASELINE_TRACES_MIN = 10;
+
+    /** The heap that the largest sample and its series take, with a margin. */
+    private static final long HEAP_BYTES = 64L << 20;
+
+    /** The rest of the node. */
+    record Sources(
+            Clock clock,
+            Supplier<ControlView> control,
+            Supplier<ServiceAlertConfig> config,
+            MeshNodes.Access nodes,
+            TraceQueries queries,
+            HostEvidence hosts,
+            Function<DiagnoseRequest, CompletableFuture<DiagnoseReply>> probes) {}
+
+    private record Cached(Period period, Baseline baseline, long atNanos) {}
+
+    private final Sources sources;
+
+    /** The baseline of the ongoing incident. It also remembers where the services of a host that has since failed ran. */
+    private volatile @Nullable Cached cached;
+
+    RootCauseAnalysis(Sources sources) {
+        this.sources = sources;
+    }
+
+    /** The suspects of the window that the service alerts look at. */
+    List<Ranked> current() {
+        ServiceAlertConfig config = sources.config().get();
+        long end = settledNanos();
+        TimeRange range = new TimeRange(start(end, config.window().toNanos()), end);
+        MeshNodes nodes = new MeshNodes(sources.nodes());
+        Sampler sampler = new Sampler(nodes);
+        Period period = healthyBefore(range, sampler);
+        if (period.isEmpty()) {
+            return List.of();
+        }
+        return withMemory(() -> {
+            Cached known = cached;
+            long now = sources.clock().monotonicNanos();
+            if (known == null || !known.period().equals(period) || now - known.atNanos() > CACHE_NANOS) {
+                known = new Cached(period, baseline(sampler, period), now);
+                cached = nodes.missing().isEmpty() ? known : null;
+            }
+            Sample sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, end);
+            return Ranker.rank(sample, known.baseline(), infrastructure(nodes, range, period), "");
+        });
+    }
+
+    /** Releases the cached baseline. */
+    void forget() {
+        cached = null;
+    }
+
+    RootCauseReply query(RootCauseRequest request) {
+        long now = sources.clock().wallNanos();
+        long end = request.hasEnd() ? nanos("end", request.getEnd()) : now;
+        long start = request.hasStart()
+                ? nanos("start", request.getStart())
+                : start(Math.min(end, settledNanos()), DEFAULT_RANGE_NANOS);
+        TimeRange range = ordered(start, end, "start", "end");
+        Optional<Period> given = givenBaseline(request, range);
+        CompletableFuture<DiagnoseReply> probes = probes(request, end, now);
+        return withMemory(() -> answer(request, range, given, probes));
+    }
+
+    private RootCauseReply answer(
+            RootCauseRequest request,
+            TimeRange asked,
+            Optional<Period> given,
+            CompletableFuture<DiagnoseReply> probes) {
+        MeshNodes nodes = new MeshNodes(sources.nodes());
+        Sampler sampler = new Sampler(nodes);
+        List<String> warnings = new ArrayList<>();
+        TimeRange range = asked;
+        Period period = given.orElseGet(() -> healthyBefore(asked, sampler));
+        Baseline baseline = baseline(sampler, period);
+        Sample sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, settledFor(request, range));
+        if (given.isEmpty()
+                && baseline.traces() < BASELINE_TRACES_MIN
+                && sample.traces().size() >= 3 * BASELINE_TRACES_MIN) {
+            long[] starts = sample.traces().stream()
+                    .mapToLong(trace -> trace.get(0).startNanos)
+                    .sorted()
+                    .toArray();
+            long split = Math.max(asked.fromNanos() + 1, Math.min(asked.toNanos() - 1, starts[starts.length / 3]));
+            period = Period.of(new TimeRange(asked.fromNanos(), split));
+            range = new TimeRange(split, asked.toNanos());
+            baseline = baseline(sampler, period);
+            sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, settledFor(request, range));
+            warnings.add("There is no healthy traffic before the range, so its first third served as the baseline.");
+        }
+        MeshInfrastructure infrastructure = infrastructure(nodes, range, period);
+        List<CauseSuspect> suspects = Ranker.rank(sample, baseline, infrastructure, request.getService()).stream()
+                .map(Ranked::suspect)
+                .toList();
+        if (request.getService().isEmpty()) {
+            suspects = NetworkSuspects.merge(
+                    suspects,
+                    firing(range),
+                    await(probes, warnings),
+                    sample.traces().isEmpty() ? infrastructure.shortages(Set.of()) : List.of());
+        }
+        RootCauseReply.Builder reply = RootCauseReply.newBuilder()
+                .addAllSuspects(suspects)
+                .setSummary(conclusion(suspects, sample, baseline, request.getService()))
+                .setStart(Timestamps.fromNanos(range.fromNanos()))
+                .setEnd(Timestamps.fromNanos(range.toNanos()))
+                .setTraces(sample.traces().size())
+                .setBaselineTraces(baseline.traces())
+                .setCoverage(nodes.coverage().addAllWarnings(warnings).addAllWarnings(infrastructure.warnings));
+        if (!period.isEmpty()) {
+            reply.setBaselineStart(Timestamps.fromNanos(period.extent().fromNanos()))
+                    .setBaselineEnd(Timestamps.fromNanos(period.extent().toNanos()));
+        }
+        return reply.build();
+    }
+
+    /** Says "nothing stands out" only of traffic that was compared. */
+    private static String conclusion(List<CauseSuspect> suspects, Sample sample, Baseline baseline, String service) {
+        Optional<CauseSuspect> best = suspects.stream().findFirst().filter(first -> !first.getConfidence()
+                .equals(Ranked.LOW));
+        if (best.isPresent()) {
+            return best.get().getSummary();
+        }
+        if (!service.isEmpty() && sample.requests().keySet().stream().noneMatch(service::equalsIgnoreCase)) {
+            return "There are no spans of " + Escape.truncate(service, 64) + " in this range.";
+        }
+        if (sample.traces().isEmpty()) {
+            return "There are no spans in this range, so no service was examined.";
+        }
+        if (baseline.traces() < BASELINE_TRACES_MIN) {
+            return "The baseline has too few traces to compare with.";
+        }
+        return suspects.isEmpty() ? "Nothing stands out." : "Nothing stands out clearly.";
+    }
+
+    private static Optional<Period> givenBaseline(RootCauseRequest request, TimeRange range) {
+        if (!request.hasBaselineStart() && !request.hasBaselineEnd()) {
+            return Optional.empty();
+        }
+        long end = request.hasBaselineEnd() ? nanos("baseline_end", request.getBaselineEnd()) : range.fromNanos();
+        long start = request.hasBaselineStart()
+                ? nanos("baseline_start", request.getBaselineStart())
+                : end - Duration.ofMinutes(30).toNanos();
+        Period period =
+                Period.of(ordered(start, end, "baseline_start", "baseline_end")).without(range);
+        if (period.isEmpty()) {
+            throw CallFailure.invalid("the baseline lies within the range", "give a baseline from another time");
+        }
+        return Optional.of(period);
+    }
+
+    private static TimeRange ordered(long start, long end, String startName, String endName) {
+        if (start >= end) {
+            throw CallFailure.invalid(startName + " is not before " + endName, "give an earlier " + startName);
+        }
+        return new TimeRange(Math.max(0, start), end);
+    }
+
+    private static long nanos(String field, Timestamp time) {
+        if (!Timestamps.isValid(time)
+                || time.getSeconds() < 0
+                || time.getSeconds() > TimeRange.ALL.toNanos() / 1_000_000_000) {
+            throw CallFailure.invalid(field + " is out of range", "give a time from 1970 to 2199");
+        }
+        return Timestamps.toNanos(time);
+    }
+
+    /** Exporters send in batches, so the last interval is incomplete. */
+    private long settledNanos() {
+        return sources.clock().wallNanos() - sources.config().get().interval().toNanos();
+    }
+
+    /** Data with timestamps in the future was imported whole. */
+    private long settledFor(RootCauseRequest request, TimeRange range) {
+        return request.hasStart() && range.fromNanos() > settledNanos() ? Long.MAX_VALUE : settledNanos();
+    }
+
+    /** Goes back by {@code lengthNanos}, but not beyond the beginning of the trouble that is going on at the end. */
+    private long start(long endNanos, long lengthNanos) {
+        long began = troubled().stream()
+                .filter(range -> range.fromNanos() < endNanos && range.toNanos() >= endNanos)
+                .mapToLong(TimeRange::fromNanos)
+                .min()
+                .orElse(0);
+        return Math.max(began, endNanos - lengthNanos);
+    }
+
+    private List<TimeRange> troubled() {
+        return Symptoms.troubledTimes(
+                sources.control().get(), sources.config().get().interval());
+    }
+
+    private Period healthyBefore(TimeRange range, Sampler sampler) {
+        long start = range.fromNanos();
+        return Baselines.before(
+                start,
+                sampler.timeWithSpans(new TimeRange(Math.max(0, start - Baselines.LOOKBACK_NANOS), start)),
+                troubled());
+    }
+
+    private static Baseline baseline(Sampler sampler, Period period) {
+        return new Baseline(sampler.draw(period, Sampler.Size.BASELINE, Long.MAX_VALUE));
+    }
+
+    private <T> T withMemory(Supplier<T> work) {
+        return sources.queries().memory().with(budget -> {
+            budget.charge(HEAP_BYTES);
+            return work.get();
+        });
+    }
+
+    private MeshInfrastructure infrastructure(MeshNodes nodes, TimeRange range, Period baseline) {
+        var millis = inMillis(range);
+        return new MeshInfrastructure(
+                sources.queries(),
+                sources.hosts(),
+                nodes,
+                firing(range),
+                millis,
+                baseline.isEmpty()
+                        ? millis.previous()
+                        : inMillis(baseline.ranges().get(baseline.ranges().size() - 1)));
+    }
+
+    private static io.gossamer.history.series.TimeRange inMillis(TimeRange range) {
+        return new io.gossamer.history.series.TimeRange(range.fromNanos() / 1_000_000, range.toNanos() / 1_000_000 + 1);
+    }
+
+    /** An alert fires a little after its fault began. */
+    private List<AlertRecord> firing(TimeRange range) {
+        return NetworkAlerts.firing(
+                sources.control().get(),
+                range.fromNanos() / 1_000_000,
+                range.toNanos() / 1_000_000
+                        + 2 * sources.config().get().interval().toMillis());
+    }
+
+    private CompletableFuture<DiagnoseReply> probes(RootCauseRequest request, long endNanos, long nowNanos) {
+        DiagnoseRequest.Builder at = DiagnoseRequest.newBuilder();
+        if (!request.getService().isEmpty()) {
+            return CompletableFuture.completedFuture(DiagnoseReply.getDefaultInstance());
+        }
+        return sources.probes().apply((endNanos < nowNanos ? at.setAt(Timestamps.fromNanos(endNanos)) : at).build());
+    }
+
+    private static DiagnoseReply await(CompletableFuture<DiagnoseReply> probes, List<String> warnings) {
+        try {
+            return probes.get(PROBES_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException failed) {
+            warnings.add("Probes were not examined, because the nodes did not answer in time.");
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        return DiagnoseReply.getDefaultInstance();
+    }
+}

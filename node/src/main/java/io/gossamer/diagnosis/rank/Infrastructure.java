@@ -1,0 +1,51 @@
+package io.gossamer.diagnosis.rank;
+
+import io.gossamer.proto.HostFinding;
+import io.gossamer.storage.trace.TraceId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the mesh knows about the hosts and links under the services. */
+public interface Infrastructure {
+    /** For data that the mesh did not witness. */
+    Infrastructure UNKNOWN = new Infrastructure() {};
+
+    /**
+     * Calls that became slow or failed outside their server.
+     *
+     * @param addresses what the failed calls tried to reach
+     * @param calleeNodes where the callee ran during the baseline
+     * @param addedSeconds by a typical slow call
+     */
+    record Calls(
+            String caller,
+            String callee,
+            List<TraceId> examples,
+            boolean failed,
+            double addedSeconds,
+            Set<String> addresses,
+            Set<String> calleeNodes) {}
+
+    /**
+     * A link or host that is at fault.
+     *
+     * @param kind network or host
+     * @param condition completes "SUBJECT: …"
+     */
+    record Component(String kind, String subject, List<String> nodes, String condition, String evidence) {}
+
+    /** The faulty link or unreachable host that accounts for these calls. */
+    default Optional<Component> explain(Calls calls) {
+        return Optional.empty();
+    }
+
+    /** The resources that ran short on these nodes. */
+    default List<HostFinding> shortages(Set<String> nodes) {
+        return List.of();
+    }
+
+    default Optional<String> nodeAt(String address) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,65 @@
+package io.gossamer.diagnosis.rank;
+
+import java.util.Arrays;
+
+/**
+ * The share of observations that meet a condition. Every signal is tested in this form, which assumes no distribution and cannot be
+ * swayed by one outlier.
+ *
+ * @param count independent observations: those of one trace count as one
+ * @param correlation how alike observations of the same period are. Traffic and load drift, so beyond {@code 1 / correlation} more
+ *     observations add little certainty.
+ */
+record Rate(double count, double share, double correlation) {
+    /** A baseline is cut into this many periods to see how much it varies by itself. */
+    private static final int BLOCKS = 8;
+
+    private static final int BLOCK_SIZE_MIN = 5;
+    private static final double CORRELATION_MIN = 0.004;
+
+    /** Measures a baseline from observations in order of time, of which {@code count} are independent. */
+    static Rate of(boolean[] hits, double count) {
+        int blocks = Math.max(1, Math.min(BLOCKS, (int) count / BLOCK_SIZE_MIN));
+        double[] shares = new double[blocks];
+        for (int block = 0; block < blocks; block++) {
+            int from = block * hits.length / blocks;
+            int to = (block + 1) * hits.length / blocks;
+            for (int i = from; i < to; i++) {
+                shares[block] += hits[i] ? 1.0 / (to - from) : 0;
+            }
+        }
+        double share = Math.min(1, Arrays.stream(shares).average().orElseThrow());
+        double spread = Arrays.stream(shares)
+                        .map(each -> (each - share) * (each - share))
+                        .sum()
+                / Math.max(1, blocks - 1);
+        double variance = share * (1 - share);
+        double size = count / blocks;
+        // Method of moments for a beta-binomial distribution.
+        double correlation = blocks == 1 || variance < 1e-9 ? 0 : (spread * size / variance - 1) / (size - 1);
+        return new Rate(count, share, Math.max(CORRELATION_MIN, Math.min(1, correlation)));
+    }
+
+    static Rate never(double count) {
+        return new Rate(count, 0, CORRELATION_MIN);
+    }
+
+    Rate complement() {
+        return new Rate(count, 1 - share, correlation);
+    }
+
+    /** How far a share lies above this one, in standard deviations (the signed root of a G-test); 0 if it does not. */
+    double surprise(double shareNow, double countNow) {
+        if (shareNow <= share || count == 0 || countNow == 0) {
+            return 0;
+        }
+        double now = countNow / (1 + (countNow - 1) * correlation);
+        double before = count / (1 + Math.max(0, count / BLOCKS - 1) * correlation);
+        double pooled = (now * shareNow + before * share) / (now + before);
+        return Math.sqrt(Math.max(0, 2 * (now * divergence(shareNow, pooled) + before * divergence(share, pooled))));
+    }
+
+    private static double divergence(double p, double q) {
+        return (p <= 0 ? 0 : p * Math.log(p / q)) + (p >= 1 ? 0 : (1 - p) * Math.log((1 - p) / (1 - q)));
+    }
+}

@@ -1,0 +1,189 @@
+package io.gossamer.diagnosis.sample;
+
+import com.google.protobuf.ByteString;
+import io.gossamer.diagnosis.rank.Templates;
+import io.gossamer.proto.CauseSampleReply;
+import io.gossamer.proto.CauseSampleRequest;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Telemetry;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.text.Escape;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.trace.v1.Span.SpanKind;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The second round on one node: reduces its part of the drawn traces to what the analysis reads. */
+final class TraceEncoder {
+    static final int RECORDS_MAX = 100_000;
+
+    /** A larger trace is cut here, and then left out, so that one batch job does not use up the sample. */
+    static final int TRACE_RECORDS_MAX = 5_000;
+
+    private static final int ATTRIBUTES_MAX = 24;
+    private static final int VALUE_LENGTH_MAX = 100;
+
+    /** A key with more values than this is an id, which cannot set a group of requests apart. */
+    private static final int VALUES_PER_KEY_MAX = 100;
+
+    /** Later strings are sent as empty. */
+    private static final int CHARACTERS_MAX = 600_000;
+
+    private static final int RESOURCES_MAX = 1_000;
+
+    private static final class Records {
+        final List<CauseSampleReply.Span> spans = new ArrayList<>();
+        final List<CauseSampleReply.Log> logs = new ArrayList<>(0);
+
+        int size() {
+            return spans.size() + logs.size();
+        }
+    }
+
+    private final CauseSampleRequest.Fetch request;
+    private final Map<TraceId, Integer> positions = new HashMap<>();
+    private final List<Records> traces = new ArrayList<>();
+    private final CauseSampleReply.Builder reply = CauseSampleReply.newBuilder().addStrings("");
+    private final Map<String, Integer> strings = new HashMap<>(Map.of("", 0));
+    private final Map<String, Integer> operations = new HashMap<>();
+    private final Map<Integer, Integer> examples = new HashMap<>();
+    private final Map<String, Set<String>> values = new HashMap<>();
+    private final Map<CauseSampleReply.Resource, Integer> resources = new HashMap<>();
+    private final IdentityHashMap<Origin, Integer> origins = new IdentityHashMap<>();
+    private int records;
+    private int characters;
+
+    TraceEncoder(CauseSampleRequest.Fetch request) {
+        this.request = request;
+        for (int i = 0; i < Math.min(request.getTraceHighCount(), request.getTraceLowCount()); i++) {
+            positions.put(new TraceId(request.getTraceHigh(i), request.getTraceLow(i)), i);
+            traces.add(new Records());
+        }
+    }
+
+    CauseSampleReply read(TraceStore store) throws StorageException {
+        store.recent(positions.keySet(), this::isWanted, this::add);
+        traces.forEach(trace -> reply.addAllSpans(trace.spans).addAllLogs(trace.logs));
+        return reply.setTraces(traces.size()).build();
+    }
+
+    private boolean isWanted(TraceId trace) {
+        int position = positions.getOrDefault(trace, Integer.MAX_VALUE);
+        return position < traces.size() && traces.get(position).size() < TRACE_RECORDS_MAX;
+    }
+
+    private void add(Telemetry record) {
+        int position = Objects.requireNonNull(positions.get(record.traceId()));
+        if (record instanceof SpanRecord span) {
+            traces.get(position).spans.add(encode(span).setTrace(position).build());
+        } else if (record instanceof LogEntry log) {
+            traces.get(position).logs.add(encode(log).setTrace(position).build());
+        }
+        records++;
+        while (records > Math.min(RECORDS_MAX, request.getRecordsMax())) {
+            records -= traces.remove(traces.size() - 1).size();
+        }
+    }
+
+    private CauseSampleReply.Span.Builder encode(SpanRecord record) {
+        SpanFacts facts = new SpanFacts(record);
+        CauseSampleReply.Span.Builder span = CauseSampleReply.Span.newBuilder()
+                .setId(record.spanId())
+                .setParentId(record.parentId())
+                .setStartNanos(record.startNanos())
+                .setDurationNanos(record.durationNanos())
+                .setKind(record.span().getKindValue())
+                .setShared(record.shared())
+                .setResource(resource(record.origin()))
+                .setOperation(operations.computeIfAbsent(
+                        record.span().getName(), name -> index(Templates.ofOperation(name))));
+        if (record.kind() == SpanKind.SPAN_KIND_CLIENT || record.kind() == SpanKind.SPAN_KIND_PRODUCER) {
+            span.setPeer(index(shorten(facts.peer()))).setAddress(index(shorten(facts.address())));
+        }
+        if (facts.failed()) {
+            span.setError(true).setMessage(characters < CHARACTERS_MAX / 2 ? index(example(facts.message())) : 0);
+        }
+        for (KeyValue attribute : request.getAttributes() ? record.span().getAttributesList() : List.<KeyValue>of()) {
+            String value = shorten(Attributes.text(attribute.getValue()));
+            if (span.getAttributesCount() < 2 * ATTRIBUTES_MAX && isGroup(attribute.getKey(), value)) {
+                span.addAttributes(index(shorten(attribute.getKey()))).addAttributes(index(value));
+            }
+        }
+        return span;
+    }
+
+    private boolean isGroup(String key, String value) {
+        if (characters > CHARACTERS_MAX / 3 && !(strings.containsKey(key) && strings.containsKey(value))) {
+            return false;
+        }
+        Set<String> seen = values.computeIfAbsent(key, first -> new HashSet<>());
+        return seen.contains(value) || (seen.size() < VALUES_PER_KEY_MAX && seen.add(value));
+    }
+
+    private CauseSampleReply.Log.Builder encode(LogEntry entry) {
+        String text = entry.log().hasBody()
+                ? Attributes.text(entry.log().getBody())
+                : entry.log().getEventName();
+        int template = characters < CHARACTERS_MAX * 2 / 3 || strings.containsKey(Templates.ofLog(text))
+                ? index(Templates.ofLog(text))
+                : 0;
+        ByteString spanId = entry.log().getSpanId();
+        return CauseSampleReply.Log.newBuilder()
+                .setSpanId(
+                        spanId.size() == Long.BYTES
+                                ? ByteBuffer.wrap(spanId.toByteArray()).getLong()
+                                : 0)
+                .setTimeNanos(entry.timeNanos())
+                .setSeverity(entry.severity())
+                .setTemplate(template)
+                .setExample(examples.computeIfAbsent(template, first -> index(example(text))));
+    }
+
+    private int resource(Origin origin) {
+        if (origins.size() > RESOURCES_MAX) {
+            origins.clear();
+        }
+        return origins.computeIfAbsent(origin, first -> {
+            CauseSampleReply.Resource.Builder resource = CauseSampleReply.Resource.newBuilder()
+                    .setService(origin.service())
+                    .setNode(origin.node());
+            origin.resource().getAttributesList().stream()
+                    .filter(attribute -> resources.size() < RESOURCES_MAX && SpanFacts.identifies(attribute.getKey()))
+                    .limit(ATTRIBUTES_MAX)
+                    .forEach(attribute -> resource.putAttributes(
+                            shorten(attribute.getKey()), shorten(Attributes.text(attribute.getValue()))));
+            return resources.computeIfAbsent(
+                    resource.build(), added -> reply.addResources(added).getResourcesCount() - 1);
+        });
+    }
+
+    private int index(String text) {
+        Integer known = strings.get(text);
+        if (known != null || characters > CHARACTERS_MAX) {
+            return known == null ? 0 : known;
+        }
+        characters += text.length();
+        strings.put(text, reply.getStringsCount());
+        return reply.addStrings(text).getStringsCount() - 1;
+    }
+
+    static String example(String line) {
+        return Escape.truncate(Templates.withoutHeader(line), 160);
+    }
+
+    private static String shorten(String text) {
+        return Escape.truncate(text, VALUE_LENGTH_MAX);
+    }
+}

@@ -1,0 +1,161 @@
+package io.gossamer.diagnosis;
+
+import static io.gossamer.waiting.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.util.JsonFormat;
+import com.sun.net.httpserver.HttpServer;
+import io.gossamer.daemon.EmbeddedNode;
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.proto.AlertState;
+import io.gossamer.proto.DiagnosisGrpc;
+import io.gossamer.proto.GetIncidentRequest;
+import io.gossamer.proto.Incident;
+import io.gossamer.storage.trace.Otlp;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Telemetry;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two daemons, spans over OTLP and a webhook: a fault is one notification, a changed diagnosis an update, and the incident stays. */
+@Tag("extended")
+class OnePageIT {
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final List<AlertNotification> sent = new CopyOnWriteArrayList<>();
+    private final Shop shop = new Shop(1);
+    private List<EmbeddedNode> nodes = List.of();
+    private long sentUntilNanos = System.currentTimeMillis() * 1_000_000 - 60_000_000_000L;
+
+    @Test
+    void aDatabaseLockIsOneNotification(@TempDir Path directory) throws Exception {
+        HttpServer webhook = webhook();
+        Map<String, String> settings = Map.of(
+                "alerting.webhooks", "http://127.0.0.1:" + webhook.getAddress().getPort() + "/",
+                "tracing.alerts.interval", "1s",
+                "tracing.alerts.latency", "100ms",
+                "tracing.alerts.for", "2s");
+        try (EmbeddedNode n1 = EmbeddedNode.start(directory, "n1", settings);
+                EmbeddedNode n2 = EmbeddedNode.start(directory, "n2", joining(n1, settings))) {
+            nodes = List.of(n1, n2);
+            send();
+            assertThat(get("root-cause").body()).contains("Nothing stands out.");
+
+            shop.databaseMillis = 300;
+            shop.databaseError = "Lock wait timeout exceeded";
+            sendUntil(() -> incidents()
+                    .anyMatch(incident -> incident.getAlertsList().stream()
+                                    .filter(alert -> alert.getState() == AlertState.FIRING)
+                                    .count()
+                            == 7));
+            sendUntil(() -> !sent.isEmpty());
+            assertThat(sent).singleElement().satisfies(page -> assertThat(page.getSummary())
+                    .startsWith("payments: UPDATE payments on mysql db1 fails with \"Lock wait timeout exceeded\"")
+                    .endsWith("affects checkout and frontend."));
+            String id = sent.get(0).getAlertId();
+            assertThat(get("root-cause?service=checkout").body()).contains("\"dependency\"", "mysql db1");
+            assertThat(get("root-cause?start=2030-01-01T00:00:00Z").statusCode())
+                    .isEqualTo(400);
+
+            shop.databaseMillis = 3;
+            shop.databaseError = "";
+            sendUntil(() -> sent.size() > 1 && incidents().findAny().isEmpty());
+            assertThat(sent).extracting(AlertNotification::getStatus).containsExactly("firing", "resolved");
+            Incident past = DiagnosisGrpc.newBlockingStub(n2.channel())
+                    .getIncident(GetIncidentRequest.newBuilder().setId(id).build());
+            assertThat(past.getState()).isEqualTo("resolved");
+            assertThat(past.getAlertsList()).hasSize(7);
+            assertThat(past.getCause().getExampleTracesList()).isNotEmpty();
+            assertThat(get("get-incident?id=" + past.getAlerts(3).getId()).body())
+                    .contains("Lock wait timeout");
+            assertThat(get("get-incident?id=none").statusCode()).isEqualTo(404);
+        } finally {
+            webhook.stop(0);
+        }
+    }
+
+    private static Map<String, String> joining(EmbeddedNode seed, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("network.join", "127.0.0.1:" + seed.ports().gossip());
+        return all;
+    }
+
+    private Stream<Incident> incidents() {
+        return nodes.get(1).module(DiagnosisModule.class).incidents(false).stream()
+                .filter(incident -> incident.getAlerts(0).containsLabels("service"));
+    }
+
+    private void sendUntil(Supplier<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(300)).until(() -> {
+            send();
+            return condition.get();
+        });
+    }
+
+    /** Sends the requests since the last call, 30 a second; the frontend's spans go to one node and the others' to the second. */
+    private void send() throws Exception {
+        long now = System.currentTimeMillis() * 1_000_000;
+        List<Telemetry> records = shop.requests(sentUntilNanos, now, (int) (1 + (now - sentUntilNanos) / 33_000_000));
+        sentUntilNanos = now;
+        for (int node = 0; node < 2; node++) {
+            boolean front = node == 0;
+            List<SpanRecord> spans = Otlp.only(SpanRecord.class, records).stream()
+                    .filter(span -> span.service().equals("frontend") == front)
+                    .toList();
+            byte[] body = TracesData.newBuilder()
+                    .addAllResourceSpans(Otlp.resourceSpans(spans))
+                    .build()
+                    .toByteArray();
+            HttpRequest request = HttpRequest.newBuilder(url(node, "/v1/traces"))
+                    .header("content-type", "application/x-protobuf")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                    .build();
+            assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
+    private HttpResponse<String> get(String path) throws Exception {
+        return http.send(
+                HttpRequest.newBuilder(url(1, "/api/v1/" + path)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private URI url(int node, String path) {
+        return URI.create("http://127.0.0.1:" + nodes.get(node).ports().http() + path);
+    }
+
+    private HttpServer webhook() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                AlertNotification.Builder page = AlertNotification.newBuilder();
+                JsonFormat.parser()
+                        .ignoringUnknownFields()
+                        .merge(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8), page);
+                if (page.containsLabels("service")) {
+                    sent.add(page.build());
+                }
+                exchange.sendResponseHeaders(204, -1);
+            }
+        });
+        server.start();
+        return server;
+    }
+}

@@ -1,0 +1,342 @@
+package io.gossamer.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.rank.Baseline;
+import io.gossamer.diagnosis.rank.Infrastructure;
+import io.gossamer.diagnosis.rank.Ranked;
+import io.gossamer.diagnosis.rank.Ranker;
+import io.gossamer.diagnosis.rank.Sample;
+import io.gossamer.diagnosis.sample.LocalSampler;
+import io.gossamer.diagnosis.sample.Period;
+import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.proto.CauseSampleReply;
+import io.gossamer.proto.CauseSampleRequest;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.HostFinding;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.StoreLimits;
+import io.gossamer.storage.trace.Telemetry;
+import io.gossamer.storage.trace.Tier;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.query.TimeRange;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kinds of fault, each through real stores on three nodes, the sampler and the ranking. */
+class RankingTest {
+    private static final long MINUTE = TimeRange.MINUTE_NANOS;
+    private static final long START = Instant.parse("2026-01-05T18:00:00Z").getEpochSecond() * 1_000_000_000;
+    private static final Map<String, String> HOSTS =
+            Map.of("frontend", "n1", "search", "n1", "checkout", "n2", "stock", "n2", "payments", "n3");
+    private static final Map<String, TraceStore> STORES = new TreeMap<>();
+
+    private static final Sampler SAMPLER = new Sampler(new Sampler.Nodes() {
+        @Override
+        public int count() {
+            return STORES.size();
+        }
+
+        @Override
+        public void ask(CauseSampleRequest request, BiConsumer<String, CauseSampleReply> onReply) {
+            STORES.forEach((node, store) -> {
+                try {
+                    onReply.accept(node, LocalSampler.read(store, request));
+                } catch (StorageException failed) {
+                    throw new AssertionError(failed);
+                }
+            });
+        }
+
+        @Override
+        public String place(Map<String, String> resource, String receiver) {
+            return receiver;
+        }
+    });
+
+    private static Baseline baseline;
+    private static final AtomicLong NEXT = new AtomicLong(START + 10 * MINUTE);
+
+    private final Shop shop = new Shop(NEXT.get());
+    private final long start = NEXT.addAndGet(2 * MINUTE);
+    private Infrastructure infrastructure = Infrastructure.UNKNOWN;
+
+    @BeforeAll
+    static void learnBaseline(@TempDir Path directory) throws Exception {
+        for (String node : List.of("n1", "n2", "n3")) {
+            STORES.put(node, TraceStore.open(directory.resolve(node), StoreLimits.DEFAULT, () -> 1));
+        }
+        store(new Shop(1).requests(START, START + 10 * MINUTE, 1_000));
+        baseline = new Baseline(draw(START, START + 10 * MINUTE, Sampler.Size.BASELINE));
+    }
+
+    @AfterAll
+    static void close() {
+        STORES.values().forEach(TraceStore::close);
+    }
+
+    private static void store(List<Telemetry> records) throws Exception {
+        for (Map.Entry<String, TraceStore> node : STORES.entrySet()) {
+            List<Telemetry> own = records.stream()
+                    .filter(record ->
+                            node.getKey().equals(HOSTS.get(record.origin().service())))
+                    .toList();
+            node.getValue().append(Tier.RECENT, own, duplicate -> {});
+        }
+    }
+
+    private static Sample draw(long from, long to, Sampler.Size size) {
+        return SAMPLER.draw(Period.of(new TimeRange(from, to)), size, Long.MAX_VALUE);
+    }
+
+    private List<Ranked> rank(String service) throws Exception {
+        store(shop.requests(start + MINUTE / 2, start + MINUTE, 300));
+        return Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), baseline, infrastructure, service);
+    }
+
+    private List<CauseSuspect> confident() throws Exception {
+        return rank("").stream()
+                .filter(Ranked::isConfident)
+                .map(Ranked::suspect)
+                .toList();
+    }
+
+    /** The best suspect, which must be the only confident one. */
+    private CauseSuspect cause() throws Exception {
+        List<Ranked> ranked = rank("");
+        assertThat(ranked.stream().filter(Ranked::isConfident))
+                .as("of %s", ranked)
+                .containsExactly(ranked.get(0));
+        return ranked.get(0).suspect();
+    }
+
+    @Test
+    void nothingStandsOutInHealthyTraffic() throws Exception {
+        assertThat(rank("")).isEmpty();
+    }
+
+    @Test
+    void anotherMixOfRequestsDoesNotPage() throws Exception {
+        shop.checkoutShare = 0.9;
+        assertThat(rank("")).noneMatch(each -> !each.suspect().getConfidence().equals(Ranked.LOW));
+    }
+
+    @Test
+    void aDatabaseLockIsNamedWithItsMessageOnsetAndVictims() throws Exception {
+        store(shop.requests(start, start + MINUTE / 2, 100));
+        shop.databaseMillis = 900;
+        shop.databaseError = "Lock wait timeout exceeded";
+        CauseSuspect cause = cause();
+        assertThat(cause.getSummary())
+                .matches("payments: UPDATE payments on mysql db1 fails with \"Lock wait timeout exceeded\""
+                        + " since \\d\\d:\\d\\d UTC; affects checkout and frontend\\.");
+        assertThat(List.of(cause.getKind(), cause.getService(), cause.getDependency()))
+                .containsExactly("dependency", "payments", "mysql db1");
+        assertThat(Timestamps.toNanos(cause.getOnset())).isCloseTo(start + MINUTE / 2, within(MINUTE / 20));
+        assertThat(cause.getExampleTracesList()).hasSize(3);
+        assertThat(cause.getImpact(0).getErrorRatio()).isBetween(0.6, 0.9);
+    }
+
+    @Test
+    void timeoutsAndQueuesAboveASlowDatabaseAreNotCauses() throws Exception {
+        shop.databaseMillis = 200;
+        shop.transit.put("checkout>payments", 1_000.0);
+        assertThat(cause().getDependency()).isEqualTo("mysql db1");
+    }
+
+    @Test
+    void aSlowServiceAccountsForItsCallersTimeouts() throws Exception {
+        shop.slow.put("stock", 600.0);
+        shop.timeoutMillis = 200;
+        List<Ranked> ranked = rank("");
+        assertThat(ranked.stream().filter(Ranked::isConfident)).hasSize(1);
+        assertThat(ranked.get(0).suspect().getService()).isEqualTo("stock");
+        assertThat(ranked.get(0).errorShares())
+                .containsOnlyKeys("checkout", "frontend")
+                .allSatisfy((service, share) -> assertThat(share).isGreaterThan(0.9));
+    }
+
+    @Test
+    void oneSlowReplicaOfThree() throws Exception {
+        shop.slow.put("payments-1", 250.0);
+        CauseSuspect cause = cause();
+        assertThat(cause.getKind()).isEqualTo("instance");
+        assertThat(cause.getSummary())
+                .matches("payments on payments-1: GET /payments takes 2\\d\\d ms instead of 4\\.\\d ms .*");
+    }
+
+    @Test
+    void errorsOfOneVersion() throws Exception {
+        shop.versions.put("payments-2", "2.0");
+        shop.failing.put("payments-2", "no column 'currency'");
+        CauseSuspect cause = cause();
+        assertThat(cause.getSummary())
+                .startsWith("payments version 2.0: GET /payments fails with \"no column 'currency'\"");
+        assertThat(cause.getAttributesMap()).containsEntry("service.version", "2.0");
+    }
+
+    @Test
+    void aVersionThatReplacedTheOldOneEverywhere() throws Exception {
+        shop.versions.put("search-0", "3.1");
+        shop.slow.put("search", 90.0);
+        assertThat(cause().getSubject()).isEqualTo("search version 3.1");
+    }
+
+    @Test
+    void anAttributeThatSetsSlowRequestsApart() throws Exception {
+        shop.slow.put("search/t3", 400.0);
+        assertThat(cause().getAttributesMap()).containsExactly(Map.entry("tenant", "t3"));
+    }
+
+    @Test
+    void aQueryInALoop() throws Exception {
+        shop.queries = 40;
+        assertThat(cause().getSummary())
+                .startsWith("payments: GET /payments calls UPDATE payments 40 times instead of 1 ");
+    }
+
+    @Test
+    void aServiceThatIsDownIsBlamedRatherThanItsCaller() throws Exception {
+        shop.down.add("stock");
+        CauseSuspect cause = cause();
+        assertThat(cause.getSummary()).startsWith("stock: calls from checkout fail with \"connection refused\"");
+        assertThat(cause.getEvidenceList())
+                .anyMatch(evidence -> evidence.getSignal().equals("silence"));
+    }
+
+    @Test
+    void lostTelemetryIsNoFault() throws Exception {
+        shop.unreported.add("stock");
+        assertThat(rank("")).isEmpty();
+    }
+
+    @Test
+    void aSkippedStepIsFoundButDoesNotPage() throws Exception {
+        shop.skipsStock = true;
+        CauseSuspect suspect = rank("").get(0).suspect();
+        assertThat(suspect.getSummary()).startsWith("checkout: GET /checkout no longer calls stock");
+        assertThat(suspect.getConfidence()).isEqualTo(Ranked.MEDIUM);
+    }
+
+    @Test
+    void delayOnAllOfAServicesCallsIsHeldAgainstIt() throws Exception {
+        List.of("frontend>checkout", "checkout>stock", "checkout>payments")
+                .forEach(edge -> shop.transit.put(edge, 60.0));
+        assertThat(cause().getService()).isEqualTo("checkout");
+    }
+
+    @Test
+    void twoFaultsStayTwo() throws Exception {
+        shop.slow.put("search", 150.0);
+        shop.failing.put("stock", "out of disk");
+        assertThat(confident()).extracting(CauseSuspect::getService).containsExactlyInAnyOrder("search", "stock");
+    }
+
+    @Test
+    void aQueryForOneServiceLeavesOutWhatItDoesNotDependOn() throws Exception {
+        shop.slow.put("search", 150.0);
+        shop.slow.put("payments", 150.0);
+        assertThat(rank("checkout"))
+                .extracting(each -> each.suspect().getService())
+                .containsExactly("payments");
+    }
+
+    @Test
+    void aLinkTakesTheCallsThatItsProbesExplain() throws Exception {
+        shop.transit.put("checkout>payments", 120.0);
+        shop.failing.put("search", "index missing");
+        infrastructure = new Infrastructure() {
+            @Override
+            public Optional<Component> explain(Calls calls) {
+                return Optional.of(new Component("network", "n2 ↔ n3", List.of("n2", "n3"), "the link is slow", "RTT."))
+                        .filter(link -> calls.calleeNodes().equals(Set.of("n3")));
+            }
+        };
+        assertThat(confident()).extracting(CauseSuspect::getSubject).containsExactlyInAnyOrder("n2 ↔ n3", "search");
+    }
+
+    private void shortOfCpu(String... nodes) {
+        infrastructure = new Infrastructure() {
+            @Override
+            public List<HostFinding> shortages(Set<String> asked) {
+                return Stream.of(nodes)
+                        .map(node -> HostFinding.newBuilder()
+                                .setNode(node)
+                                .setKind("cpu")
+                                .setSeverity(0.9)
+                                .setSummary("Busy.")
+                                .build())
+                        .toList();
+            }
+        };
+    }
+
+    @Test
+    void aStarvedHostStandsForItsServices() throws Exception {
+        shop.slow.putAll(Map.of("checkout", 80.0, "stock", 80.0));
+        shortOfCpu("n2");
+        assertThat(cause().getSummary())
+                .matches("n2: the host is short of CPU since .*; affects checkout, frontend and stock\\.");
+    }
+
+    @Test
+    void aBusyHostIsNotBlamedForOneSlowServiceOfTwo() throws Exception {
+        shop.slow.put("stock", 80.0);
+        shortOfCpu("n2");
+        assertThat(cause().getSubject()).isEqualTo("stock");
+    }
+
+    @Test
+    void aShortageOnEveryHostDoesNotPickOne() throws Exception {
+        shop.slow.put("payments", 80.0);
+        shortOfCpu("n1", "n2", "n3");
+        assertThat(cause().getSubject()).isEqualTo("payments");
+    }
+
+    @Test
+    void newErrorLinesWithoutATrace() throws Exception {
+        store(IntStream.range(0, 20)
+                .<Telemetry>mapToObj(i -> new LogEntry(
+                        Origin.of("stock"),
+                        LogRecord.newBuilder()
+                                .setTimeUnixNano(start + i)
+                                .setSeverityText("ERROR")
+                                .setBody(AnyValue.newBuilder()
+                                        .setStringValue("2026-01-05 18:00:01 ERROR Replica lag is " + i + " s"))
+                                .build()))
+                .toList());
+        assertThat(rank("").get(0).suspect().getSummary()).startsWith("stock logs \"Replica lag is 0 s\"");
+    }
+
+    @Test
+    void theSampleStaysWithinItsLimitAndKeepsRareServices() throws Exception {
+        shop.checkoutShare = 0.01;
+        store(shop.requests(start, start + MINUTE, 5_000));
+        Sample sample = draw(start, start + MINUTE, new Sampler.Size(400, 1_500, false));
+        assertThat(sample.traces().stream().mapToInt(List::size).sum()).isLessThan(1_500);
+        assertThat(sample.traces().stream()
+                        .flatMap(List::stream)
+                        .filter(span -> span.counted && span.source.service().equals("stock")))
+                .hasSizeGreaterThan(30);
+        assertThat(sample.requests().get("frontend")).isCloseTo(5_000, within(500.0));
+    }
+}

@@ -1,0 +1,195 @@
+package io.gossamer.diagnosis;
+
+import com.google.protobuf.ByteString;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Telemetry;
+import io.gossamer.storage.trace.TraceId;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.InstrumentationScope;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.resource.v1.Resource;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Span.SpanKind;
+import io.opentelemetry.proto.trace.v1.Status;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Seeded traces of a small system with log-normal times: frontend calls search, and for a third of its requests checkout, which calls
+ * stock and payments. Payments has three pods and a database. Tests set the fields to inject faults.
+ */
+@NullMarked
+final class Shop {
+    /** Extra milliseconds in a service, by service, pod or "service/tenant". */
+    final Map<String, Double> slow = new HashMap<>();
+
+    /** Extra milliseconds in transit, by "caller>callee". */
+    final Map<String, Double> transit = new HashMap<>();
+
+    /** Error messages, by service or pod. */
+    final Map<String, String> failing = new HashMap<>();
+
+    final Map<String, String> versions = new HashMap<>();
+    final Set<String> down = new HashSet<>();
+    final Set<String> unreported = new HashSet<>();
+    double databaseMillis = 3;
+    String databaseError = "";
+    int queries = 1;
+    double timeoutMillis = 10_000;
+    double checkoutShare = 0.33;
+    boolean skipsStock;
+
+    private final Random random;
+    private final List<Telemetry> records = new ArrayList<>();
+    private TraceId trace = new TraceId(0, 0);
+    private String tenant = "";
+
+    Shop(long seed) {
+        random = new Random(seed);
+    }
+
+    /** The spans and logs of requests that start evenly within a range. */
+    List<Telemetry> requests(long fromNanos, long toNanos, int count) {
+        records.clear();
+        for (int i = 0; i < count; i++) {
+            trace = new TraceId(random.nextLong(), random.nextLong());
+            tenant = "t" + random.nextInt(5);
+            serve("frontend", 0, fromNanos + (toNanos - fromNanos) / count * i);
+        }
+        return List.copyOf(records);
+    }
+
+    private Span.Builder serve(String service, long parent, long start) {
+        String pod = service + "-" + (service.equals("payments") ? random.nextInt(3) : 0);
+        Origin origin = origin(service, pod);
+        Span.Builder span = span("GET /" + service, SpanKind.SPAN_KIND_SERVER, parent, start)
+                .addAttributes(Attributes.of("tenant", tenant))
+                .addAttributes(Attributes.of("request.id", "r" + random.nextLong()));
+        double extra = Stream.of(service, pod, service + "/" + tenant)
+                .mapToDouble(key -> slow.getOrDefault(key, 0.0))
+                .sum();
+        span.setEndTimeUnixNano(start + nanos(4) + nanos(extra));
+        String failure = failing.getOrDefault(pod, failing.get(service));
+        if (failure != null) {
+            fail(span, failure);
+        } else if (service.equals("frontend")) {
+            call(origin, span, "search");
+            if (random.nextDouble() < checkoutShare) {
+                call(origin, span, "checkout");
+            }
+        } else if (service.equals("checkout")) {
+            if (!skipsStock) {
+                call(origin, span, "stock");
+            }
+            call(origin, span, "payments");
+        } else if (service.equals("payments")) {
+            for (int i = 0; i < queries; i++) {
+                query(origin, span);
+            }
+        }
+        if (!unreported.contains(service)) {
+            records.add(new SpanRecord(origin, span.build()));
+            log(origin, span);
+        }
+        return span;
+    }
+
+    private void call(Origin origin, Span.Builder parent, String callee) {
+        long start = parent.getEndTimeUnixNano();
+        Span.Builder client = span("GET", SpanKind.SPAN_KIND_CLIENT, id(parent), start)
+                .addAttributes(Attributes.of("server.address", callee + ".shop"));
+        long way = nanos(0.5 + transit.getOrDefault(origin.service() + ">" + callee, 0.0) / 2);
+        if (down.contains(callee)) {
+            fail(client.setEndTimeUnixNano(start + way), "connection refused");
+        } else {
+            Span.Builder server = serve(callee, id(client), start + way);
+            long deadline = start + (long) (timeoutMillis * 1e6);
+            client.setEndTimeUnixNano(Math.min(deadline, server.getEndTimeUnixNano() + way));
+            if (client.getEndTimeUnixNano() == deadline) {
+                fail(client, "deadline exceeded");
+            } else if (server.hasStatus()) {
+                fail(client, "HTTP 500");
+            }
+        }
+        finish(origin, client, parent);
+    }
+
+    private void query(Origin origin, Span.Builder parent) {
+        Span.Builder query = span("UPDATE payments", SpanKind.SPAN_KIND_CLIENT, id(parent), parent.getEndTimeUnixNano())
+                .addAttributes(Attributes.of("db.system", "mysql"))
+                .addAttributes(Attributes.of("server.address", "db1"))
+                .setEndTimeUnixNano(parent.getEndTimeUnixNano() + nanos(databaseMillis));
+        if (!databaseError.isEmpty()) {
+            fail(query, databaseError);
+        }
+        finish(origin, query, parent);
+    }
+
+    private void finish(Origin origin, Span.Builder child, Span.Builder parent) {
+        records.add(new SpanRecord(origin, child.build()));
+        parent.setEndTimeUnixNano(child.getEndTimeUnixNano());
+        if (child.hasStatus()) {
+            fail(parent, "upstream failure");
+        }
+    }
+
+    private void log(Origin origin, Span.Builder span) {
+        records.add(new LogEntry(
+                origin,
+                LogRecord.newBuilder()
+                        .setTraceId(span.getTraceId())
+                        .setSpanId(span.getSpanId())
+                        .setTimeUnixNano(span.getEndTimeUnixNano())
+                        .setSeverityNumberValue(span.hasStatus() ? 17 : 9)
+                        .setBody(AnyValue.newBuilder()
+                                .setStringValue((span.hasStatus() ? "Failed request " : "Served request ") + id(span)))
+                        .build()));
+    }
+
+    private static void fail(Span.Builder span, String message) {
+        span.setStatus(
+                Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR).setMessage(message));
+    }
+
+    private Origin origin(String service, String pod) {
+        Resource resource = Resource.newBuilder()
+                .addAttributes(Attributes.of("service.name", service))
+                .addAttributes(Attributes.of("k8s.pod.name", pod))
+                .addAttributes(Attributes.of("service.version", versions.getOrDefault(pod, "1.0")))
+                .build();
+        return new Origin(resource, "", InstrumentationScope.getDefaultInstance(), "");
+    }
+
+    private Span.Builder span(String name, SpanKind kind, long parent, long start) {
+        return Span.newBuilder()
+                .setTraceId(trace.bytes())
+                .setSpanId(bytes(random.nextLong()))
+                .setParentSpanId(parent == 0 ? ByteString.EMPTY : bytes(parent))
+                .setName(name)
+                .setKind(kind)
+                .setStartTimeUnixNano(start);
+    }
+
+    private long nanos(double medianMillis) {
+        return (long) (medianMillis * 1e6 * Math.exp(0.3 * random.nextGaussian()));
+    }
+
+    private static ByteString bytes(long id) {
+        return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(id).array());
+    }
+
+    private static long id(Span.Builder span) {
+        return span.getSpanId().asReadOnlyByteBuffer().getLong();
+    }
+}
