@@ -22,6 +22,7 @@ import io.gossamer.bench.measure.LabSwitchBench;
 import io.gossamer.bench.measure.PassiveBench;
 import io.gossamer.bench.measure.TargetsBench;
 import io.gossamer.bench.notify.AlertStormBench;
+import io.gossamer.bench.notify.ConfigApplyBench;
 import io.gossamer.bench.notify.OutboxCrashBench;
 import io.gossamer.bench.protocol.CoordinateBench;
 import io.gossamer.bench.protocol.FlightBench;
@@ -82,6 +83,7 @@ public final class Bench {
         all.put("footprint", FootprintBench::run);
         all.put("tls-cost", TlsCostBench::run);
         all.put("alert-storm", AlertStormBench::run);
+        all.put("config-apply", ConfigApplyBench::run);
         all.put("outbox-crashes", OutboxCrashBench::run);
         all.put("connects", ConnectBench::run);
         all.put("members-latency", MembersLatencyBench::run);

@@ -46,6 +46,7 @@ public final class AlertingModule implements NodeModule {
     private final Deliveries deliveries;
     private final ReceiverService receivers;
     private final AlertLoop loop;
+    private final MuteClock muteClock;
     private final AlertService service;
 
     public AlertingModule(
@@ -58,6 +59,7 @@ public final class AlertingModule implements NodeModule {
                 context.clock()::wallMillis,
                 System.getenv(),
                 context.plugins().load(Notifier.class));
+        this.muteClock = new MuteClock(context.clock(), membership, replication);
         this.deliveries = new Deliveries(context, membership, replication, tally);
         this.loop = new AlertLoop(new AlertLoop.Setup(
                 context.clock(),
@@ -112,6 +114,7 @@ public final class AlertingModule implements NodeModule {
         registry.metrics().add(tally);
         registry.metrics().addAll(loop::tallies);
         receivers.register(registry);
+        muteClock.register(registry.rpcs());
         new AlertmanagerApi(receiverContext, membership, replication, service, loop::parts).register(registry.http());
         membership.changes().subscribe(event -> loop.lookSoon());
     }
@@ -119,6 +122,7 @@ public final class AlertingModule implements NodeModule {
     @Override
     public void start() {
         replication.stateChanges().subscribe(new AlertEvents(context.events())::onControl);
+        evaluations.subscribe(picture -> muteClock.check());
         loop.start();
         context.scheduler().every(COMPARE_PERIOD, "receiver comparison", receivers::compareVoters);
         context.scheduler().every(DEPUTY_PERIOD, "receiver lookup", () -> {

@@ -117,6 +117,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case REMOVE_TARGET -> targets.remove(command.getRemoveTarget().getName());
             case SECURITY -> security = SecurityTable.apply(security, command.getSecurity());
             case MESH_CONFIG -> meshConfig = MeshConfigTable.apply(meshConfig, command.getMeshConfig());
+            case RETIME_MUTES -> operators.retime(command.getRetimeMutes(), stateNanos);
             case TICK -> {
                 // its stamp was the message
             }

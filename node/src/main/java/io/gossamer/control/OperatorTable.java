@@ -3,6 +3,7 @@ package io.gossamer.control;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.DepartureRecord;
 import io.gossamer.proto.DrainRecord;
+import io.gossamer.proto.RetimeMutes;
 import io.gossamer.proto.RuleRecord;
 import io.gossamer.proto.RuleSet;
 import io.gossamer.proto.SilenceRecord;
@@ -93,6 +94,11 @@ final class OperatorTable {
             }
         }
         return first != null && silences.remove(first) != null;
+    }
+
+    void retime(RetimeMutes retime, long stateNanos) {
+        silences.replaceAll((id, silence) -> MuteTimes.retimed(silence, retime, stateNanos));
+        drains.replaceAll((node, drain) -> MuteTimes.retimed(drain, retime, stateNanos));
     }
 
     void expireSilence(String id, StateMoment now) {

@@ -65,8 +65,12 @@ final class NotificationWorld implements Detector {
     /** Which outcomes reach the log. */
     Predicate<NotificationOutcome> commits = outcome -> true;
 
-    private final GossamerConfig config;
-    private final ReceiverSet receivers;
+    /** Take the place of the recording receivers, by name. */
+    final Map<String, Notifier> notifiers = new HashMap<>();
+
+    private GossamerConfig config;
+    private ReceiverSet receivers;
+    private DeliveryHealth health;
     private final StateTime time = new StateTime();
     private final FallbackBook fallback = new FallbackBook(AlertRules.shipped(Duration.ZERO), List.of(), time);
     private Evaluator evaluator;
@@ -76,6 +80,18 @@ final class NotificationWorld implements Detector {
 
     /** Receivers a, b and c; {@code settings} are alternating keys below {@code alerting} and values. Second 0 is a Monday, 08:00 UTC. */
     NotificationWorld(String... settings) throws Exception {
+        load(settings);
+        failOver();
+        runUntil(0);
+    }
+
+    /** The dispatcher keeps its queues, as in a daemon. */
+    void reload(String... settings) throws Exception {
+        load(settings);
+        configure();
+    }
+
+    private void load(String... settings) throws Exception {
         Map<String, String> flags = new HashMap<>(Map.of(
                 "alerting.receivers", "[{name: a, type: plugin}, {name: b, type: plugin}, {name: c, type: plugin}]"));
         for (int i = 0; i < settings.length; i += 2) {
@@ -83,13 +99,22 @@ final class NotificationWorld implements Detector {
         }
         config = ConfigLoader.load(Optional.empty(), Map.of(), flags);
         receivers = new ReceiverSet(config, ReceiverContext.OFFLINE);
-        failOver();
-        runUntil(0);
     }
 
     /** Replaces everything that a leader holds in memory. */
     void failOver() {
-        DeliveryHealth health = new DeliveryHealth(new ManualClock(), (kind, receiver, text) -> {});
+        health = new DeliveryHealth(new ManualClock(), (kind, receiver, text) -> {});
+        dispatcher = new Dispatcher(new Dispatcher.Environment(
+                new NotifyDriver.Sender("test", "n1"),
+                outcomes -> commit(stamp -> Commands.notified(
+                        stamp, outcomes.stream().filter(commits).toList())),
+                health::record,
+                () -> {},
+                new Random(1)));
+        configure();
+    }
+
+    private void configure() {
         NotificationConfig section = config.section(NotificationConfig.SECTION);
         DetectorRegistry registry = new DetectorRegistry();
         registry.replace("test", List.of(this, new ReceiverFailingDetector(receivers, health, section.failingAfter())));
@@ -98,19 +123,23 @@ final class NotificationWorld implements Detector {
                 section.thresholds().stream().map(Threshold::detector).toList());
         evaluator = new Evaluator(
                 AlertRules.shipped(Duration.ZERO).with(registry), List.of(), Duration.ZERO, receivers.routing(), time);
-        dispatcher = new Dispatcher(new Dispatcher.Environment(
-                new NotifyDriver.Sender("test", "n1"),
-                outcomes -> commit(stamp -> Commands.notified(
-                        stamp, outcomes.stream().filter(commits).toList())),
-                health::record,
-                () -> {},
-                new Random(1)));
         dispatcher.configure(
                 receivers.routing(),
                 receivers.channels().stream()
                         .map(channel -> new Dispatcher.Channel(
-                                new Recorder(channel.notifier().name()), channel.rateLimit()))
+                                notifiers.getOrDefault(
+                                        channel.notifier().name(),
+                                        new Recorder(channel.notifier().name())),
+                                channel.rateLimit()))
                         .toList());
+    }
+
+    int second() {
+        return second;
+    }
+
+    Map<String, String> errors() {
+        return health.errors();
     }
 
     void fire(String node) {

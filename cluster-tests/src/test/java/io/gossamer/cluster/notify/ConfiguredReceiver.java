@@ -24,7 +24,7 @@ final class ConfiguredReceiver {
 
     static Notifier of(String fields, Map<String, String> environment) throws Exception {
         GossamerConfig config = ConfigLoader.load(
-                Optional.empty(), Map.of(), Map.of("alerting.receivers", "[{name: r, timeout: 1m, " + fields + "}]"));
+                Optional.empty(), Map.of(), Map.of("alerting.receivers", "[{name: r, " + fields + "}]"));
         return new ReceiverSet(
                         config,
                         new ReceiverContext(

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jsmpp.SMPPConstant;
 import org.jsmpp.bean.OptionalParameter;
 import org.jsmpp.bean.SubmitSm;
+import org.jsmpp.extra.ProcessRequestException;
 import org.jsmpp.session.BindRequest;
 import org.jsmpp.session.SMPPServerSession;
 import org.jsmpp.session.ServerMessageReceiverListener;
@@ -24,6 +26,9 @@ import org.jsmpp.util.MessageId;
 /** jSMPP's SMSC on loopback. It accepts the password {@code secret}. */
 final class SmppServer implements AutoCloseable {
     final List<SubmitSm> received = new CopyOnWriteArrayList<>();
+
+    /** The status of the reply to each segment. */
+    volatile ToIntFunction<SubmitSm> status = sms -> SMPPConstant.STAT_ESME_ROK;
 
     private final ServerSocket listener;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -45,7 +50,7 @@ final class SmppServer implements AutoCloseable {
         Object handler = Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {ServerMessageReceiverListener.class},
-                (proxy, method, arguments) -> arguments[0] instanceof SubmitSm sms && received.add(sms)
+                (proxy, method, arguments) -> arguments[0] instanceof SubmitSm sms && receive(sms)
                         ? new SubmitSmResult(new MessageId("1"), new OptionalParameter[0])
                         : null);
         BindRequest bind = new SMPPServerSession(
@@ -57,6 +62,14 @@ final class SmppServer implements AutoCloseable {
             bind.reject(SMPPConstant.STAT_ESME_RINVPASWD);
         }
         return null;
+    }
+
+    private boolean receive(SubmitSm sms) throws ProcessRequestException {
+        int code = status.applyAsInt(sms);
+        if (code != SMPPConstant.STAT_ESME_ROK) {
+            throw new ProcessRequestException("rejected", code);
+        }
+        return received.add(sms);
     }
 
     int port() {

@@ -106,7 +106,7 @@ public final class FallbackBook {
         stateTime.observe(picture.control(), picture.nowNanos());
         long aheadNanos = picture.nowNanos() - stateTime.now(picture.nowNanos());
         List<AlertChange> changes = book.step(
-                LocalView.of(picture.control(), open, resolved, aheadNanos),
+                LocalView.of(picture.control(), open, resolved, aheadNanos, picture.wallUnixMillis()),
                 detections,
                 (rule, key) -> judge(picture, rule, key),
                 (rule, key) -> alone && rule.equals(Rules.NO_QUORUM) ? Rules.ALONE : "",

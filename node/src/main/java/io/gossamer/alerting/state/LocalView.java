@@ -17,17 +17,24 @@ import java.util.TreeMap;
 final class LocalView {
     private LocalView() {}
 
-    /** {@code aheadNanos}: how far the time in which the local alerts are kept is ahead of state time. */
+    /** {@code aheadNanos}: how far the time in which the local alerts are kept is ahead of state time. A silence or drain also ends
+     * when this host's clock says so: no other can be asked, and a wrong clock then pages instead of muting. */
     static ControlView of(
-            ControlView control, SortedMap<String, AlertRecord> open, List<AlertRecord> resolved, long aheadNanos) {
+            ControlView control,
+            SortedMap<String, AlertRecord> open,
+            List<AlertRecord> resolved,
+            long aheadNanos,
+            long unixMillis) {
         TreeMap<String, AlertRecord> byId = new TreeMap<>();
         open.values().forEach(alert -> byId.put(alert.getId(), alert));
         TreeMap<String, SilenceRecord> silences = new TreeMap<>(control.silences());
+        silences.values().removeIf(silence -> silence.getEndsAt().getWallUnixMillis() <= unixMillis);
         silences.replaceAll((id, silence) -> silence.toBuilder()
                 .setStartsAt(later(silence.getStartsAt(), aheadNanos))
                 .setEndsAt(later(silence.getEndsAt(), aheadNanos))
                 .build());
         TreeMap<NodeId, DrainRecord> drains = new TreeMap<>(control.drains());
+        drains.values().removeIf(drain -> drain.getUntil().getWallUnixMillis() <= unixMillis);
         drains.replaceAll((node, drain) ->
                 drain.toBuilder().setUntil(later(drain.getUntil(), aheadNanos)).build());
         return new ControlView(

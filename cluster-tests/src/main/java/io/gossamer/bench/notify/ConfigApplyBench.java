@@ -1,0 +1,65 @@
+package io.gossamer.bench.notify;
+
+import io.gossamer.bench.report.Call;
+import io.gossamer.cluster.Await;
+import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.cluster.MeshProcesses;
+import io.gossamer.proto.ApplyConfigRequest;
+import io.gossamer.proto.MeshConfigurationGrpc;
+import io.gossamer.proto.NotificationsGrpc;
+import io.gossamer.proto.ReceiversRequest;
+import java.nio.file.Files;
+import java.util.Map;
+
+/** {@code config-apply [--n N] [--rounds R]}: the time from applying a receiver until the last of N daemons (6) has it in use. */
+public final class ConfigApplyBench {
+
+    private static final double SECONDS_MAX = 2;
+
+    private ConfigApplyBench() {}
+
+    /** True if every round met the target. */
+    public static boolean run(Call call) throws Exception {
+        int nodes = call.number("n", 6);
+        try (MeshProcesses mesh = new MeshProcesses(call.launcher(), Files.createTempDirectory("gossamer-apply"))) {
+            for (int i = 1; i <= nodes; i++) {
+                mesh.add(
+                                "n" + i,
+                                mesh.daemons().stream()
+                                        .limit(1)
+                                        .map(DaemonProcess::gossipAddress)
+                                        .toList(),
+                                Map.of())
+                        .start();
+            }
+            mesh.awaitVoters(MeshProcesses.votersFor(nodes), 300);
+
+            double worst = 0;
+            for (int round = 0; round < call.number("rounds", 10); round++) {
+                String name = "r" + round;
+                long start = System.nanoTime();
+                MeshConfigurationGrpc.newBlockingStub(
+                                mesh.daemons().get(round % nodes).api().getChannel())
+                        .applyConfig(ApplyConfigRequest.newBuilder()
+                                .setDocument("alerting: {receivers: [{name: " + name
+                                        + ", type: webhook, url: 'http://127.0.0.1:9/'}]}")
+                                .build());
+                Await.until("the receiver on every node", 60, () -> mesh.daemons().stream()
+                        .allMatch(daemon -> has(daemon, name)));
+                double seconds = (System.nanoTime() - start) / 1e9;
+                worst = Math.max(worst, seconds);
+                System.out.printf("round %d: %.2f s%n", round + 1, seconds);
+            }
+            System.out.printf("{\"id\":\"config-apply\",\"n\":%d,\"maxSeconds\":%.2f}%n", nodes, worst);
+            return worst <= SECONDS_MAX;
+        }
+    }
+
+    private static boolean has(DaemonProcess daemon, String name) {
+        return NotificationsGrpc.newBlockingStub(daemon.api().getChannel())
+                .receivers(ReceiversRequest.newBuilder().setLocalOnly(true).build())
+                .getReceiversList()
+                .stream()
+                .anyMatch(receiver -> receiver.getName().equals(name));
+    }
+}

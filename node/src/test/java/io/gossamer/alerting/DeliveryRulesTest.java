@@ -1,0 +1,182 @@
+package io.gossamer.alerting;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.alerting.config.NotificationConfig;
+import io.gossamer.config.ConfigLoader;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.notify.Notifier.Delivery;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeliveryRulesTest {
+
+    private static NotificationWorld with(Phones phones) throws Exception {
+        NotificationWorld world = new NotificationWorld("receivers", "[{name: a, type: plugin}]");
+        world.notifiers.put("a", phones);
+        world.failOver();
+        return world;
+    }
+
+    @Test
+    void aRejectedNumberIsReportedAndNeitherRetriedNorWaitedFor() throws Exception {
+        Phones phones = new Phones("a", "bad", "good");
+        phones.faults.put("bad", () -> completedFuture(new Delivery.Refused("no such number")));
+        NotificationWorld world = with(phones);
+
+        world.fire("x");
+        world.runUntil(10);
+        world.fire("y");
+        world.runUntil(100);
+
+        assertThat(phones.attempts)
+                .containsExactly(
+                        "bad [FIRING] fault: x",
+                        "good [FIRING] fault: x",
+                        "bad [FIRING] fault: y",
+                        "good [FIRING] fault: y");
+        assertThat(world.errors()).containsEntry("a", "not sent to bad: no such number");
+    }
+
+    @Test
+    void aGreylistedRecipientIsRetriedAloneAlsoByTheNextLeader() throws Exception {
+        Phones phones = new Phones("a", "grey", "good");
+        phones.faults.put("grey", () -> completedFuture(Delivery.failed("451 try again later")));
+        NotificationWorld world = with(phones);
+
+        world.fire("x");
+        world.runUntil(60);
+        world.failOver();
+        phones.faults.clear();
+        world.runUntil(70);
+
+        assertThat(phones.firing("grey")).containsExactly("x");
+        assertThat(phones.attempts)
+                .filteredOn(attempt -> attempt.startsWith("good"))
+                .hasSize(1);
+        assertThat(world.errors()).containsEntry("a", "");
+    }
+
+    @Test
+    void anAlertThatEndsWithinTheIntervalIsSentOnceAsResolvedOrNotAtAll() throws Exception {
+        NotificationWorld world = new NotificationWorld(
+                "receivers", "[{name: a, type: plugin}, {name: b, type: plugin, send_resolved: false}]");
+        world.fire("lasting");
+        world.runUntil(7);
+        world.fire("brief");
+        world.runUntil(9);
+        world.faults.remove("brief");
+        world.runUntil(120);
+
+        assertThat(world.transcript)
+                .containsExactly(
+                        "5 a [FIRING] fault: lasting", "5 b [FIRING] fault: lasting", "35 a [RESOLVED] fault: brief");
+    }
+
+    @Test
+    void aRenamedReceiverResolvesTheIncidentThatItOpened() throws Exception {
+        String pager = "[{name: %s, type: pagerduty, routing_key: k, title: '%s'}]";
+        NotificationWorld world = new NotificationWorld("receivers", pager.formatted("old", "one"));
+        world.fire("x");
+        world.runUntil(10);
+        world.reload("receivers", pager.formatted("new", "two"));
+        world.runUntil(60);
+        world.faults.clear();
+        world.runUntil(120);
+
+        assertThat(world.transcript).containsExactly("5 old [FIRING] fault: x", "65 new [RESOLVED] fault: x");
+        assertThat(world.messages.get("new").get(0).groups().get(0).key())
+                .isEqualTo(world.messages.get("old").get(0).groups().get(0).key());
+    }
+
+    @Test
+    void anInhibitRuleHoldsItsTargetsWhileTheSourceFires() throws Exception {
+        NotificationWorld world = new NotificationWorld(
+                "route",
+                "{receiver: a, group_by: [node]}",
+                "inhibit_rules",
+                "[{source_match: {role: switch}, target_matchers: [severity=critical], equal: [rack]}]");
+        world.faults.put("switch", Map.of("node", "switch", "role", "switch", "rack", "1"));
+        world.faults.put("near", Map.of("node", "near", "rack", "1"));
+        world.faults.put("far", Map.of("node", "far", "rack", "2"));
+        world.runUntil(20);
+        assertThat(world.transcript).containsExactlyInAnyOrder("5 a [FIRING] fault: switch", "5 a [FIRING] fault: far");
+
+        world.faults.remove("switch");
+        world.runUntil(30);
+        assertThat(world.transcript).endsWith("21 a [FIRING] fault: near");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db1,b", "db*,c", "xdb1,a", "lab,''"})
+    void theOlderMatcherFormsRouteAndAReceiverCanDiscard(String node, String receiver) throws Exception {
+        NotificationWorld world = new NotificationWorld(
+                "receivers",
+                        "[{name: a, type: plugin}, {name: b, type: plugin}, {name: c, type: plugin}, {name: 'null'}]",
+                "route",
+                        "{receiver: a, routes: [{match: {node: db*}, receiver: c}, {match_re: {node: 'db[0-9]'}, receiver: b}, {match: {node: lab}, receiver: 'null'}]}");
+        world.fire(node);
+        world.runUntil(10);
+
+        assertThat(world.transcript.stream().map(line -> line.split(" ", 3)[1]).collect(Collectors.joining()))
+                .isEqualTo(receiver);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2030-01-04T03:00:00Z,false",
+        "2030-01-04T22:00:00Z,true",
+        "2030-01-05T06:59:00Z,true",
+        "2030-01-05T07:00:00Z,false",
+        "2030-01-05T23:00:00Z,false"
+    })
+    void fridayNightLastsIntoSaturday(Instant time, boolean muted) throws Exception {
+        GossamerConfig config = load(
+                "route", "{receiver: log, mute_time_intervals: [night]}",
+                "time_intervals",
+                        "[{name: night, time_intervals: [{weekdays: [friday], times: [{start_time: '22:00', end_time: '07:00'}]}]}]");
+
+        assertThat(config.section(NotificationConfig.SECTION).routes().get(0).isMuted(time.toEpochMilli()))
+                .isEqualTo(muted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "matchers: [severity=critcal]; no alert has the severity 'critcal' (did you mean 'critical'?)",
+                "matchers: [severity!=page]; no alert has the severity 'page'",
+                "match_re: {severity: warning|critcal}; no alert has the severity 'critcal'",
+                "match: {alertname: link_los}; there is no rule 'link_los' (did you mean 'link_loss'?)",
+                "matchers: [sevrity=critical]; the label 'sevrity' (did you mean 'severity'?)",
+                "group_by: [alertnam]; the label 'alertnam'",
+                "matchers: [severity=Critical, role=db, rule=link_*, team=web];"
+            })
+    void aMistypedMatcherIsAWarning(String fields, String warning) throws Exception {
+        List<String> warnings =
+                load("route", "{receiver: log, routes: [{" + fields + "}]}").warnings();
+
+        if (warning == null) {
+            assertThat(warnings).isEmpty();
+        } else {
+            assertThat(warnings).singleElement().asString().contains(warning);
+        }
+    }
+
+    private static GossamerConfig load(String... settings) throws Exception {
+        Map<String, String> flags = new HashMap<>();
+        for (int i = 0; i < settings.length; i += 2) {
+            flags.put("alerting." + settings[i], settings[i + 1]);
+        }
+        return ConfigLoader.load(Optional.empty(), Map.of(), flags);
+    }
+}
