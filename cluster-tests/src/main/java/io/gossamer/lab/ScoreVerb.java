@@ -26,11 +26,14 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "score",
-        description = "Run all scenarios and write docs/scoreboard.md.",
+        description = "Run all scenarios and write docs/reference/scoreboard.md.",
         mixinStandardHelpOptions = true)
 final class ScoreVerb implements Callable<Integer> {
 
-    @Parameters(paramLabel = "NAME", arity = "0..*", description = "Run only these scenarios and keep the other rows.")
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..*",
+            description = "Run only these scenarios, and print their table instead.")
     private List<String> names = List.of();
 
     @Option(
@@ -63,14 +66,14 @@ final class ScoreVerb implements Callable<Integer> {
         for (Thread thread : threads) {
             thread.join();
         }
-        Path file = LabMain.checkout().resolve("docs/scoreboard.md");
-        boolean whole = names.isEmpty() || !Files.exists(file);
-        Files.writeString(
-                file,
-                whole
-                        ? Scoreboard.page(results, conditions())
-                        : Scoreboard.renewed(Files.readString(file), results, conditions()));
-        System.out.println("Wrote " + file);
+        String page = Scoreboard.page(results, conditions());
+        if (names.isEmpty()) {
+            Path file = Files.writeString(LabMain.checkout().resolve("docs/reference/scoreboard.md"), page);
+            System.out.println("Wrote " + file);
+        } else {
+            // The published score is always that of one whole run.
+            System.out.print(page);
+        }
         broken.forEach(System.err::println);
         // That the table has misses is what it is for: only what could not be run at all is a failure.
         return broken.isEmpty() ? LabMain.RIGHT : LabMain.WRONG;

@@ -1,9 +1,7 @@
 package io.gossamer.lab.verdict;
 
 import io.gossamer.lab.script.Expectation;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -18,7 +16,6 @@ record Row(List<String> cells, String note) implements Comparable<Row> {
     static final String HEAD =
             "| Scenario | Fault | Expected | Alert | Fired after | Resolved after | Extra | Duplicates | Verdict |";
 
-    private static final int CELLS = 9;
     private static final String MISS = "**miss**";
     private static final String NO_DIRECTION = " (no direction)";
     private static final String NOTHING = "–";
@@ -74,23 +71,6 @@ record Row(List<String> cells, String note) implements Comparable<Row> {
     /** A line of a daemon's log may hold anything. */
     private static String plain(String text) {
         return text.lines().findFirst().orElse("").replace("`", "'");
-    }
-
-    /** Of a line of the page's table; empty of any other line. */
-    static Optional<Row> parse(String line, List<String> page) {
-        String[] cells =
-                line.replaceFirst("^\\| ", "").replaceFirst(" \\|$", "").split("(?<!\\\\) \\| ", -1);
-        if (!line.startsWith("| ") || cells.length != CELLS || line.equals(HEAD)) {
-            return Optional.empty();
-        }
-        String mark = "- " + cells[0] + ": ";
-        String note = page.stream()
-                .filter(each -> each.startsWith(mark))
-                .map(each -> each.substring(mark.length()))
-                .findFirst()
-                .orElse("");
-        return Optional.of(new Row(
-                Arrays.stream(cells).map(cell -> cell.replace("\\|", "|")).toList(), note));
     }
 
     String name() {

@@ -1,49 +1,26 @@
 package io.gossamer.lab.verdict;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The table over all scenarios, as a Markdown page. */
 public final class Scoreboard {
     private static final String LAST = "Last run: ";
-    private static final String ANEW = "Run separately: ";
 
     private Scoreboard() {}
 
     /** @param conditions of the run, in a line or two: what ran, on what, how busy it was */
     public static String page(List<Result> results, String conditions) {
-        return page(results.stream().map(Row::of).sorted().toList(), List.of(LAST + conditions));
-    }
-
-    /** The page {@code before} with the lines of these scenarios replaced, which it says. */
-    public static String renewed(String before, List<Result> results, String conditions) {
-        List<String> lines = before.lines().toList();
-        TreeMap<String, Row> rows = new TreeMap<>();
-        lines.forEach(line -> Row.parse(line, lines).ifPresent(row -> rows.put(row.name(), row)));
-        results.stream().map(Row::of).forEach(row -> rows.put(row.name(), row));
-        List<String> runs = new ArrayList<>(lines.stream()
-                .filter(line -> line.startsWith(LAST) || line.startsWith(ANEW))
-                .toList());
-        List<String> names = results.stream()
-                .map(result -> result.scenario().name())
-                .sorted()
-                .toList();
-        runs.add(ANEW + String.join(", ", names) + ": " + conditions);
-        return page(List.copyOf(rows.values()), runs);
-    }
-
-    private static String page(List<Row> rows, List<String> runs) {
+        List<Row> rows = results.stream().map(Row::of).sorted().toList();
         StringBuilder page = new StringBuilder("""
                 # Scoreboard
 
                 Lab scenarios run with real daemons and default settings, comparing webhook alerts with the injected faults.
-                `./gossamer lab score` generates this page; [lab.md](lab.md#verdicts) gives the criteria. A miss is a fault that no alert identified. An extra
+                `./gossamer lab score` generates this page; [lab.md](../lab.md#verdicts) gives the criteria. A miss is a fault that no alert identified. An extra
                 alert names a healthy component or misidentifies the fault, so one fault can count as both.
 
                 """);
-        runs.forEach(run -> page.append(run).append("\n\n"));
+        page.append(LAST).append(conditions).append("\n\n");
         page.append(summary(rows)).append("\n\n");
         page.append(Row.HEAD).append('\n').append("|---|---|---|---|---|---|---|---|---|\n");
         rows.forEach(row -> page.append(row.line()).append('\n'));

@@ -72,6 +72,11 @@ class PackagesIT {
                 .doesNotContain("junit");
         assertThat(asUser("ls gossamer/proto/gossamer/v1")).contains("query.proto");
 
+        assertThat(asRoot(
+                        "mount -t tmpfs tmpfs /opt && cp -a /mnt/home/gossamer/. /opt/gossamer && /opt/gossamer/bin/gossamer init --service --bind 127.0.0.1"
+                                + " && grep ExecStart= /etc/systemd/system/gossamer.service && rm -r /etc/gossamer"))
+                .contains("ExecStart=/opt/gossamer/bin/gossamer agent");
+
         try (Pair pair = new Pair("gossamer/bin/gossamer")) {
             String example = "GOSSAMER_CA_FILE=$(echo " + Pair.CA_FILE
                     + ") GOSSAMER_TOKEN=$(gossamer/bin/gossamer token create example --role reader --timeout 60s --at "
@@ -106,31 +111,17 @@ class PackagesIT {
             pair.takeTraceAndSendAlert();
         }
 
+        assertThat(asRoot("HOME=/root gossamer init --service --bind 127.0.0.1"))
+                .contains("systemctl enable --now gossamer", "sudo gossamer init --service");
+        assertThat(asRoot("stat -c '%U %a' /etc/gossamer/gossamer.yaml").strip())
+                .isEqualTo("gossamer 600");
+        asRoot(
+                "setpriv --reuid gossamer --regid gossamer --clear-groups gossamer config check /etc/gossamer/gossamer.yaml");
+
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /usr/lib/gossamer && test ! -e /etc/gossamer");
     }
 
-    /** Builds the last commit offline, with a copy of the local Maven repository. */
-    @Test
-    @Tag("soak")
-    void gitClone() throws Exception {
-        String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
-        asRoot("git clone -q --bare \"file://$CHECKOUT\" /mnt/home/origin.git && cp -R '" + repository
-                + "' /mnt/home/repository");
-        asRoot("chown -R 65534 /mnt/home");
-        asUser("""
-                find repository -name _remote.repositories -delete
-                mkdir .m2
-                echo '<settings><offline>true</offline><localRepository>/mnt/home/repository</localRepository></settings>' >.m2/settings.xml
-                git clone -q file:///mnt/home/origin.git gossamer
-                MAVEN_OPTS=-Duser.home=/mnt/home gossamer/gossamer version
-                """);
-
-        try (Pair pair = new Pair("gossamer/gossamer")) {
-            pair.takeTraceAndSendAlert();
-        }
-    }
-
-    private static void needPackages() {
+    static void needPackages() {
         Path notices = ClusterTest.launcher().getParent().resolveSibling("THIRD-PARTY-NOTICES.txt");
         Needs.that(Files.exists(notices), "the distribution was built online and without -Pfast");
     }
@@ -143,7 +134,7 @@ class PackagesIT {
         return succeed(userShell(script));
     }
 
-    private static String[] userShell(String script) {
+    static String[] userShell(String script) {
         List<String> words = new ArrayList<>(AS_USER);
         words.addAll(List.of("sh", "-ec", "cd; " + script));
         return words.toArray(String[]::new);

@@ -225,28 +225,19 @@ class JudgeTest {
     }
 
     @Test
-    void oneScenarioRunAnewLeavesTheLinesOfTheOthers() {
+    void theScoreboardShowsMissesAndExtraAlerts() {
         unreachable("n4", 104, 136);
         Result.Busy bounds = new Result.Busy(1_000_000, 0.5);
         Scenario cut = Scenario.parse("cut", "title a cut\nexpect n1,n2|n3 partition\npartition n1,n2|n3");
         Scenario dead = Scenario.parse("dead", "title n3 is dead\nexpect n3 down\nkill n3");
         Result missed = new Result(cut, judge(cut.expected().get(0)), List.of(), new Result.Busy(0, 0), bounds, 30);
-        Result wrong = new Result(dead, judge(dead.expected().get(0)), List.of(), new Result.Busy(0, 0), bounds, 30);
-        String before = Scoreboard.page(List.of(missed, wrong), "two.");
         told.clear();
         unreachable("n3", 104, 136);
         Result right = new Result(dead, judge(dead.expected().get(0)), List.of(), new Result.Busy(0, 0), bounds, 30);
-        String after = Scoreboard.renewed(before, List.of(right), "one.");
-        assertThat(after)
-                .contains("Last run: two.", "Run separately: dead: one.")
+        assertThat(Scoreboard.page(List.of(missed, right), "two."))
+                .contains("Last run: two.", "- cut: ")
                 .contains("**1 of 2 scenarios right; 1 of 2 faults named, 1 with their direction; 1 extra alerts")
                 .contains("| dead | n3 is dead | n3 down | node_unreachable n3 | 4.0 s | 6.0 s | 0 | 0 | right |")
                 .doesNotContain("- dead:");
-        assertThat(before.lines().filter(line -> line.contains("| cut |")).toList())
-                .isEqualTo(
-                        after.lines().filter(line -> line.contains("| cut |")).toList());
-        assertThat(before.lines().filter(line -> line.startsWith("- cut: ")))
-                .hasSameElementsAs(
-                        after.lines().filter(line -> line.startsWith("- cut: ")).toList());
     }
 }

@@ -1,0 +1,65 @@
+package io.gossamer.cluster.environment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Command;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README and the tutorial work as written, from each kind of download. */
+@NeedsRoot
+@Tag("extended")
+class QuickStartIT {
+    @Test
+    void fromThePlatformsTarball(@TempDir Path output) throws Exception {
+        PackagesIT.needPackages();
+        String platform = System.getProperty("os.arch").equals("aarch64") ? "linux-aarch64" : "linux-x86_64";
+        Command.Outcome built = Command.run(
+                System.getenv(),
+                300,
+                List.of(
+                        ClusterTest.checkout()
+                                .resolve("packaging/build-platform")
+                                .toString(),
+                        platform,
+                        output.toString()));
+        assertThat(built.code()).as(built.text()).isZero();
+        Path tarball = Path.of(built.text().strip());
+        assertThat(Files.size(tarball)).isLessThanOrEqualTo(90_000_000);
+
+        String install =
+                QuickStart.commands("README.md", "## Run it on your hosts").get(0);
+        try (QuickStart user = new QuickStart("install -m 644 '" + tarball + "' /mnt/home", install)) {
+            user.followReadme();
+            user.followTutorial();
+            user.killAHostAndAwaitThePage();
+        }
+    }
+
+    /** Builds the last commit offline on each host, with a copy of the local Maven repository. */
+    @Test
+    @Tag("soak")
+    void fromAGitUrl() throws Exception {
+        String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
+        String setup = """
+                git clone -q --bare 'file://%s' /mnt/home/origin.git
+                mkdir /mnt/upper /mnt/work /mnt/repository /mnt/home/.m2
+                mount -t overlay overlay -o 'lowerdir=%s,upperdir=/mnt/upper,workdir=/mnt/work' /mnt/repository
+                find /mnt/repository -name _remote.repositories -delete
+                echo '<settings><offline>true</offline><localRepository>/mnt/repository</localRepository></settings>' >/mnt/home/.m2/settings.xml
+                chown -R 65534 /mnt/home
+                """.formatted(ClusterTest.checkout(), repository);
+        String install = """
+                git clone -q file:///mnt/home/origin.git gossamer && export PATH=$PWD/gossamer:$PATH
+                MAVEN_OPTS=-Duser.home=/mnt/home gossamer version""";
+        try (QuickStart user = new QuickStart(setup, install)) {
+            user.followReadme();
+            user.killAHostAndAwaitThePage();
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.gossamer.daemon;
+
+import static io.gossamer.waiting.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.cli.Main;
+import io.gossamer.cli.command.Terminal;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.proto.RuleStatus;
+import io.gossamer.proto.RulesRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Generates docs/reference from a running node. {@code -Drewrite=true} writes the pages; otherwise they must be current. */
+@Tag("daemons")
+class ReferencePagesTest {
+    @TempDir
+    static Path directory;
+
+    private static EmbeddedNode node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = EmbeddedNode.start(directory, "n1", Map.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void commands() throws IOException {
+        CommandLine root = Main.whole(new Terminal(System.out, System.err, Map.of(), false, Instant::now));
+        List<String> nouns = List.of("nodes", "net", "archive", "access", "admin");
+        String sections = root.getSubcommands().values().stream()
+                .distinct()
+                .filter(command -> !nouns.contains(command.getCommandName()))
+                .sorted(Comparator.comparing(CommandLine::getCommandName))
+                .flatMap(ReferencePagesTest::withSubcommands)
+                .map(command -> "\n## " + command.getCommandSpec().qualifiedName() + "\n\n" + help(command))
+                .collect(Collectors.joining());
+        check(
+                "commands",
+                "Commands",
+                "A command that is listed under a group can also be run without it.\n\n" + help(root) + sections);
+    }
+
+    @Test
+    void routes() throws IOException {
+        String http = node.registry().http().all().stream()
+                .filter(route -> route.permission() != Permission.PEER)
+                .map(route -> row("`" + route.pattern() + "`", route.method().name(), label(route.permission())))
+                .sorted()
+                .collect(Collectors.joining());
+        String grpc = node.registry().rpcs().all().stream()
+                .filter(rpc -> rpc.permission() != Permission.PEER)
+                .map(rpc -> row(
+                        "`" + rpc.method().getFullMethodName() + "`",
+                        rpc.method().getType().serverSendsOneMessage() ? "single" : "stream",
+                        label(rpc.permission())))
+                .sorted()
+                .collect(Collectors.joining());
+        check("routes", "Routes and RPCs", """
+                [The API page](../api.md) gives the conventions, and [security](../security.md) the roles that have each permission.
+                The messages are documented in [the .proto files](../../protocol/src/main/proto/gossamer/v1).
+
+                ## HTTP
+
+                | Path | Method | Permission |
+                |---|---|---|
+                %s
+                ## gRPC
+
+                | Method | Reply | Permission |
+                |---|---|---|
+                %s""".formatted(http, grpc));
+    }
+
+    @Test
+    void rules() throws IOException {
+        await().ignoreExceptions()
+                .until(() ->
+                        node.mesh().rules(RulesRequest.getDefaultInstance()).getRulesCount() > 0);
+        String rows = node.mesh().rules(RulesRequest.getDefaultInstance()).getRulesList().stream()
+                .map(ReferencePagesTest::ruleRow)
+                .sorted()
+                .collect(Collectors.joining());
+        check("rules", "Alert rules", """
+                These are the defaults. [Alerts](../alerts.md) explains how to change them.
+
+                | Rule | Condition | Severity | Fires after | Resolves after | Parameters |
+                |---|---|---|---|---|---|
+                """ + rows);
+    }
+
+    private static String ruleRow(RuleStatus rule) {
+        String parameters = new TreeMap<>(rule.getParametersMap())
+                .entrySet().stream()
+                        .map(entry -> "`" + entry.getKey() + ": " + entry.getValue() + "`")
+                        .collect(Collectors.joining(", "));
+        return row(
+                "`" + rule.getName() + "`",
+                rule.getHelp(),
+                rule.getSeverity() + (rule.getEnabled() ? "" : ", off"),
+                Math.round(rule.getForSeconds()) + " s",
+                Math.round(rule.getKeepFiringForSeconds()) + " s",
+                parameters);
+    }
+
+    private static Stream<CommandLine> withSubcommands(CommandLine command) {
+        return command.getCommandSpec().usageMessage().hidden()
+                ? Stream.empty()
+                : Stream.concat(
+                        Stream.of(command),
+                        command.getSubcommands().values().stream()
+                                .distinct()
+                                .flatMap(ReferencePagesTest::withSubcommands));
+    }
+
+    private static String help(CommandLine command) {
+        return "```\n" + command.getUsageMessage(CommandLine.Help.Ansi.OFF).replaceAll("(?m) +$", "") + "```\n";
+    }
+
+    private static String label(Permission permission) {
+        return permission.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String row(String... cells) {
+        return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+
+    private static void check(String name, String title, String body) throws IOException {
+        Path file = Path.of("../docs/reference", name + ".md");
+        String page = "<!-- Generated by ReferencePagesTest. Do not edit. -->\n# " + title + "\n\n" + body;
+        if (Boolean.getBoolean("rewrite")) {
+            Files.writeString(file, page);
+        }
+        assertThat(Files.readString(file))
+                .as("%s is outdated: run this test with -Drewrite=true", file)
+                .isEqualTo(page);
+    }
+}
