@@ -33,7 +33,8 @@ public record CauseResult(CauseScenario scenario, List<Received> received) {
         List<Optional<Received>> namings = new ArrayList<>();
         for (CauseScenario.Cause cause : scenario.causes()) {
             Optional<Received> first = received.stream()
-                    .filter(each -> !used.contains(each.notification().getAlertId())
+                    .filter(each -> each.seconds() >= 0
+                            && !used.contains(each.notification().getAlertId())
                             && Pattern.compile(cause.subject())
                                     .matcher(each.notification().getSubject())
                                     .find()

@@ -43,7 +43,7 @@ public final class ShopLab implements AutoCloseable {
             String address =
                     daemon.gossipAddress().substring(0, daemon.gossipAddress().lastIndexOf(':'));
             places.add(new Shop.Host(host.name(), address, "http://" + address + ":" + daemon.port(4)));
-            daemon.addVariable("GOSSAMER_HOST_CGROUP", groups.path(host.name()));
+            daemon.addVariable("GOSSAMER_HOST__CGROUP", groups.path(host.name()));
         }
     }
 

@@ -27,6 +27,8 @@ public final class Backups {
         for (TieredHistory history : List.of(archive.own(), archive.replicas())) {
             tables.addAll(List.of(history.raw.table(), history.minutes.table(), history.hours.table()));
         }
+        // Last, so that a release that does not know this table restores the others before it stops.
+        tables.add(archive.hostSamples().table);
     }
 
     /** The page at a cursor, which is a table's index followed by a key. The first cursor is empty. */
