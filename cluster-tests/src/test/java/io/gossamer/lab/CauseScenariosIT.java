@@ -25,7 +25,8 @@ class CauseScenariosIT {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void eachCauseIsOnePageThatNamesIt(CauseScenario scenario) throws Exception {
         Needs.that(Lab.obstacle().isEmpty(), "the lab can run");
-        try (CauseRunner runner = new CauseRunner(ClusterTest.launcher(), new Narrator(System.out, ""))) {
+        Narrator narrator = new Narrator(System.out, "");
+        try (CauseRunner runner = new CauseRunner(ClusterTest.launcher(), narrator)) {
             CauseResult result = runner.run(List.of(scenario), TIMING).get(0);
             assertThat(result.problems()).as("%s", result.received()).isEmpty();
         }

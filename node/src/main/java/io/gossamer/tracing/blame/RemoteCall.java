@@ -68,6 +68,7 @@ public record RemoteCall(
                 .toList();
         List<String> addresses = addresses(client);
         Optional<String> member = addresses.stream()
+                .filter(each -> servers.isEmpty() || !Placement.isLoopback(each))
                 .flatMap(each -> placement.nodeAt(each).stream())
                 .findFirst();
         boolean unanswered = isUnanswered(client);
