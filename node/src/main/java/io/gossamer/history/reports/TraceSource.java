@@ -10,15 +10,16 @@ import io.gossamer.proto.SpanRow;
 import io.gossamer.proto.SpanRowsReply;
 import io.gossamer.proto.SpanRowsRequest;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.SpanPage;
 import io.gossamer.storage.trace.SpanSummary;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,12 +28,6 @@ public final class TraceSource {
     private static final int SERVICES_MAX = 20;
     private static final int PAGE_ROWS = 4000;
     private static final int PAGE_BYTES = 1 << 20;
-    private static final long MINUTE_NANOS = 60_000_000_000L;
-    private static final Comparator<SpanRow> ORDER = Comparator.comparingLong(SpanRow::getStartUnixNanos)
-            .thenComparing(SpanRow::getTraceId)
-            .thenComparingLong(SpanRow::getSpanId)
-            .thenComparing(SpanRow::getKind)
-            .thenComparing(SpanRow::getService);
 
     private final Supplier<Optional<TraceStore>> store;
     private final Function<ServiceStatsRequest, ServiceStatsReply> statistics;
@@ -77,51 +72,29 @@ public final class TraceSource {
         if (traces.isEmpty()) {
             return SpanRowsReply.getDefaultInstance();
         }
-        long end = sliceEnd(traces.get(), start, request.getEndUnixNanos());
-        // The store scans in arrival order, so keep the earliest rows, and one more to tell whether the slice is
-        // finished.
-        NavigableSet<SpanRow> earliest = new TreeSet<>(ORDER);
-        traces.get().scan(start, end, span -> {
-            if (span.startNanos() >= start
-                    && (earliest.size() <= PAGE_ROWS
-                            || span.startNanos() <= earliest.last().getStartUnixNanos())) {
-                SpanRow row = row(span);
-                if (ORDER.compare(row, request.getAfter()) > 0
-                        && earliest.add(row)
-                        && earliest.size() > PAGE_ROWS + 1) {
-                    earliest.pollLast();
-                }
-            }
-        });
+        List<SpanPage.Entry<SpanRow>> page = traces.get()
+                .earliest(
+                        start,
+                        request.hasAfterPosition() ? request.getAfterPosition() : -1,
+                        request.getEndUnixNanos(),
+                        PAGE_ROWS,
+                        TraceSource::row);
         SpanRowsReply.Builder reply = SpanRowsReply.newBuilder();
+        Set<SpanRow> distinct = new HashSet<>();
         int bytes = 0;
-        for (SpanRow row : earliest) {
-            reply.addRows(row);
-            bytes += row.getSerializedSize();
-            if (bytes > PAGE_BYTES || reply.getRowsCount() > PAGE_ROWS) {
-                return reply.setNext(request.toBuilder()
-                                .setStartUnixNanos(row.getStartUnixNanos())
-                                .setAfter(row))
-                        .build();
+        for (int i = 0; i < page.size() && !reply.hasNext(); i++) {
+            SpanPage.Entry<SpanRow> entry = page.get(i);
+            if (distinct.add(entry.value())) {
+                reply.addRows(entry.value());
+                bytes += entry.value().getSerializedSize();
+            }
+            if (bytes > PAGE_BYTES || i == PAGE_ROWS - 1) {
+                reply.setNext(request.toBuilder()
+                        .setStartUnixNanos(entry.startNanos())
+                        .setAfterPosition(entry.position()));
             }
         }
-        return (end < request.getEndUnixNanos()
-                        ? reply.setNext(request.toBuilder().setStartUnixNanos(end))
-                        : reply)
-                .build();
-    }
-
-    /** The end of a slice of time that holds about one page, so that a page does not scan the whole store. */
-    private static long sliceEnd(TraceStore traces, long start, long end) throws StorageException {
-        long spans = 0;
-        for (Map.Entry<Long, Long> minute : traces.spansPerMinute(start, end).entrySet()) {
-            spans += minute.getValue();
-            if (spans >= PAGE_ROWS) {
-                return Math.min(
-                        end, Math.max(start, minute.getKey() * MINUTE_NANOS) + MINUTE_NANOS * PAGE_ROWS / spans);
-            }
-        }
-        return end;
+        return reply.build();
     }
 
     private static SpanRow row(SpanSummary span) {

@@ -82,7 +82,7 @@ public final class StoreHolder implements AutoCloseable {
         nextAttemptNanos = clock.monotonicNanos() + RETRY_NANOS;
         closeStore();
         try {
-            TraceStore opened = TraceStore.open(directory, limits.get(), clock::wallMillis);
+            TraceStore opened = TraceStore.open(directory, limits.get(), clock);
             store = opened;
             failure = null;
             return opened;

@@ -100,8 +100,8 @@ public final class LocalShard {
             case SCAN -> inTurn(() -> SpanRows.scan(open, request, reply));
             case NAMES -> names(open, request.getNames().getService(), reply);
             case LOGS -> LogSearch.read(open, request, reply);
-            case METRICS -> MetricQuery.read(open, request, asked.getLimit(), reply);
             case AGGREGATION -> SpanAggregator.read(open, name.get(), asked, reply);
+            case METRICS -> inTurn(() -> MetricQuery.read(open, request, asked.getLimit(), reply));
             case LINKS -> {}
             default -> throw CallFailure.invalid("this node does not support the query", "upgrade it");
         }

@@ -7,8 +7,6 @@ import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.trace.MetricPoint;
-import io.gossamer.storage.trace.MetricSeries;
 import io.gossamer.storage.trace.TraceStore;
 import java.util.HashSet;
 import java.util.List;
@@ -17,13 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Application metrics: listing them, and reading one metric's series from every shard. */
 final class MetricQuery {
     private static final int SERIES_MAX = 100;
     private static final int POINTS_MAX = 400;
-    /** Cumulative series are read from this long before the range, to have a value to subtract from the first point. */
-    private static final long LEAD_NANOS = 10 * TimeRange.MINUTE_NANOS;
+    /** The most that one node lists. */
+    private static final int LIST_BYTES_MAX = 4 << 20;
 
     private MetricQuery() {}
 
@@ -33,11 +32,13 @@ final class MetricQuery {
         Map<String, AppMetric> metrics = new TreeMap<>();
         Set<String> holders = new HashSet<>();
         ShardRequest.Builder read = range.request().setMetrics(request);
-        run.askAll(read)
-                .forEach((node, shard) -> shard.getMetrics().getMetricsList().forEach(metric -> {
-                    metrics.merge(metric.getName(), metric, MetricQuery::merge);
-                    holders.add(node);
-                }));
+        run.askAll(read).forEach((node, shard) -> {
+            shard.getMetrics().getCoverage().getWarningsList().forEach(run::warn);
+            for (AppMetric metric : shard.getMetrics().getMetricsList()) {
+                metrics.merge(metric.getName(), metric, MetricQuery::merge);
+                holders.add(node);
+            }
+        });
         if (!request.getName().isEmpty() && !holders.isEmpty()) {
             boolean allFit = metrics.values().stream().allMatch(metric -> metric.getSeries() <= SERIES_MAX);
             run.ask(holders, read.setLimit(allFit ? SERIES_MAX : Math.max(1, SERIES_MAX / holders.size())))
@@ -62,10 +63,10 @@ final class MetricQuery {
         TimeRange range = new TimeRange(request.getFromNanos(), request.getToNanos());
         AppMetricsReply.Builder out = reply.getMetricsBuilder();
         Map<String, AppMetric> metrics = new TreeMap<>();
-        for (MetricSeries series : store.series()) {
-            if ((!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service()))
-                    || (!wanted.getName().isEmpty() && !wanted.getName().equals(series.name()))) {
-                continue;
+        AtomicLong listBytes = new AtomicLong();
+        store.series(name -> wanted.getName().isEmpty() || wanted.getName().equals(name), series -> {
+            if (!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service())) {
+                return;
             }
             AppMetric metric = AppMetric.newBuilder()
                     .setName(series.name())
@@ -75,15 +76,20 @@ final class MetricQuery {
                     .addServices(series.service())
                     .setSeries(1)
                     .build();
+            AppMetric known = metrics.get(series.name());
+            if ((known == null || !known.getServicesList().contains(series.service()))
+                    && listBytes.addAndGet(metric.getSerializedSize()) > LIST_BYTES_MAX) {
+                out.getCoverageBuilder()
+                        .clearWarnings()
+                        .addWarnings("There are too many metrics to list. Choose a service to see the rest.");
+                return;
+            }
             metrics.merge(series.name(), metric, MetricQuery::merge);
             if (out.getSeriesCount() >= Math.min(SERIES_MAX, seriesMax)) {
                 reply.setTruncated(true);
-                continue;
+                return;
             }
-            List<MetricPoint> stored =
-                    store.points(series.id(), Math.max(0, range.fromNanos() - LEAD_NANOS), range.toNanos());
-            List<AppMetricSeries.Point> points =
-                    MetricSteps.of(series, stored, range.firstMinute() * TimeRange.MINUTE_NANOS, stepNanos(range));
+            List<AppMetricSeries.Point> points = MetricSteps.read(store, series, range, stepNanos(range));
             if (!points.isEmpty()) {
                 AppMetricSeries.Builder plotted = out.addSeriesBuilder()
                         .setService(series.service())
@@ -92,7 +98,7 @@ final class MetricQuery {
                 Optional.ofNullable(series.resource().get("service.instance.id"))
                         .ifPresent(id -> plotted.putAttributes("service.instance.id", id));
             }
-        }
+        });
         out.addAllMetrics(metrics.values());
     }
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.AppLog;
-import io.gossamer.proto.AppMetricSeries;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
@@ -27,8 +26,6 @@ import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.TraceSpan;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.storage.trace.LogEntry;
-import io.gossamer.storage.trace.MetricPoint;
-import io.gossamer.storage.trace.MetricSeries;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceId;
@@ -40,9 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -373,28 +368,6 @@ final class TraceQueriesTest {
                         .getLogsList())
                 .extracting(AppLog::getNode)
                 .containsExactly("n2");
-    }
-
-    @Test
-    void countersBecomeRatesAcrossAResetAndHistogramsBecomeQuantiles() {
-        long minute = TimeRange.MINUTE_NANOS;
-        Function<MetricSeries.Type, MetricSeries> series =
-                type -> new MetricSeries(1, "web", "m", "", "", type, true, true, Map.of(), Map.of());
-        List<MetricPoint> counter = List.of(
-                new MetricPoint(minute, 1, 600, 0, List.of(), List.of()),
-                new MetricPoint(3 * minute, 1, 840, 0, List.of(), List.of()),
-                new MetricPoint(4 * minute, 2, 60, 0, List.of(), List.of()));
-        assertThat(MetricSteps.of(series.apply(MetricSeries.Type.SUM), counter, 2 * minute, minute))
-                .extracting(AppMetricSeries.Point::getValue)
-                .containsExactly(2.0, 1.0);
-        List<Double> bounds = List.of(10.0, 20.0);
-        List<MetricPoint> histogram = List.of(
-                new MetricPoint(minute, 1, 500, 100, bounds, List.of(100L, 0L, 0L)),
-                new MetricPoint(2 * minute, 1, 640, 110, bounds, List.of(100L, 10L, 0L)));
-        assertThat(MetricSteps.of(series.apply(MetricSeries.Type.HISTOGRAM), histogram, 2 * minute, minute))
-                .extracting(
-                        AppMetricSeries.Point::getValue, AppMetricSeries.Point::getP50, AppMetricSeries.Point::getCount)
-                .containsExactly(tuple(14.0, 15.0, 10.0));
     }
 
     @Test

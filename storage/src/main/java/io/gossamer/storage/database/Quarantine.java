@@ -24,12 +24,17 @@ public final class Quarantine {
 
     /** Returns where it is now. */
     public Path setAside(long wallMillis) throws IOException {
+        return setAside(directory, wallMillis);
+    }
+
+    /** The same, for a directory that has already been renamed to {@code current}. */
+    public Path setAside(Path current, long wallMillis) throws IOException {
         String name = directory.getFileName() + ".corrupt-" + STAMP.format(Instant.ofEpochMilli(wallMillis));
         Path aside = directory.resolveSibling(name);
         for (int i = 1; Files.exists(aside); i++) {
             aside = directory.resolveSibling(name + "-" + i);
         }
-        Files.move(directory, aside);
+        Files.move(current, aside);
         List<Path> kept = kept();
         for (Path old : kept.subList(0, Math.max(0, kept.size() - KEPT_MAX))) {
             delete(old);

@@ -1,6 +1,8 @@
 package io.gossamer.storage.trace;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint.Buckets;
@@ -34,8 +36,9 @@ final class DataPoints {
     /** Adds two deltas of one series. The result has the time and exemplars of the later one. */
     static Message add(Message earlier, Message later) {
         if (earlier instanceof NumberDataPoint a && later instanceof NumberDataPoint b) {
-            NumberDataPoint.Builder sum =
-                    b.toBuilder().setStartTimeUnixNano(a.getStartTimeUnixNano()).setFlags(a.getFlags() & b.getFlags());
+            NumberDataPoint.Builder sum = b.toBuilder()
+                    .setStartTimeUnixNano(Math.min(a.getStartTimeUnixNano(), b.getStartTimeUnixNano()))
+                    .setFlags(a.getFlags() & b.getFlags());
             return (a.hasAsInt() && b.hasAsInt()
                             ? sum.setAsInt(a.getAsInt() + b.getAsInt())
                             : sum.setAsDouble(value(a) + value(b)))
@@ -50,7 +53,7 @@ final class DataPoints {
     /** The bounds are part of a series' identity, so both have the same. */
     private static Message addHistograms(HistogramDataPoint a, HistogramDataPoint b) {
         HistogramDataPoint.Builder sum = b.toBuilder()
-                .setStartTimeUnixNano(a.getStartTimeUnixNano())
+                .setStartTimeUnixNano(Math.min(a.getStartTimeUnixNano(), b.getStartTimeUnixNano()))
                 .setFlags(a.getFlags() & b.getFlags())
                 .setCount(a.getCount() + b.getCount())
                 .setSum(a.getSum() + b.getSum());
@@ -68,7 +71,7 @@ final class DataPoints {
 
     private static Message addExponential(ExponentialHistogramDataPoint a, ExponentialHistogramDataPoint b) {
         ExponentialHistogramDataPoint.Builder sum = b.toBuilder()
-                .setStartTimeUnixNano(a.getStartTimeUnixNano())
+                .setStartTimeUnixNano(Math.min(a.getStartTimeUnixNano(), b.getStartTimeUnixNano()))
                 .setFlags(a.getFlags() & b.getFlags())
                 .setCount(a.getCount() + b.getCount())
                 .setSum(a.getSum() + b.getSum())
@@ -155,6 +158,18 @@ final class DataPoints {
         }
     }
 
+    /** Reads the time of a point of any type: all have it in field 3. */
+    static long timeNanos(byte[] point) throws IOException {
+        CodedInputStream in = CodedInputStream.newInstance(point);
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (WireFormat.getTagFieldNumber(tag) == NumberDataPoint.TIME_UNIX_NANO_FIELD_NUMBER) {
+                return in.readFixed64();
+            }
+            in.skipField(tag);
+        }
+        return 0;
+    }
+
     private static @Nullable MetricPoint recorded(int flags, MetricPoint point) {
         return (flags & NO_RECORDED_VALUE) == 0 ? point : null;
     }
@@ -165,6 +180,10 @@ final class DataPoints {
         Buckets negative = point.getNegative();
         for (int i = 0; i < negative.getBucketCountsCount(); i++) {
             counts.merge(-Math.pow(2, step * (negative.getOffset() + i)), negative.getBucketCounts(i), Long::sum);
+        }
+        if (negative.getBucketCountsCount() > 0) {
+            counts.putIfAbsent(-Math.pow(2, step * (negative.getOffset() + negative.getBucketCountsCount())), 0L);
+            counts.putIfAbsent(Math.nextDown(-point.getZeroThreshold()), 0L);
         }
         Buckets positive = point.getPositive();
         for (int i = 0; i < positive.getBucketCountsCount(); i++) {

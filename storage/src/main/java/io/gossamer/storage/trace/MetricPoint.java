@@ -3,7 +3,7 @@ package io.gossamer.storage.trace;
 import java.util.List;
 
 /**
- * One minute of a series: the last point of a gauge or cumulative series, or the total of a delta series. For a histogram, value is
+ * One minute of one writer of a series: the last point of a gauge or cumulative series, or the total of a delta series. For a histogram, value is
  * the sum, and there is one more bucket than there are upper bounds.
  */
 public record MetricPoint(

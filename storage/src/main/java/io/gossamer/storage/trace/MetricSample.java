@@ -53,6 +53,10 @@ public record MetricSample(Origin origin, Metric metric, Message point) {
         return (Long) point.getField(field("time_unix_nano"));
     }
 
+    public long startNanos() {
+        return (Long) point.getField(field("start_time_unix_nano"));
+    }
+
     public MetricSample withPoint(Message replacement) {
         return new MetricSample(origin, metric, replacement);
     }

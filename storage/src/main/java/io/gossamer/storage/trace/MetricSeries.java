@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import io.gossamer.storage.database.StorageException;
 import java.util.Map;
 
 /** One application metric with one set of attributes from one resource. Its id is the same on every node. */
@@ -14,6 +15,11 @@ public record MetricSeries(
         boolean monotonic,
         Map<String, String> attributes,
         Map<String, String> resource) {
+    /** Receives series. */
+    public interface Visitor {
+        void visit(MetricSeries series) throws StorageException;
+    }
+
     /** Exponential histograms are read as {@link #HISTOGRAM}. */
     public enum Type {
         GAUGE,

@@ -1,6 +1,5 @@
 package io.gossamer.storage.trace;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -9,20 +8,27 @@ import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Application metrics at one point per series and minute. Point keys begin with the hour, so old data is deleted as one range. Thread-safe. */
+/** Application metrics at about one point per series, writer and minute. Point keys begin with the hour, so old data is deleted as one range. Thread-safe. */
 final class MetricStore {
     private static final byte SERIES = 0;
     private static final byte POINT = 1;
     private static final long HOUR_MILLIS = 3_600_000;
+    private static final long BRIEF_NANOS = 500_000_000;
+    private static final int MINUTE_OFFSET = 13;
 
     /** About 50 MB of heap, with their bounds. */
     private static final int BUCKETS_PER_READ_MAX = 1_000_000;
@@ -31,17 +37,68 @@ final class MetricStore {
     /** The hour in which each series last received a point, least recent first. */
     private final Map<Long, Integer> lastHour = new LinkedHashMap<>();
 
+    /** The series of each service, least recently seen first. */
+    private final Map<String, Set<Long>> byService = new HashMap<>();
+
+    private final Map<Long, String> services = new HashMap<>();
+
+    /** The service with the most series. */
+    private String largest = "";
+
     private final RecentContent recentDeltas = new RecentContent();
 
     MetricStore(TraceDatabase database) throws IOException {
         this.database = database;
         Map<Long, Integer> stored = new HashMap<>();
-        scanSeries((key, value) -> stored.put(
-                ByteBuffer.wrap(key).getLong(1),
-                CodedInputStream.newInstance(value).readInt32()));
+        Map<Long, String> owners = new HashMap<>();
+        scanSeries((key, value) -> {
+            CodedInputStream in = CodedInputStream.newInstance(value);
+            long id = ByteBuffer.wrap(key).getLong(1);
+            stored.put(id, in.readInt32());
+            in.readBytes();
+            in.readBytes();
+            owners.put(id, Origin.decode(in.readBytes(), "").service());
+        });
         stored.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
-                .forEach(entry -> lastHour.put(entry.getKey(), entry.getValue()));
+                .forEach(entry -> touch(entry.getKey(), owners.getOrDefault(entry.getKey(), ""), entry.getValue()));
+    }
+
+    private void touch(long id, String service, int hour) {
+        lastHour.remove(id);
+        lastHour.put(id, hour);
+        services.put(id, service);
+        Set<Long> own = byService.computeIfAbsent(service, absent -> new LinkedHashSet<>());
+        own.remove(id);
+        own.add(id);
+        if (own.size() > seriesOf(largest)) {
+            largest = service;
+        }
+    }
+
+    private int seriesOf(String service) {
+        return byService.getOrDefault(service, Set.of()).size();
+    }
+
+    /** At the limit, the service with the most series gives way to one with fewer. */
+    private boolean dropForFairness(String service) throws IOException {
+        if (seriesOf(largest) <= seriesOf(service) + 1) {
+            return false;
+        }
+        drop(byService.getOrDefault(largest, Set.of()).iterator().next());
+        return true;
+    }
+
+    private void drop(long id) throws IOException {
+        database.write(batch -> batch.delete(database.metrics, seriesKey(id)));
+        lastHour.remove(id);
+        String service = services.remove(id);
+        byService.computeIfPresent(service, (name, own) -> own.remove(id) && own.isEmpty() ? null : own);
+        if (largest.equals(service)) {
+            largest = byService.keySet().stream()
+                    .max(Comparator.comparingInt(this::seriesOf))
+                    .orElse("");
+        }
     }
 
     synchronized MetricOutcome append(MetricSample sample, long nowMillis, StoreLimits limits) throws IOException {
@@ -64,7 +121,10 @@ final class MetricStore {
         int hour = (int) (nowMillis / HOUR_MILLIS);
         Integer seen = lastHour.get(id);
         // Idle series make room, or restarted processes with new instance ids would be locked out until retention.
-        if (seen == null && lastHour.size() >= limits.seriesMax() && !dropIdlestBefore(hour - 1)) {
+        if (seen == null
+                && lastHour.size() >= limits.seriesMax()
+                && !dropIdlestBefore(hour - 1)
+                && !dropForFairness(sample.origin().service())) {
             return MetricOutcome.SERIES_LIMIT;
         }
         if (seen == null || seen != hour) {
@@ -77,79 +137,112 @@ final class MetricStore {
                             .bytes(attributes)
                             .bytes(sample.origin().encode())
                             .toArray());
-            lastHour.remove(id);
-            lastHour.put(id, hour);
+            touch(id, sample.origin().service(), hour);
         }
         return writePoint(id, sample.withAttributes(List.of()));
     }
 
+    /** Writers with identical resources share a series. Cumulative ones differ in their start time. */
     private MetricOutcome writePoint(long id, MetricSample sample) throws IOException {
-        long minute = sample.timeNanos() / SegmentInfo.MINUTE_NANOS;
-        byte[] key = pointKey((int) (minute / 60), id, (int) (minute % 60));
+        if (DataPoints.isDelta(sample.metric())) {
+            return writeDelta(id, sample);
+        }
+        byte[] key = pointKey(id, sample, sample.metric().hasGauge() ? 0 : sample.startNanos());
         byte[] value = sample.point().toByteArray();
         byte[] stored = database.get(database.metrics, key);
-        boolean delta = DataPoints.isDelta(sample.metric());
-        long hash = Hashes.mix(id, Hashes.of(value));
-        if (stored != null) {
-            if (Arrays.equals(stored, value) || recentDeltas.get(hash) != LongIntMap.ABSENT) {
-                return MetricOutcome.DUPLICATE;
-            }
-            MetricSample other =
-                    sample.withPoint(sample.point().getParserForType().parseFrom(stored));
-            boolean newer = sample.timeNanos() >= other.timeNanos();
-            Message later = (newer ? sample : other).point();
-            value = (delta ? DataPoints.add((newer ? other : sample).point(), later) : later).toByteArray();
+        if (Arrays.equals(stored, value)) {
+            return MetricOutcome.DUPLICATE;
         }
-        database.put(database.metrics, key, value);
-        if (delta) {
-            recentDeltas.put(hash, 0);
+        if (stored == null || sample.timeNanos() >= DataPoints.timeNanos(stored)) {
+            database.put(database.metrics, key, value);
         }
         return MetricOutcome.STORED;
     }
 
-    List<MetricSeries> series() throws IOException {
-        List<MetricSeries> all = new ArrayList<>();
-        Map<ByteString, Map<String, String>> resources = new HashMap<>();
-        scanSeries((key, value) -> {
-            CodedInputStream in = CodedInputStream.newInstance(value);
-            Metric metric = readMetric(in);
-            Map<String, String> attributes =
-                    Attributes.toMap(KeyValueList.parseFrom(in.readBytes()).getValuesList());
-            ByteString origin = in.readBytes();
-            Map<String, String> resource = resources.get(origin);
-            if (resource == null) {
-                resource = Attributes.toMap(Origin.decode(origin, "").resource().getAttributesList());
-                resources.put(origin, resource);
+    /**
+     * A delta that began in an earlier minute is stored alone, so that a query can divide it between minutes. One within a minute is added
+     * to its writer's previous delta, which ends where it starts. Very short ones share one entry.
+     */
+    private MetricOutcome writeDelta(long id, MetricSample sample) throws IOException {
+        byte[] value = sample.point().toByteArray();
+        long hash = Hashes.mix(id, Hashes.of(value));
+        long start = sample.startNanos();
+        long end = sample.timeNanos();
+        boolean brief = start == 0 || end - start < BRIEF_NANOS;
+        boolean chained = !brief && start / SegmentInfo.MINUTE_NANOS == end / SegmentInfo.MINUTE_NANOS;
+        byte[] key = pointKey(id, sample, brief ? 0 : chained ? end : Hashes.mix(start, end));
+        byte[] stored = database.get(database.metrics, key);
+        if (Arrays.equals(stored, value) || recentDeltas.get(hash) != LongIntMap.ABSENT) {
+            return MetricOutcome.DUPLICATE;
+        }
+        byte[] previousKey = pointKey(id, sample, start);
+        byte[] previous = chained ? database.get(database.metrics, previousKey) : null;
+        byte[] sum = add(add(sample, stored), previous).point().toByteArray();
+        database.write(batch -> {
+            if (previous != null) {
+                batch.delete(database.metrics, previousKey);
             }
-            MetricSeries.Type type =
-                    switch (metric.getDataCase()) {
-                        case SUM -> MetricSeries.Type.SUM;
-                        case HISTOGRAM, EXPONENTIAL_HISTOGRAM -> MetricSeries.Type.HISTOGRAM;
-                        case SUMMARY -> MetricSeries.Type.SUMMARY;
-                        default -> MetricSeries.Type.GAUGE;
-                    };
-            all.add(new MetricSeries(
-                    ByteBuffer.wrap(key).getLong(1),
-                    resource.getOrDefault(Attributes.SERVICE_NAME, ""),
-                    metric.getName(),
-                    metric.getUnit(),
-                    metric.getDescription(),
-                    type,
-                    !metric.hasGauge() && !DataPoints.isDelta(metric),
-                    metric.getSum().getIsMonotonic(),
-                    attributes,
-                    resource));
+            batch.put(database.metrics, key, sum);
         });
-        return all;
+        recentDeltas.put(hash, 0);
+        return MetricOutcome.STORED;
     }
 
-    List<MetricPoint> points(long id, long from, long to) throws IOException {
+    private static MetricSample add(MetricSample sample, byte @Nullable [] stored) throws IOException {
+        if (stored == null) {
+            return sample;
+        }
+        Message other = sample.point().getParserForType().parseFrom(stored);
+        return sample.withPoint(
+                sample.timeNanos() >= DataPoints.timeNanos(stored)
+                        ? DataPoints.add(other, sample.point())
+                        : DataPoints.add(sample.point(), other));
+    }
+
+    synchronized long[] seriesIds() {
+        return lastHour.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+    }
+
+    Optional<MetricSeries> series(long id, Predicate<String> names) throws IOException {
+        byte[] value = database.get(database.metrics, seriesKey(id));
+        if (value == null) {
+            return Optional.empty();
+        }
+        CodedInputStream in = CodedInputStream.newInstance(value);
+        Metric metric = readMetric(in);
+        if (!names.test(metric.getName())) {
+            return Optional.empty();
+        }
+        Map<String, String> attributes =
+                Attributes.toMap(KeyValueList.parseFrom(in.readBytes()).getValuesList());
+        Origin origin = Origin.decode(in.readBytes(), "");
+        MetricSeries.Type type =
+                switch (metric.getDataCase()) {
+                    case SUM -> MetricSeries.Type.SUM;
+                    case HISTOGRAM, EXPONENTIAL_HISTOGRAM -> MetricSeries.Type.HISTOGRAM;
+                    case SUMMARY -> MetricSeries.Type.SUMMARY;
+                    default -> MetricSeries.Type.GAUGE;
+                };
+        return Optional.of(new MetricSeries(
+                id,
+                origin.service(),
+                metric.getName(),
+                metric.getUnit(),
+                metric.getDescription(),
+                type,
+                !metric.hasGauge() && !DataPoints.isDelta(metric),
+                metric.getSum().getIsMonotonic(),
+                attributes,
+                Attributes.toMap(origin.resource().getAttributesList())));
+    }
+
+    void points(long id, long from, long to, ObjLongConsumer<MetricPoint> visitor) throws IOException {
         byte[] series = database.get(database.metrics, seriesKey(id));
         if (series == null) {
-            return List.of();
+            return;
         }
         Metric metric = readMetric(CodedInputStream.newInstance(series));
-        List<MetricPoint> points = new ArrayList<>();
+
         AtomicLong buckets = new AtomicLong();
         long hourNanos = HOUR_MILLIS * 1_000_000;
         for (int hour = firstHourFrom((int) (Math.max(0, from) / hourNanos));
@@ -157,17 +250,17 @@ final class MetricStore {
                 hour = firstHourFrom(hour + 1)) {
             long base = hour * hourNanos;
             database.scan(database.metrics, pointKey(hour, id, 0), pointKey(hour, id, 60), (key, value) -> {
-                long minuteNanos = base + key[key.length - 1] * SegmentInfo.MINUTE_NANOS;
+                long minuteNanos = base + key[MINUTE_OFFSET] * SegmentInfo.MINUTE_NANOS;
                 MetricPoint point = DataPoints.read(metric, minuteNanos, value);
                 if (point != null && minuteNanos + SegmentInfo.MINUTE_NANOS > from && minuteNanos < to) {
-                    if (buckets.addAndGet(point.buckets().size()) > BUCKETS_PER_READ_MAX) {
-                        throw new IOException("a histogram has too many buckets in this time range; use a shorter one");
+                    if (buckets.addAndGet(Math.max(1, point.buckets().size())) > BUCKETS_PER_READ_MAX) {
+                        throw new IOException(
+                                "a series has too many points or buckets in this time range; use a shorter one");
                     }
-                    points.add(point);
+                    visitor.accept(point, DataPoints.timeNanos(value));
                 }
             });
         }
-        return points;
     }
 
     /** Deletes the hours that ended before {@code millis}, and further hours while the points exceed {@code bytesMax}. */
@@ -192,9 +285,7 @@ final class MetricStore {
         if (lastHour.isEmpty() || lastHour.values().iterator().next() >= hour) {
             return false;
         }
-        long id = lastHour.keySet().iterator().next();
-        database.write(batch -> batch.delete(database.metrics, seriesKey(id)));
-        lastHour.remove(id);
+        drop(lastHour.keySet().iterator().next());
         return true;
     }
 
@@ -214,6 +305,19 @@ final class MetricStore {
 
     private static byte[] seriesKey(long id) {
         return ByteBuffer.allocate(9).put(SERIES).putLong(id).array();
+    }
+
+    /** The minute is repeated after the writer, because releases before 0.3.0 read it from the last byte. */
+    private static byte[] pointKey(long id, MetricSample sample, long writer) {
+        long minute = sample.timeNanos() / SegmentInfo.MINUTE_NANOS;
+        byte[] key = pointKey((int) (minute / 60), id, (int) (minute % 60));
+        return writer == 0
+                ? key
+                : ByteBuffer.allocate(key.length + 9)
+                        .put(key)
+                        .putLong(writer)
+                        .put(key[MINUTE_OFFSET])
+                        .array();
     }
 
     private static byte[] pointKey(int hour, long id, int minute) {

@@ -15,6 +15,7 @@ final class Part {
 
     static final int INFO = 16;
     static final int TERMS = 17;
+    static final int USAGE = 20;
     /** The first bucket of the {@link TraceIndex}, stored with the last segment of a group. */
     static final int TRACE_INDEX = 64;
 

@@ -5,8 +5,10 @@ import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
@@ -33,6 +35,8 @@ final class SegmentBuilder {
     private final long[] previousIds = new long[Segment.IDS_PER_ROW];
     private final LongConsumer nestedTerms = this::addTermOnce;
     private long previousStart;
+    private int[] shapeBytes = new int[256];
+    private int bytes;
     private long[] terms = new long[2 * ROWS_MAX];
     private int termCount;
 
@@ -51,14 +55,12 @@ final class SegmentBuilder {
         Arrays.fill(journaled, 0);
         Arrays.fill(previousIds, 0);
         previousStart = 0;
+        Arrays.fill(shapeBytes, 0);
+        bytes = 0;
         termCount = 0;
     }
 
     boolean isFull() {
-        int bytes = 0;
-        for (ByteSink column : columns) {
-            bytes += column.size();
-        }
         return info.rows() >= ROWS_MAX || bytes >= BYTES_MAX;
     }
 
@@ -70,7 +72,8 @@ final class SegmentBuilder {
         columns[Part.TIMES]
                 .signed(micros ? delta / 1000 : delta)
                 .signed(micros ? row.durationNanos / 1000 : row.durationNanos);
-        columns[Part.ROWS].varint(shape(row)).varint(row.flags | (micros ? Row.MICROS : 0));
+        int shape = shape(row);
+        columns[Part.ROWS].varint(shape).varint(row.flags | (micros ? Row.MICROS : 0));
         addId(0, row.traceId.high());
         addId(1, row.traceId.low());
         addId(2, row.spanId);
@@ -95,6 +98,27 @@ final class SegmentBuilder {
             indexKey(Hashes.of(event.getName()));
         }
         NestedTerms.ofEventsAndLinks(row, nestedTerms);
+        countBytes(shape);
+    }
+
+    private void countBytes(int shape) {
+        int before = bytes;
+        bytes = 0;
+        for (ByteSink column : columns) {
+            bytes += column.size();
+        }
+        if (shape >= shapeBytes.length) {
+            shapeBytes = Arrays.copyOf(shapeBytes, 2 * shape);
+        }
+        shapeBytes[shape] += bytes - before;
+    }
+
+    Map<String, Long> bytesByService() {
+        Map<String, Long> usage = new HashMap<>();
+        for (int shape = 0; shape < shapes.size(); shape++) {
+            usage.merge(shapes.get(shape).name().service(), (long) shapeBytes[shape], Long::sum);
+        }
+        return usage;
     }
 
     /** Writes 0 for a new id, 1 for the same id as in the previous row, or else 1 plus the distance back in the id column. */

@@ -9,30 +9,51 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.rocksdb.ColumnFamilyHandle;
 
 /** One {@link Tier}: a sequence of sealed segments followed by the open one. Thread-safe; sealed segments are read without the lock. */
 final class SegmentLog {
-    private static final int NAMES_MAX = 50_000;
+    /** In characters, with 64 more for each name: about 50,000 ordinary names. */
+    private static final int NAMES_WEIGHT_MAX = 5_000_000;
+
+    /** Selects the rows of a segment that are to be moved. */
+    interface RowSelector {
+        List<Row> select(Segment.Source segment) throws IOException;
+    }
 
     private final TraceDatabase database;
     private final ColumnFamilyHandle family;
-    private final byte journalPrefix;
+    private final Tier tier;
     private final byte[] rangeKey;
     private final NavigableMap<Integer, SegmentRef> sealed = new TreeMap<>();
-    /** The newest segment of each name, least recently seen first. */
-    private final Map<SpanName, Integer> names = new LinkedHashMap<>(16, 0.75f, true);
+    /** The newest segment of each name. */
+    private final FairCache<SpanName, Integer> names = new FairCache<>(
+            NAMES_WEIGHT_MAX,
+            name -> 64L
+                    + name.service().length()
+                    + name.operation().length()
+                    + name.remoteService().length());
+
+    private final ServiceShares shares = new ServiceShares();
+
+    /** The sealed segments that are {@link SegmentUsage#moved}, and so out of order by age. */
+    private final NavigableSet<Integer> moved = new TreeSet<>();
+
+    private boolean moving;
 
     private final RecentContent recent = new RecentContent();
     private TraceIndex traceIndex = new TraceIndex();
@@ -43,8 +64,8 @@ final class SegmentLog {
     SegmentLog(TraceDatabase database, Tier tier) throws IOException {
         this.database = database;
         family = tier == Tier.RECENT ? database.recent : database.kept;
-        journalPrefix = (byte) (tier == Tier.RECENT ? 0 : 1);
-        rangeKey = ("segments/" + journalPrefix).getBytes(UTF_8);
+        this.tier = tier;
+        rangeKey = rangeKey(tier);
         ByteBuffer range =
                 ByteBuffer.wrap(Objects.requireNonNullElse(database.get(database.state, rangeKey), new byte[8]));
         firstId = range.getInt();
@@ -57,9 +78,12 @@ final class SegmentLog {
 
     private void load(int id) throws IOException {
         Segment.Source source = source(id);
-        SegmentRef ref =
-                new SegmentRef(SegmentInfo.decode(id, source.load(Part.INFO).array()), source, true);
-        sealed.put(id, ref);
+        byte[] info = database.get(family, Part.key(id, Part.INFO));
+        if (info == null) {
+            return; // lost to damage
+        }
+        SegmentRef ref = new SegmentRef(SegmentInfo.decode(id, info), source, true);
+        register(ref, SegmentUsage.read(ref));
         addNames(id, Segment.readShapes(source.load(Part.SHAPES)));
         if (id >= TraceIndex.groupStart(open.info.id)) {
             LongIntMap traces = new LongIntMap(512);
@@ -76,20 +100,34 @@ final class SegmentLog {
         }
     }
 
+    private void register(SegmentRef ref, SegmentUsage usage) {
+        sealed.put(ref.info().id, ref);
+        shares.add(usage);
+        if (usage.moved()) {
+            moved.add(ref.info().id);
+        }
+    }
+
     private void recoverJournal() throws IOException {
-        List<ByteString> columns = new ArrayList<>(Collections.nCopies(Part.COLUMNS, ByteString.EMPTY));
-        database.scan(database.journal, journalKey(open.info.id, 0), journalKey(open.info.id + 1, 0), (key, value) -> {
-            CodedInputStream in = CodedInputStream.newInstance(value);
-            open.info.receivedMillis = in.readInt64();
-            for (int column = 0; column < Part.COLUMNS; column++) {
-                columns.set(column, columns.get(column).concat(in.readBytes()));
-            }
-        });
-        for (Row row : rows(column -> ByteBuffer.wrap(columns.get(column).toByteArray()))) {
+        for (Row row : readJournal(database, tier, open.info)) {
             open.add(row);
             recent.put(row.contentHash, open.info.id);
         }
         seal();
+    }
+
+    /** Returns the rows of an open segment, and sets its receive time. */
+    static List<Row> readJournal(TraceDatabase database, Tier tier, SegmentInfo info) throws IOException {
+        List<ByteString> columns = new ArrayList<>(Collections.nCopies(Part.COLUMNS, ByteString.EMPTY));
+        database.scan(
+                database.journal, journalKey(tier, info.id, 0), journalKey(tier, info.id + 1, 0), (key, value) -> {
+                    CodedInputStream in = CodedInputStream.newInstance(value);
+                    info.receivedMillis = in.readInt64();
+                    for (int column = 0; column < Part.COLUMNS; column++) {
+                        columns.set(column, columns.get(column).concat(in.readBytes()));
+                    }
+                });
+        return rows(column -> ByteBuffer.wrap(columns.get(column).toByteArray()));
     }
 
     private static List<Row> rows(Segment.Source source) throws IOException {
@@ -108,7 +146,9 @@ final class SegmentLog {
             throws IOException {
         boolean unwritten = false;
         for (Row row : rows) {
-            if (recent.get(row.contentHash) >= Math.max(firstId, survivingFrom)) {
+            int earlier = recent.get(row.contentHash);
+            if (earlier >= Math.max(firstId, survivingFrom)
+                    && (earlier == open.info.id || sealed.containsKey(earlier))) {
                 onDuplicate.accept(row.record);
                 continue;
             }
@@ -123,11 +163,48 @@ final class SegmentLog {
                 seal();
             }
         }
-        if (unwritten) {
-            database.put(database.journal, journalKey(open.info.id, open.info.rows()), open.takeJournalEntry());
+        if (unwritten && !moving) {
+            database.put(database.journal, journalKey(tier, open.info.id, open.info.rows()), open.takeJournalEntry());
         }
         // After a failed write, a "duplicate" may exist only in memory.
         database.checkWritable();
+    }
+
+    /**
+     * Appends rows of the segments before {@code id} again, with their first time of arrival. Segments that arrived in the same period of
+     * {@code stepMillis} share new segments.
+     */
+    synchronized void move(int id, Set<String> services, long stepMillis, RowSelector selector) throws IOException {
+        List<SegmentRef> sources = new ArrayList<>();
+        for (SegmentRef ref : sealed.headMap(id).values()) {
+            if (SegmentUsage.read(ref).bytesByService().keySet().stream().anyMatch(services::contains)) {
+                sources.add(ref);
+            }
+        }
+        if (sources.isEmpty()) {
+            return;
+        }
+        sources.sort(Comparator.comparingLong(ref -> ref.info().receivedMillis));
+        seal();
+        moving = true;
+        try {
+            for (SegmentRef ref : sources) {
+                if (ref.info().receivedMillis / stepMillis != open.info.receivedMillis / stepMillis) {
+                    seal();
+                }
+                append(selector.select(ref.source()), ref.info().receivedMillis, id, duplicate -> {});
+            }
+            seal();
+        } finally {
+            moving = false;
+        }
+    }
+
+    /** Seals the open segment if it is old, or if the clock has since stepped back. */
+    synchronized void sealIfOlderThan(long ageMillis, long nowMillis) throws IOException {
+        if (Math.abs(nowMillis - openedMillis) >= ageMillis) {
+            seal();
+        }
     }
 
     synchronized void sealIfOpenedBefore(long millis) throws IOException {
@@ -141,6 +218,7 @@ final class SegmentLog {
             return;
         }
         int id = open.info.id;
+        SegmentUsage usage = new SegmentUsage(moving, open.bytesByService());
         boolean endsGroup = id == TraceIndex.groupEnd(id);
         for (long hash : open.traceHashes()) {
             traceIndex.add(id, hash);
@@ -150,14 +228,15 @@ final class SegmentLog {
                 batch.put(family, Part.key(id, column), open.column(column));
             }
             batch.put(family, Part.key(id, Part.INFO), open.info.encode());
+            batch.put(family, Part.key(id, Part.USAGE), usage.encode());
             batch.put(family, Part.key(id, Part.TERMS), TermFilter.build(open.terms()));
             for (int bucket = 0; endsGroup && bucket < TraceIndex.BUCKETS; bucket++) {
                 batch.put(family, Part.key(id, Part.TRACE_INDEX + bucket), traceIndex.encode(bucket));
             }
-            batch.deleteRange(database.journal, journalKey(id, 0), journalKey(id + 1, 0));
+            batch.deleteRange(database.journal, journalKey(tier, id, 0), journalKey(tier, id + 1, 0));
             batch.put(database.state, rangeKey, range(firstId, id + 1));
         });
-        sealed.put(id, new SegmentRef(open.info, source(id), true));
+        register(new SegmentRef(open.info, source(id), true), usage);
         addNames(id, open.shapes());
         open.startNext();
         if (endsGroup) {
@@ -167,14 +246,15 @@ final class SegmentLog {
 
     private void addNames(int id, Collection<Segment.Shape> shapes) {
         for (Segment.Shape shape : shapes) {
-            if (!shape.log() && names.put(shape.name(), id) == null && names.size() > NAMES_MAX) {
-                names.remove(names.keySet().iterator().next());
+            if (!shape.log()) {
+                names.put(shape.name().service(), shape.name(), id);
             }
         }
     }
 
     synchronized Set<SpanName> names() {
-        Set<SpanName> all = new HashSet<>(names.keySet());
+        Set<SpanName> all = new HashSet<>();
+        names.forEach((name, id) -> all.add(name));
         open.shapes().stream().filter(shape -> !shape.log()).forEach(shape -> all.add(shape.name()));
         return all;
     }
@@ -223,6 +303,9 @@ final class SegmentLog {
                     for (long hash : entry.getValue()) {
                         TraceIndex.search(ByteBuffer.wrap(bucket).asIntBuffer(), group, hash, ids);
                     }
+                } else {
+                    // The group's index was lost to damage.
+                    IntStream.rangeClosed(group, TraceIndex.groupEnd(group)).forEach(ids::add);
                 }
             }
         }
@@ -240,14 +323,83 @@ final class SegmentLog {
         return firstId;
     }
 
-    /** Returns the id of the first segment that is open or received a record after {@code millis}. */
-    synchronized int firstReceivedAfter(long millis) {
+    /**
+     * Returns the id of the first segment that is open or received a record after {@code millis}. A segment that was stamped later than
+     * {@code nowMillis}, by a clock that was ahead, expires with its successor.
+     */
+    synchronized int firstReceivedAfter(long millis, long nowMillis) {
+        int first = firstId;
+        for (SegmentRef ref : sealed.values()) {
+            if (ref.info().receivedMillis <= millis && (!moved.contains(ref.info().id) || first == ref.info().id)) {
+                first = ref.info().id + 1;
+            } else if (ref.info().receivedMillis > millis && ref.info().receivedMillis <= nowMillis) {
+                break;
+            }
+        }
+        Integer next = sealed.ceilingKey(first);
+        return next == null ? open.info.id : next;
+    }
+
+    synchronized long newestMillis() {
         return sealed.values().stream()
-                .map(SegmentRef::info)
-                .filter(info -> info.receivedMillis > millis)
-                .findFirst()
-                .orElse(open.info)
-                .id;
+                .mapToLong(ref -> ref.info().receivedMillis)
+                .max()
+                .orElse(0);
+    }
+
+    synchronized boolean isMoved(int id) {
+        return moved.contains(id);
+    }
+
+    synchronized List<SegmentRef> movedAndReceivedBy(long millis) {
+        return moved.stream()
+                .map(id -> Objects.requireNonNull(sealed.get(id)))
+                .filter(ref -> ref.info().receivedMillis <= millis)
+                .toList();
+    }
+
+    synchronized Set<String> servicesWithinFairShare() {
+        return shares.withinFairShare();
+    }
+
+    /** The largest services first. */
+    List<ServiceUsage> usageByService(long diskBytes, int limit) throws IOException {
+        Map<String, Long> bytes;
+        Map<String, Long> oldest = new HashMap<>();
+        List<SegmentRef> oldestFirst;
+        synchronized (this) {
+            bytes = shares.bytes();
+            open.bytesByService().forEach((service, size) -> bytes.merge(service, size, Long::sum));
+            open.bytesByService().keySet().forEach(service -> oldest.put(service, openedMillis));
+            oldestFirst = new ArrayList<>(sealed.values());
+        }
+        List<Map.Entry<String, Long>> largest = bytes.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(limit)
+                .toList();
+        Set<String> unseen = largest.stream().map(Map.Entry::getKey).collect(Collectors.toCollection(HashSet::new));
+        oldestFirst.sort(Comparator.comparingLong(ref -> ref.info().receivedMillis));
+        for (int i = 0; i < oldestFirst.size() && !unseen.isEmpty(); i++) {
+            SegmentRef ref = oldestFirst.get(i);
+            ref.read(segment -> SegmentUsage.read(ref).bytesByService().keySet().stream()
+                    .filter(unseen::remove)
+                    .forEach(service -> oldest.put(service, ref.info().receivedMillis)));
+        }
+        // What is not in a table file yet is in the write-ahead log, uncompressed.
+        double total = bytes.values().stream().mapToLong(Long::longValue).sum();
+        double scale = diskBytes == 0 ? 1 : diskBytes / total;
+        return largest.stream()
+                .map(each -> new ServiceUsage(
+                        each.getKey(), (long) (each.getValue() * scale), oldest.getOrDefault(each.getKey(), 0L)))
+                .toList();
+    }
+
+    /** Hides a segment. Its space is freed when its file goes. */
+    synchronized void forget(SegmentRef ref) throws IOException {
+        if (sealed.remove(ref.info().id) != null) {
+            moved.remove(ref.info().id);
+            shares.subtract(SegmentUsage.read(ref));
+        }
     }
 
     /** Returns the id of the first segment after the oldest table file. */
@@ -269,8 +421,10 @@ final class SegmentLog {
             database.put(database.state, rangeKey, range(id, open.info.id));
             database.sync();
             firstId = id;
-            sealed.headMap(id).clear();
-            names.values().removeIf(newest -> newest < id);
+            for (SegmentRef ref : List.copyOf(sealed.headMap(id).values())) {
+                forget(ref);
+            }
+            names.removeIf(newest -> newest < id);
         }
         if (firstId > 0) {
             database.deleteFiles(family, Part.key(0, 0), Part.key(firstId, 0));
@@ -291,11 +445,19 @@ final class SegmentLog {
         };
     }
 
-    private byte[] journalKey(int id, int rows) {
-        return ByteBuffer.allocate(9).put(journalPrefix).putInt(id).putInt(rows).array();
+    static byte[] rangeKey(Tier tier) {
+        return ("segments/" + prefix(tier)).getBytes(UTF_8);
     }
 
-    private static byte[] range(int first, int next) {
+    static byte[] journalKey(Tier tier, int id, int rows) {
+        return ByteBuffer.allocate(9).put(prefix(tier)).putInt(id).putInt(rows).array();
+    }
+
+    private static byte prefix(Tier tier) {
+        return (byte) (tier == Tier.RECENT ? 0 : 1);
+    }
+
+    static byte[] range(int first, int next) {
         return ByteBuffer.allocate(8).putInt(first).putInt(next).array();
     }
 }

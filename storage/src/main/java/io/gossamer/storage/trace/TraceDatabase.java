@@ -3,6 +3,7 @@ package io.gossamer.storage.trace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ final class TraceDatabase implements AutoCloseable {
     private final Deque<RocksObject> owned = new ArrayDeque<>();
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB db;
+    private final Path directory;
     private final WriteOptions writeOptions;
     private final AtomicLong writtenBytes = new AtomicLong();
     private volatile long syncedBytes;
@@ -69,6 +71,7 @@ final class TraceDatabase implements AutoCloseable {
 
     TraceDatabase(Path directory, long diskBytes) throws IOException {
         RocksDB.loadLibrary();
+        this.directory = directory;
         walBytes = Math.min(16L << 20, diskBytes / 32);
         writeOptions = own(new WriteOptions());
         DBOptions options = own(new DBOptions()
@@ -135,16 +138,43 @@ final class TraceDatabase implements AutoCloseable {
 
     static boolean isCorruption(IOException e) {
         return e instanceof SegmentRef.ExpiredException
-                || e.getCause() instanceof RocksDBException cause
-                        && cause.getStatus() != null
-                        && cause.getStatus().getCode() == Status.Code.Corruption;
+                || e.getCause() instanceof RocksDBException cause && isCorruption(cause);
+    }
+
+    /** A table file or manifest that is missing is reported as an I/O error. */
+    private static boolean isCorruption(RocksDBException e) {
+        return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption
+                || String.valueOf(e.getMessage())
+                        .matches("(?s).*No such file.*(\\.sst|MANIFEST).*|.*(\\.sst|MANIFEST).*No such file.*");
+    }
+
+    /** Damage fails the store, and makes the next opening rebuild it. */
+    private IOException failed(RocksDBException cause) {
+        IOException failed = new IOException(cause.getMessage(), cause);
+        if (isCorruption(cause)) {
+            failure = cause;
+            try {
+                Files.writeString(directory.resolve(TraceSalvage.MARKER), cause.getMessage() + "\n");
+            } catch (IOException e) {
+                failed.addSuppressed(e);
+            }
+        }
+        return failed;
+    }
+
+    /** Writes to a column family by name. Entries of an unknown one are dropped. */
+    void put(String family, byte[] key, byte[] value) throws IOException {
+        int index = List.of("default", "journal", "recent", "kept", "metrics").indexOf(family);
+        if (index >= 0) {
+            put(families.get(index), key, value);
+        }
     }
 
     byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
         try {
             return db.get(family, key);
         } catch (RocksDBException e) {
-            throw new IOException(e.getMessage(), e);
+            throw failed(e);
         }
     }
 
@@ -157,7 +187,7 @@ final class TraceDatabase implements AutoCloseable {
             }
             iterator.status();
         } catch (RocksDBException e) {
-            throw new IOException(e.getMessage(), e);
+            throw failed(e);
         }
     }
 
@@ -245,7 +275,7 @@ final class TraceDatabase implements AutoCloseable {
             change.apply();
         } catch (RocksDBException e) {
             failure = e;
-            throw new IOException(e.getMessage(), e);
+            throw failed(e);
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -13,11 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a store within its age and disk limits. Kept traces may use a quarter of the budget and metrics a fifth; recent spans and logs
- * get whatever those leave. Thread-safe.
+ * get whatever those leave. When a tier is full, its oldest file goes, except for the records of services within their fair share.
+ * Thread-safe.
  */
 final class TraceRetention {
     private static final long SEAL_MILLIS = 10 * 60_000;
     private static final long FLUSH_MILLIS = 60 * 60_000;
+
+    /** A moved record keeps its age to within this fraction of its retention. */
+    private static final int AGE_STEPS = 30;
 
     private final File directory;
     private final TraceDatabase database;
@@ -25,6 +30,7 @@ final class TraceRetention {
     private final SegmentLog kept;
     private final MetricStore metrics;
     private final Set<TraceId> pinned;
+    private final RetentionClock clock;
     private long flushedMillis;
     private volatile long checkedAtBytes;
     private volatile LongSupplier summaryBytes = () -> 0;
@@ -37,14 +43,15 @@ final class TraceRetention {
             SegmentLog kept,
             MetricStore metrics,
             Set<TraceId> pinned,
-            long nowMillis) {
+            RetentionClock clock) {
         this.directory = directory.toFile();
         this.database = database;
         this.recent = recent;
         this.kept = kept;
         this.metrics = metrics;
         this.pinned = pinned;
-        this.flushedMillis = nowMillis;
+        this.clock = clock;
+        this.flushedMillis = clock.arrivalMillis();
     }
 
     /** Summaries are outside the database, but within its budget. */
@@ -53,9 +60,9 @@ final class TraceRetention {
     }
 
     /** Runs on the writer's thread, so that no rate of writing can outrun deletion. */
-    void beforeWrite(StoreLimits limits, long nowMillis) throws IOException {
+    void beforeWrite(StoreLimits limits) throws IOException {
         if (database.writtenBytes() - checkedAtBytes > database.walBytes / 4) {
-            enforce(limits, nowMillis);
+            enforce(limits);
         }
         String reason = shortage;
         if (reason != null) {
@@ -68,12 +75,14 @@ final class TraceRetention {
         return shortage;
     }
 
-    synchronized void enforce(StoreLimits limits, long nowMillis) throws IOException {
+    synchronized void enforce(StoreLimits limits) throws IOException {
+        clock.update();
+        long nowMillis = clock.arrivalMillis();
         checkedAtBytes = database.writtenBytes();
         expire(recent, limits.retention(), nowMillis);
         expire(kept, limits.keptRetention(), nowMillis);
         long highWater = limits.diskBytes() - 5 * database.walBytes;
-        if (nowMillis - flushedMillis >= FLUSH_MILLIS || diskBytes() > highWater) {
+        if (Math.abs(nowMillis - flushedMillis) >= FLUSH_MILLIS || diskBytes() > highWater) {
             // Frees the write-ahead log. It also bounds the time that one file covers, and so how long expired records
             // stay on a quiet node's disk.
             flushedMillis = nowMillis;
@@ -81,9 +90,9 @@ final class TraceRetention {
         }
         // Leaves room for two write-ahead logs, the tables being flushed, and compaction.
         long tableBudget = limits.diskBytes() - 8 * database.walBytes - summaryBytes.getAsLong();
-        metrics.trim(nowMillis - limits.retention().toMillis(), tableBudget / 5);
-        shrink(kept, tableBudget / 4, nowMillis);
-        shrink(recent, tableBudget - kept.diskBytes() - metrics.diskBytes(), nowMillis);
+        metrics.trim(clock.expiryMillis() - limits.retention().toMillis(), tableBudget / 5);
+        shrink(kept, limits.keptRetention(), tableBudget / 4, nowMillis);
+        shrink(recent, limits.retention(), tableBudget - kept.diskBytes() - metrics.diskBytes(), nowMillis);
 
         long free = directory.getUsableSpace();
         if (free < limits.freeBytesMin()) {
@@ -102,15 +111,29 @@ final class TraceRetention {
     }
 
     private void expire(SegmentLog log, Duration retention, long nowMillis) throws IOException {
-        log.sealIfOpenedBefore(nowMillis - Math.min(SEAL_MILLIS, retention.toMillis() / 4));
-        dropBefore(log, log.firstReceivedAfter(nowMillis - retention.toMillis()), nowMillis);
+        log.sealIfOlderThan(Math.min(SEAL_MILLIS, retention.toMillis() / 4), nowMillis);
+        long cutoff = clock.expiryMillis() - retention.toMillis();
+        dropBefore(log, log.firstReceivedAfter(cutoff, nowMillis), nowMillis);
+        for (SegmentRef ref : log.movedAndReceivedBy(cutoff)) {
+            savePinned(ref, log == kept ? ref.info().id + 1 : 0, nowMillis);
+            log.forget(ref);
+        }
     }
 
-    private void shrink(SegmentLog log, long bytesMax, long nowMillis) throws IOException {
+    private void shrink(SegmentLog log, Duration retention, long bytesMax, long nowMillis) throws IOException {
         long previous = Long.MAX_VALUE;
         for (long bytes = log.diskBytes(); bytes > bytesMax && bytes < previous; bytes = log.diskBytes()) {
             previous = bytes;
-            dropBefore(log, log.firstAfterOldestFile(), nowMillis);
+            int id = log.firstAfterOldestFile();
+            Set<String> protectedServices = log.servicesWithinFairShare();
+            if (!protectedServices.isEmpty()) {
+                log.move(
+                        id,
+                        protectedServices,
+                        Math.max(1, retention.toMillis() / AGE_STEPS),
+                        segment -> rowsOf(protectedServices, segment));
+            }
+            dropBefore(log, id, nowMillis);
         }
     }
 
@@ -119,12 +142,36 @@ final class TraceRetention {
         if (id > log.firstId() && !pinned.isEmpty()) {
             for (SegmentRef ref : log.segmentsOf(Set.copyOf(pinned))) {
                 if (ref.info().id < id) {
-                    ref.read(segment ->
-                            kept.append(pinnedRows(segment), nowMillis, log == kept ? id : 0, duplicate -> {}));
+                    savePinned(ref, log == kept ? id : 0, nowMillis);
                 }
             }
         }
         log.dropBefore(id);
+    }
+
+    private void savePinned(SegmentRef ref, int survivingFrom, long nowMillis) throws IOException {
+        if (!pinned.isEmpty()) {
+            ref.read(segment -> kept.append(pinnedRows(segment), nowMillis, survivingFrom, duplicate -> {}));
+        }
+    }
+
+    /** The rows of some services, and the rest of their traces unless that would be most of what the segment can free. */
+    private static List<Row> rowsOf(Set<String> services, Segment.Source source) throws IOException {
+        Set<TraceId> traces = new HashSet<>();
+        List<TraceId> others = new ArrayList<>();
+        for (Segment row = new Segment(source); row.next(); ) {
+            (services.contains(row.service()) ? traces : others).add(row.traceId());
+        }
+        traces.remove(new TraceId(0, 0));
+        boolean wholeTraces = others.stream().filter(traces::contains).count() <= others.size() / 4;
+        List<Row> rows = new ArrayList<>();
+        Segment row = new Segment(source);
+        while (row.next()) {
+            if (services.contains(row.service()) || (wholeTraces && traces.contains(row.traceId()))) {
+                rows.add(new Row(row.record(), trace -> row.startNanos()));
+            }
+        }
+        return rows;
     }
 
     private List<Row> pinnedRows(Segment segment) throws IOException {

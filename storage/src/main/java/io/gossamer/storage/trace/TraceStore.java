@@ -2,12 +2,13 @@ package io.gossamer.storage.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossamer.storage.database.Quarantine;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,7 +26,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,7 @@ public final class TraceStore implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TraceStore.class);
     private static final String FORMAT_VERSION = "1";
-    private static final String PIN_PREFIX = "pin/";
+    static final String PIN_PREFIX = "pin/";
     private static final int ROWS_PER_WRITE = 1024;
 
     /** Records in arrival order, the position after them, and whether retention deleted records before they were read. */
@@ -66,7 +69,9 @@ public final class TraceStore implements AutoCloseable {
 
     private final ReentrantReadWriteLock lifecycle = new ReentrantReadWriteLock();
     private final TraceDatabase database;
+    private final Path directory;
     private final LongSupplier wallMillis;
+    private final RetentionClock clock;
     private final SegmentLog recent;
     private final SegmentLog kept;
     private final MetricStore metrics;
@@ -75,35 +80,49 @@ public final class TraceStore implements AutoCloseable {
     private final Set<TraceId> pinned = ConcurrentHashMap.newKeySet();
     private volatile StoreLimits limits;
     private boolean closed;
+    private volatile boolean salvaged;
 
-    private TraceStore(Path directory, TraceDatabase database, StoreLimits limits, LongSupplier wallMillis)
-            throws IOException {
+    private TraceStore(Path directory, TraceDatabase database, StoreLimits limits, Clock time) throws IOException {
         this.database = database;
         this.limits = limits;
-        this.wallMillis = wallMillis;
+        this.directory = directory;
+        this.wallMillis = time::wallMillis;
         recent = new SegmentLog(database, Tier.RECENT);
         kept = new SegmentLog(database, Tier.KEPT);
         metrics = new MetricStore(database);
         summaries = new SpanSummaries(directory.resolve("summaries"), recent, work -> call(work::run));
         readState(database, PIN_PREFIX).keySet().forEach(id -> pinned.add(TraceId.parse(id)));
-        retention = new TraceRetention(directory, database, recent, kept, metrics, pinned, wallMillis.getAsLong());
+        if (!pinned.isEmpty() || PinFile.read(directory).isPresent()) {
+            PinFile.write(directory, pinned);
+        }
+        clock = new RetentionClock(database, time, Math.max(recent.newestMillis(), kept.newestMillis()));
+        retention = new TraceRetention(directory, database, recent, kept, metrics, pinned, clock);
         retention.alsoCount(summaries::diskBytes);
-        retention.enforce(limits, wallMillis.getAsLong());
+        retention.enforce(limits);
     }
 
-    /** Opens or creates a store. A corrupt one is set aside; one of another format version is refused and left untouched. */
+    /** Opens or creates a store whose clock never steps. */
     public static TraceStore open(Path directory, StoreLimits limits, LongSupplier wallMillis) throws StorageException {
+        return open(directory, limits, RetentionClock.steady(wallMillis));
+    }
+
+    /** Opens or creates a store. A damaged one is rebuilt from what is readable; one of another format version is refused and left untouched. */
+    public static TraceStore open(Path directory, StoreLimits limits, Clock clock) throws StorageException {
         try {
-            try {
-                return openOnce(directory, limits, wallMillis);
-            } catch (IOException e) {
-                if (!TraceDatabase.isCorruption(e)) {
-                    throw e;
+            if (!TraceSalvage.isPending(directory)) {
+                try {
+                    return openOnce(directory, limits, clock);
+                } catch (IOException e) {
+                    if (!TraceDatabase.isCorruption(e)) {
+                        throw e;
+                    }
+                    LOG.error("Trace store is corrupt ({}); rebuilding it from its readable files", e.getMessage());
                 }
-                Path aside = new Quarantine(directory).setAside(wallMillis.getAsLong());
-                LOG.error("Trace store is corrupt ({}); moved it to {} and starting empty", e.getMessage(), aside);
-                return openOnce(directory, limits, wallMillis);
             }
+            TraceSalvage.run(directory, limits.diskBytes(), clock.wallMillis());
+            TraceStore rebuilt = openOnce(directory, limits, clock);
+            rebuilt.salvaged = true;
+            return rebuilt;
         } catch (IOException e) {
             throw new StorageException(
                     "Cannot open the trace store in " + directory + ": "
@@ -112,7 +131,7 @@ public final class TraceStore implements AutoCloseable {
         }
     }
 
-    private static TraceStore openOnce(Path directory, StoreLimits limits, LongSupplier wallMillis) throws IOException {
+    private static TraceStore openOnce(Path directory, StoreLimits limits, Clock clock) throws IOException {
         Path marker = Files.createDirectories(directory).resolve("FORMAT");
         String version = Files.exists(marker) ? Files.readString(marker).trim() : "";
         if (version.isEmpty()) {
@@ -123,7 +142,7 @@ public final class TraceStore implements AutoCloseable {
         }
         TraceDatabase database = new TraceDatabase(directory, limits.diskBytes());
         try {
-            return new TraceStore(directory, database, limits, wallMillis);
+            return new TraceStore(directory, database, limits, clock);
         } catch (IOException | RuntimeException e) {
             database.close();
             throw e;
@@ -143,12 +162,12 @@ public final class TraceStore implements AutoCloseable {
     /** Stores records, reports each duplicate, and returns how many were new. After a failure, some may be stored. */
     public int append(Tier tier, List<? extends Telemetry> records, Consumer<Telemetry> onDuplicate)
             throws StorageException {
-        long now = wallMillis.getAsLong();
-        ToLongFunction<TraceId> fallbackNanos = fallbackTimes(records, now);
+        long now = clock.arrivalMillis();
+        ToLongFunction<TraceId> fallbackNanos = fallbackTimes(records, wallMillis.getAsLong());
         List<Telemetry> duplicates = new ArrayList<>();
         run(() -> {
             for (int from = 0; from < records.size(); from += ROWS_PER_WRITE) {
-                retention.beforeWrite(limits, now);
+                retention.beforeWrite(limits);
                 List<Row> rows = new ArrayList<>();
                 for (Telemetry record : records.subList(from, Math.min(records.size(), from + ROWS_PER_WRITE))) {
                     rows.add(new Row(record, fallbackNanos));
@@ -175,8 +194,8 @@ public final class TraceStore implements AutoCloseable {
 
     public MetricOutcome appendMetric(MetricSample sample) throws StorageException {
         return call(() -> {
-            retention.beforeWrite(limits, wallMillis.getAsLong());
-            return metrics.append(sample, wallMillis.getAsLong(), limits);
+            retention.beforeWrite(limits);
+            return metrics.append(sample, clock.expiryMillis(), limits);
         });
     }
 
@@ -223,7 +242,7 @@ public final class TraceStore implements AutoCloseable {
         run(() -> {
             for (SegmentLog log : List.of(recent, kept)) {
                 log.sealIfOpenedBefore(Long.MAX_VALUE);
-                log.dropBefore(log.firstReceivedAfter(Long.MAX_VALUE));
+                log.dropBefore(log.firstReceivedAfter(Long.MAX_VALUE, Long.MAX_VALUE));
             }
         });
     }
@@ -245,12 +264,12 @@ public final class TraceStore implements AutoCloseable {
 
     /** Copies the spans and logs of the traces from the recent to the kept tier, and returns how many there were. */
     public long keep(Collection<TraceId> traces) throws StorageException {
-        long now = wallMillis.getAsLong();
+        long now = clock.arrivalMillis();
         AtomicLong count = new AtomicLong();
         List<Row> rows = new ArrayList<>();
         RecordBudget budget = new RecordBudget(BATCH_BYTES_MAX);
         Action write = () -> {
-            retention.beforeWrite(limits, now);
+            retention.beforeWrite(limits);
             kept.append(rows, now, 0, duplicate -> {});
             count.addAndGet(rows.size());
             rows.clear();
@@ -383,7 +402,7 @@ public final class TraceStore implements AutoCloseable {
         return counts;
     }
 
-    /** Returns the distinct names of stored spans, up to the 50,000 most recently seen in each tier. */
+    /** Returns the distinct names of stored spans, up to about 50,000 in each tier. The service with the most loses its oldest first. */
     public List<SpanName> names() throws StorageException {
         Set<SpanName> names = call(recent::names);
         names.addAll(kept.names());
@@ -391,11 +410,41 @@ public final class TraceStore implements AutoCloseable {
     }
 
     public List<MetricSeries> series() throws StorageException {
-        return call(metrics::series);
+        List<MetricSeries> all = new ArrayList<>();
+        series(name -> true, all::add);
+        return all;
+    }
+
+    /** Streams the series of the wanted metric names. The visitor may read points. */
+    public void series(Predicate<String> names, MetricSeries.Visitor visitor) throws StorageException {
+        for (long id : metrics.seriesIds()) {
+            Optional<MetricSeries> series = call(() -> metrics.series(id, names));
+            if (series.isPresent()) {
+                visitor.visit(series.get());
+            }
+        }
     }
 
     public List<MetricPoint> points(long seriesId, long from, long to) throws StorageException {
-        return call(() -> metrics.points(seriesId, from, to));
+        List<MetricPoint> points = new ArrayList<>();
+        points(seriesId, from, to, (point, timeNanos) -> points.add(point));
+        return points;
+    }
+
+    /** Streams the points of a series by minute, each with its own time. */
+    public void points(long seriesId, long from, long to, ObjLongConsumer<MetricPoint> visitor)
+            throws StorageException {
+        run(() -> metrics.points(seriesId, from, to, visitor));
+    }
+
+    /**
+     * Returns the first recent spans that start in the range, ordered by start and then by position. Of those that start at {@code from},
+     * positions up to {@code afterPosition} are left out.
+     */
+    public <T> List<SpanPage.Entry<T>> earliest(
+            long from, long afterPosition, long to, int limit, Function<SpanSummary, T> mapper)
+            throws StorageException {
+        return call(() -> new SpanPage<>(from, afterPosition, to, limit, mapper).read(recent.segments(List.of())));
     }
 
     /** Reads up to {@code limit} records from a position, which is zero or came from this store. Positions survive restarts. */
@@ -419,9 +468,13 @@ public final class TraceStore implements AutoCloseable {
         }));
     }
 
-    private static long follow(SegmentLog log, long position, int limit, SegmentRef.Visitor visitor)
-            throws IOException {
+    private long follow(SegmentLog log, long position, int limit, SegmentRef.Visitor visitor) throws IOException {
         SegmentRef ref = log.segmentFrom(segmentOf(position));
+        // Moved records were passed when they arrived. Kept ones are passed again, for a reader that copies the whole
+        // tier.
+        while (log == recent && log.isMoved(ref.info().id)) {
+            ref = log.segmentFrom(ref.info().id + 1);
+        }
         int first = ref.info().id == segmentOf(position) ? (int) position : 0;
         if (first >= ref.info().rows()) {
             return ref.sealed()
@@ -443,7 +496,7 @@ public final class TraceStore implements AutoCloseable {
     public long remaining(Tier tier, long position) throws StorageException {
         long count = 0;
         for (SegmentRef ref : call(() -> log(tier).segments(List.of()))) {
-            if (ref.info().id >= segmentOf(position)) {
+            if (ref.info().id >= segmentOf(position) && (tier == Tier.KEPT || !recent.isMoved(ref.info().id))) {
                 count += ref.info().rows() - (ref.info().id == segmentOf(position) ? (int) position : 0);
             }
         }
@@ -461,10 +514,10 @@ public final class TraceStore implements AutoCloseable {
     /** Exempts a trace from retention, or ends the exemption. */
     public void setPinned(TraceId trace, boolean pin) throws StorageException {
         putState(PIN_PREFIX + trace, pin ? "" : null);
-        if (pin) {
-            pinned.add(trace);
-        } else {
-            pinned.remove(trace);
+        synchronized (pinned) {
+            if (pin ? pinned.add(trace) : pinned.remove(trace)) {
+                run(() -> PinFile.write(directory, pinned));
+            }
         }
     }
 
@@ -510,14 +563,39 @@ public final class TraceStore implements AutoCloseable {
                     kept.segments(List.of()).stream()
                             .mapToLong(ref -> ref.info().spans)
                             .sum(),
-                    infos.get(0).receivedMillis);
+                    infos.stream()
+                            .filter(info -> !recent.isMoved(info.id))
+                            .findFirst()
+                            .orElseThrow()
+                            .receivedMillis);
         });
+    }
+
+    /** The services that use most of a tier, largest first. */
+    public List<ServiceUsage> usageByService(Tier tier, int limit) throws StorageException {
+        return call(() -> log(tier).usageByService(log(tier).diskBytes(), limit));
+    }
+
+    /** Whether this opening had to rebuild the store. */
+    public boolean wasSalvaged() {
+        return salvaged;
+    }
+
+    /** Describes the last rebuild, for a week or until its quarantine directory is deleted. */
+    public Optional<String> damage() throws StorageException {
+        String[] report = state(TraceSalvage.REPORT).getOrDefault("", "").split("\n", 3);
+        return report.length == 3
+                        && clock.expiryMillis() - Long.parseLong(report[0])
+                                < Duration.ofDays(7).toMillis()
+                        && Files.exists(Path.of(report[1]))
+                ? Optional.of(report[2])
+                : Optional.empty();
     }
 
     /** Applies the limits, which also hold from now on. Call this every few seconds. */
     public void maintain(StoreLimits current) throws StorageException {
         limits = current;
-        run(() -> retention.enforce(current, wallMillis.getAsLong()));
+        run(() -> retention.enforce(current));
     }
 
     /** Forces the write-ahead log to the device. */

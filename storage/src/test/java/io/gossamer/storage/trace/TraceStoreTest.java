@@ -322,7 +322,7 @@ class TraceStoreTest {
     }
 
     @Test
-    void newerFormatIsRefusedAndCorruptionIsSetAside() throws Exception {
+    void newerFormatIsRefusedAndALostManifestLosesNoSpan() throws Exception {
         store.appendSpans(List.of(span(1)));
         close();
         Files.writeString(directory.resolve("traces/FORMAT"), "2");
@@ -330,7 +330,7 @@ class TraceStoreTest {
         Files.writeString(directory.resolve("traces/FORMAT"), "1");
         Files.writeString(directory.resolve("traces/CURRENT"), "garbage");
         open();
-        assertThat(store.usage().spans()).isZero();
+        assertThat(store.usage().spans()).isOne();
         assertThat(directory).isDirectoryContaining("glob:**traces.corrupt-*");
     }
 }

@@ -20,9 +20,13 @@ import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.DataPageHeader;
 import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.LogicalType;
+import org.apache.parquet.format.MicroSeconds;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.PageType;
 import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.TimeUnit;
+import org.apache.parquet.format.TimestampType;
 import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +57,11 @@ final class ParquetColumn {
             case INTEGER -> element.setType(Type.INT64);
             case DECIMAL -> element.setType(Type.DOUBLE);
             case BOOLEAN -> element.setType(Type.BOOLEAN);
-            case TIME -> element.setType(Type.INT64).setConverted_type(ConvertedType.TIMESTAMP_MICROS);
+            case TIME ->
+                element.setType(Type.INT64)
+                        .setConverted_type(ConvertedType.TIMESTAMP_MICROS)
+                        .setLogicalType(
+                                LogicalType.TIMESTAMP(new TimestampType(true, TimeUnit.MICROS(new MicroSeconds()))));
         };
     }
 

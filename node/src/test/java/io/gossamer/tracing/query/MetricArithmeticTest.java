@@ -1,0 +1,277 @@
+package io.gossamer.tracing.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.AppMetricSeries.Point;
+import io.gossamer.proto.AppMetricsReply;
+import io.gossamer.proto.AppMetricsRequest;
+import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.Origin;
+import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Metrics from OTLP points to the query's answer, against references that know every second and every observation. */
+class MetricArithmeticTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Six hours before now, and a multiple of every step used here. */
+    private static final long ZERO = TestMesh.NOW_MILLIS / 1000 - 6 * 3600;
+
+    private TestMesh mesh;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws Exception {
+        mesh = new TestMesh(directory, 1);
+    }
+
+    @AfterEach
+    void close() {
+        mesh.close();
+    }
+
+    private static long nanos(long second) {
+        return (ZERO + second) * SECOND;
+    }
+
+    private void sum(String name, boolean delta, boolean monotonic, long startNanos, long timeNanos, double value)
+            throws Exception {
+        Metric.Builder metric = Metric.newBuilder().setName(name);
+        metric.getSumBuilder().setIsMonotonic(monotonic).setAggregationTemporalityValue(delta ? 1 : 2);
+        mesh.stores
+                .get("n1")
+                .appendMetric(new MetricSample(
+                        Origin.of("shop"),
+                        metric.build(),
+                        NumberDataPoint.newBuilder()
+                                .setStartTimeUnixNano(startNanos)
+                                .setTimeUnixNano(timeNanos)
+                                .setAsDouble(value)
+                                .build()));
+    }
+
+    /** One process that counts at a steady rate from {@code start}, and exports until {@code end}. Returns the time of its last export. */
+    private int writer(String name, boolean delta, int start, int end, int interval, double rate) throws Exception {
+        int last = start;
+        for (int time = start + interval; time <= end; time += interval) {
+            sum(name, delta, true, nanos(delta ? last : start), nanos(time), rate * (time - (delta ? last : start)));
+            last = time;
+        }
+        return last;
+    }
+
+    /** Exports observations at the finest scale that fits 160 buckets, as the SDKs do. */
+    private void histogram(String name, boolean delta, int start, int time, List<Double> values) throws Exception {
+        int scale = 20;
+        while (index(Collections.max(values), scale) - index(Collections.min(values), scale) >= 160) {
+            scale--;
+        }
+        int offset = index(Collections.min(values), scale);
+        long[] counts = new long[index(Collections.max(values), scale) - offset + 1];
+        for (double value : values) {
+            counts[index(value, scale) - offset]++;
+        }
+        ExponentialHistogramDataPoint.Builder point = ExponentialHistogramDataPoint.newBuilder()
+                .setStartTimeUnixNano(nanos(start))
+                .setTimeUnixNano(nanos(time))
+                .setScale(scale)
+                .setCount(values.size())
+                .setSum(values.stream().mapToDouble(Double::doubleValue).sum());
+        Arrays.stream(counts).forEach(point.getPositiveBuilder().setOffset(offset)::addBucketCounts);
+        Metric.Builder metric = Metric.newBuilder().setName(name);
+        metric.getExponentialHistogramBuilder().setAggregationTemporalityValue(delta ? 1 : 2);
+        mesh.stores.get("n1").appendMetric(new MetricSample(Origin.of("shop"), metric.build(), point.build()));
+    }
+
+    private static int index(double value, int scale) {
+        return (int) Math.ceil(Math.scalb(Math.log(value) / Math.log(2), scale)) - 1;
+    }
+
+    private AppMetricsReply query(String name, long from, long to) {
+        return mesh.queries.appMetrics(AppMetricsRequest.newBuilder()
+                .setName(name)
+                .setStart(Timestamps.fromNanos(nanos(from)))
+                .setEnd(Timestamps.fromNanos(nanos(to)))
+                .build());
+    }
+
+    private List<Point> points(String name, long from, long to) {
+        return query(name, from, to).getSeries(0).getPointsList();
+    }
+
+    @Test
+    void aSteadyRateIsSteadyAtAnyIntervalAndWritersAdd() throws Exception {
+        for (boolean delta : List.of(false, true)) {
+            writer("one" + delta, delta, 7, 1_800, 45, 10);
+            assertThat(points("one" + delta, 0, 3_600)).hasSize(30).allSatisfy(point -> assertThat(point.getValue())
+                    .isCloseTo(10, within(1e-6)));
+            for (int interval : new int[] {10, 45, 60}) {
+                String name = "two" + delta + interval;
+                writer(name, delta, -1_000, 1_830, interval, 10);
+                writer(name, delta, -977, 1_830, interval, 10);
+                assertThat(points(name, 0, 3_600))
+                        .hasSizeGreaterThan(29)
+                        .allSatisfy(
+                                point -> assertThat(point.getValue()).as(name).isCloseTo(20, within(1e-6)));
+            }
+        }
+    }
+
+    @Test
+    void countersWithoutStartTimesHaveRatesAndResets() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            sum("total", false, true, 0, nanos(90L * i), 900.0 * (i < 10 ? 1_000 + i : i - 9));
+            sum("delta", true, true, 0, nanos(45L * i), 450);
+        }
+        assertThat(points("total", 0, 3_600)).hasSize(29).allSatisfy(point -> assertThat(point.getValue())
+                .isCloseTo(10, within(1e-6)));
+        assertThat(points("delta", 60, 3_600)).hasSize(14).allSatisfy(point -> assertThat(point.getValue())
+                .isCloseTo(10, within(1e-6)));
+    }
+
+    @Test
+    void upDownCountersOfTwoWritersAddButARestartDoesNot() throws Exception {
+        sum("open", false, false, nanos(-100), nanos(10), 3);
+        sum("open", false, false, nanos(-90), nanos(20), 4);
+        sum("open", false, false, nanos(-100), nanos(70), 3);
+        sum("open", false, false, nanos(75), nanos(100), 1);
+        assertThat(points("open", 0, 600)).extracting(Point::getValue).containsExactly(7.0, 1.0);
+    }
+
+    @Test
+    void aHistogramThatRescalesKeepsItsTail() throws Exception {
+        List<Double> low = IntStream.range(0, 100).mapToObj(i -> 10 + i * 0.004).toList();
+        List<Double> high =
+                IntStream.range(0, 100).mapToObj(i -> 1_000 + i * 0.004).toList();
+        histogram("delta", true, 0, 50, low);
+        histogram("delta", true, 50, 110, high);
+        histogram("total", false, 0, 50, low);
+        histogram(
+                "total",
+                false,
+                0,
+                110,
+                Stream.concat(low.stream(), high.stream()).toList());
+        for (String name : List.of("delta", "total")) {
+            assertThat(points(name, -18 * 3_600, 6 * 3_600)).singleElement().satisfies(point -> {
+                assertThat(point.getCount()).isEqualTo(200);
+                assertThat(point.getP99()).isCloseTo(1_000, withinPercentage(3));
+                assertThat(point.getP50()).isCloseTo(10.4, withinPercentage(3));
+            });
+        }
+    }
+
+    @Test
+    void ratesEqualTheReferenceOverIntervalsRestartsTemporalitiesAndRanges() throws Exception {
+        for (int seed = 0; seed < 60; seed++) {
+            Random random = new Random(seed);
+            String name = "rate" + seed;
+            boolean delta = random.nextBoolean();
+            double[] perSecond = new double[6_000];
+            for (int worker = random.nextInt(3); worker >= 0; worker--) {
+                // Each restart changes the rate. Start times differ between workers.
+                for (int start = worker; start < 4_800; ) {
+                    int interval = 10 + random.nextInt(random.nextBoolean() ? 50 : 290);
+                    double rate = 1 + random.nextInt(100) + worker / 8.0;
+                    int last = writer(
+                            name,
+                            delta,
+                            start,
+                            Math.min(5_900, start + interval + random.nextInt(2_500)),
+                            interval,
+                            rate);
+                    for (int second = start; second < last; second++) {
+                        perSecond[second] += rate;
+                    }
+                    start = (last + 3 + random.nextInt(20)) / 3 * 3 + worker;
+                }
+            }
+            int to = 60 * (20 + random.nextInt(55));
+            int from = random.nextBoolean() ? 60 * (1 + random.nextInt(15)) : -3_600 * random.nextInt(60);
+            AppMetricsReply reply = query(name, from, to);
+            int first = Math.max(from, 0);
+            long covered = 0;
+            for (Point point : reply.getSeries(0).getPointsList()) {
+                int step = (int) (point.getTime().getSeconds() - ZERO);
+                double[] seconds = Arrays.copyOfRange(
+                        perSecond, Math.max(first, step), Math.min(to, step + reply.getStepSeconds()));
+                covered += seconds.length;
+                assertThat(point.getValue())
+                        .as("seed %d at %d", seed, step)
+                        .isCloseTo(Arrays.stream(seconds).average().orElseThrow(), within(1e-6));
+            }
+            assertThat(covered).as("seed %d", seed).isEqualTo(to - first);
+        }
+    }
+
+    @Test
+    void histogramsEqualTheReferenceOverIntervalsRestartsTemporalitiesAndRanges() throws Exception {
+        for (int seed = 0; seed < 40; seed++) {
+            Random random = new Random(seed);
+            String name = "latency" + seed;
+            boolean delta = random.nextBoolean();
+            NavigableMap<Integer, List<Double>> reported = new TreeMap<>();
+            for (int worker = random.nextInt(2); worker >= 0; worker--) {
+                int interval = 2 * (10 + random.nextInt(60));
+                int start = worker;
+                List<Double> total = new ArrayList<>();
+                for (int time = start + interval; time < 1_800; time += interval) {
+                    double centre = Math.pow(10, random.nextInt(4));
+                    List<Double> values = random.doubles(1 + random.nextInt(30), centre, 2 * centre)
+                            .boxed()
+                            .toList();
+                    reported.computeIfAbsent(time, absent -> new ArrayList<>()).addAll(values);
+                    total.addAll(values);
+                    histogram(name, delta, delta ? time - interval : start, time, delta ? values : total);
+                    if (random.nextInt(10) == 0) {
+                        start = time;
+                        total.clear();
+                    }
+                }
+            }
+            int from = random.nextBoolean() ? 60 * random.nextInt(15) : -3_600 * random.nextInt(60);
+            AppMetricsReply reply = query(name, from, 1_800);
+            double counted = 0;
+            for (Point point : reply.getSeries(0).getPointsList()) {
+                int step = (int) (point.getTime().getSeconds() - ZERO);
+                double[] values = reported.subMap(Math.max(from, step), step + reply.getStepSeconds()).values().stream()
+                        .flatMap(List::stream)
+                        .mapToDouble(Double::doubleValue)
+                        .sorted()
+                        .toArray();
+                counted += point.getCount();
+                assertThat(point.getCount()).as("seed %d", seed).isEqualTo(values.length);
+                assertThat(point.getValue())
+                        .isCloseTo(Arrays.stream(values).average().orElseThrow(), withinPercentage(1e-4));
+                // The coarsest scale here has buckets 9% wide.
+                Map.of(0.5, point.getP50(), 0.95, point.getP95(), 0.99, point.getP99())
+                        .forEach((share, quantile) -> assertThat(quantile)
+                                .isBetween(
+                                        values[(int) Math.ceil(share * values.length - 1e-9) - 1] / 1.1,
+                                        values[(int) Math.min(values.length - 1, share * values.length + 1e-9)] * 1.1));
+            }
+            assertThat(counted)
+                    .isEqualTo(reported.tailMap(from).values().stream()
+                            .mapToInt(List::size)
+                            .sum());
+        }
+    }
+}
