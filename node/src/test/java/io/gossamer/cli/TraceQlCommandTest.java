@@ -29,13 +29,22 @@ class TraceQlCommandTest {
     @Test
     void queriesArePrintedAsTablesAndCsv(@TempDir Path directory) throws Exception {
         try (EmbeddedNode node = EmbeddedNode.start(directory, "a", Map.of())) {
-            Path file = Files.writeString(directory.resolve("spans.json"), SPANS.formatted((System.currentTimeMillis() - 60_000) * 1_000));
+            Path file = Files.writeString(
+                    directory.resolve("spans.json"), SPANS.formatted((System.currentTimeMillis() - 60_000) * 1_000));
             traces(node, 0, "import", file.toString());
 
-            assertThat(traces(node, 0, "{ duration > 1s } | select(.code)").out()).contains("000000000000000a", ".code=503").doesNotContain("browse");
-            assertThat(traces(node, 0, "--attribute", "code>=500", "--attribute", "code=~5.*").out()).contains("pay").doesNotContain("browse");
+            assertThat(traces(node, 0, "{ duration > 1s } | select(.code)").out())
+                    .contains("000000000000000a", ".code=503")
+                    .doesNotContain("browse");
+            assertThat(traces(node, 0, "--attribute", "code>=500", "--attribute", "code=~5.*")
+                            .out())
+                    .contains("pay")
+                    .doesNotContain("browse");
             assertThat(traces(node, 0, "{} | rate() by(name)").out()).contains("PEAK", "█", "000000000000000b");
-            assertThat(traces(node, 0, "{} | max_over_time(duration) by(name)", "--instant", "-o", "csv").out()).startsWith("time,value,name").contains(",2.0,pay");
+            assertThat(traces(node, 0, "{} | max_over_time(duration) by(name)", "--instant", "-o", "csv")
+                            .out())
+                    .startsWith("time,value,name")
+                    .contains(",2.0,pay");
             assertThat(traces(node, 0, "{} | compare({ duration > 1s })").out()).containsPattern("span.code +503 +100");
             assertThat(traces(node, 2, "{ status = }").err()).contains("character 12");
             assertThat(traces(node, 2, "{}", "--errors").err()).contains("not both");

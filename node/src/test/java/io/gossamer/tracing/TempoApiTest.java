@@ -45,7 +45,9 @@ class TempoApiTest {
                 Fixtures.span(1, 2, true).span().toBuilder()
                         .setParentSpanId(Ids.toBytes(1))
                         .addAttributes(Attributes.of("http status", 500))
-                        .addEvents(Span.Event.newBuilder().setName("exception").addAttributes(Attributes.of("exception.message", "boom")))
+                        .addEvents(Span.Event.newBuilder()
+                                .setName("exception")
+                                .addAttributes(Attributes.of("exception.message", "boom")))
                         .build());
         failed = List.of(root, child);
         Fixtures.export(node, root, child, Fixtures.span(2, 1, false));
@@ -63,7 +65,8 @@ class TempoApiTest {
     }
 
     private static JsonObject get(String path, String query, String... fields) throws Exception {
-        HttpResponse<String> reply = send(path + (path.contains("?") ? "&" : "?") + range + "&q=" + URLEncoder.encode(query, UTF_8));
+        HttpResponse<String> reply =
+                send(path + (path.contains("?") ? "&" : "?") + range + "&q=" + URLEncoder.encode(query, UTF_8));
         assertThat(reply.statusCode()).as(reply.body()).isEqualTo(200);
         return object(JsonParser.parseString(reply.body()), fields);
     }
@@ -76,7 +79,8 @@ class TempoApiTest {
     private static String pairs(JsonElement attributes) {
         return attributes.getAsJsonArray().asList().stream()
                 .map(pair -> object(pair, "key", "value"))
-                .map(pair -> pair.get("key").getAsString() + "=" + pair.get("value").toString().replaceAll("[{}\"]|Value", ""))
+                .map(pair -> pair.get("key").getAsString() + "="
+                        + pair.get("value").toString().replaceAll("[{}\"]|Value", ""))
                 .collect(Collectors.joining(" "));
     }
 
@@ -85,36 +89,65 @@ class TempoApiTest {
         assertThat(send("echo").body()).isEqualTo("echo");
         byte[] wrapped = protobuf("v2/traces/1?" + range);
         assertThat(UnknownFieldSet.parseFrom(wrapped).asMap()).containsOnlyKeys(1);
-        TracesData trace = TracesData.parseFrom(UnknownFieldSet.parseFrom(wrapped).getField(1).getLengthDelimitedList().get(0));
+        TracesData trace = TracesData.parseFrom(UnknownFieldSet.parseFrom(wrapped)
+                .getField(1)
+                .getLengthDelimitedList()
+                .get(0));
         assertThat(Otlp.spans(trace.getResourceSpansList())).containsExactlyInAnyOrderElementsOf(failed);
-        assertThat(TracesData.parseFrom(protobuf("traces/00000000000000000000000000000001"))).isEqualTo(trace);
-        assertThat(object(get("v2/traces/1", "", "trace").get("trace"), "resourceSpans").toString()).contains("boom");
+        assertThat(TracesData.parseFrom(protobuf("traces/00000000000000000000000000000001")))
+                .isEqualTo(trace);
+        assertThat(object(get("v2/traces/1", "", "trace").get("trace"), "resourceSpans")
+                        .toString())
+                .contains("boom");
         assertThat(get("traces/1", "", "batches").toString()).contains("boom");
         assertThat(send("v2/traces/ff").statusCode()).isEqualTo(404);
     }
 
     private static byte[] protobuf(String path) throws Exception {
-        return Fixtures.HTTP.send(Fixtures.to(node, "/tempo/api/" + path).header("Accept", "application/protobuf").build(), HttpResponse.BodyHandlers.ofByteArray()).body();
+        return Fixtures.HTTP
+                .send(
+                        Fixtures.to(node, "/tempo/api/" + path)
+                                .header("Accept", "application/protobuf")
+                                .build(),
+                        HttpResponse.BodyHandlers.ofByteArray())
+                .body();
     }
 
     private static List<String> firstSpanSet(String query) throws Exception {
-        JsonArray traces = get("search?limit=200&spss=20", query, "traces", "metrics").getAsJsonArray("traces");
+        JsonArray traces =
+                get("search?limit=200&spss=20", query, "traces", "metrics").getAsJsonArray("traces");
         JsonObject trace = traces.asList().stream()
-                .map(each -> object(each, "traceID", "rootServiceName", "rootTraceName", "startTimeUnixNano", "durationMs", "serviceStats", "spanSet", "spanSets"))
+                .map(each -> object(
+                        each,
+                        "traceID",
+                        "rootServiceName",
+                        "rootTraceName",
+                        "startTimeUnixNano",
+                        "durationMs",
+                        "serviceStats",
+                        "spanSet",
+                        "spanSets"))
                 .filter(each -> each.get("traceID").getAsString().endsWith("01"))
                 .findFirst()
                 .orElseThrow();
         assertThat(trace.get("serviceStats")).hasToString("{\"shop\":{\"spanCount\":2,\"errorCount\":1}}");
-        return object(trace.getAsJsonArray("spanSets").get(0), "spans", "matched", "attributes").getAsJsonArray("spans").asList().stream()
-                .map(span -> pairs(object(span, "spanID", "name", "startTimeUnixNano", "durationNanos", "attributes").get("attributes")))
+        return object(trace.getAsJsonArray("spanSets").get(0), "spans", "matched", "attributes")
+                .getAsJsonArray("spans")
+                .asList()
+                .stream()
+                .map(span -> pairs(object(span, "spanID", "name", "startTimeUnixNano", "durationNanos", "attributes")
+                        .get("attributes")))
                 .toList();
     }
 
     @Test
     void searchReturnsSpanSets() throws Exception {
-        assertThat(firstSpanSet("{resource.service.name=\"shop\" && span.\"http status\">=500}")).containsExactly("service.name=string:shop http status=int:500");
-        assertThat(firstSpanSet("{true && status = error} | select(event.exception.message) with(most_recent=true)")).containsExactly("status=string:error exception.message=string:boom");
-        assertThat(firstSpanSet("({" + ROOTS + "} &>> {status = error}) || ({" + ROOTS + "}) | select(status, nestedSetParent, nestedSetLeft, nestedSetRight)"))
+        assertThat(firstSpanSet("{resource.service.name=\"shop\" && span.\"http status\">=500}"))
+                .containsExactly("service.name=string:shop http status=int:500");
+        assertThat(firstSpanSet("{true && status = error} | select(event.exception.message) with(most_recent=true)"))
+                .containsExactly("status=string:error exception.message=string:boom");
+        assertThat(firstSpanSet("({" + ROOTS + "} &>> {status = error}) || ({" + ROOTS
+                        + "}) | select(status, nestedSetParent, nestedSetLeft, nestedSetRight)"))
                 .containsExactly(
                         "nestedSetParent=int:-1 status=string:unset nestedSetLeft=int:1 nestedSetRight=int:4",
                         "nestedSetParent=int:1 status=string:error nestedSetLeft=int:2 nestedSetRight=int:3");
@@ -123,27 +156,47 @@ class TempoApiTest {
     @Test
     void tagsAndValuesAreListed() throws Exception {
         assertThat(get("v2/search/tags?limit=5000", "", "scopes").toString())
-                .contains("{\"name\":\"span\",\"tags\":[\"http status\"]}", "{\"name\":\"resource\",\"tags\":[\"service.name\"", "{\"name\":\"event\",\"tags\":[\"exception.message\"]}", "\"rootServiceName\"");
-        assertThat(get("v2/search/tag/span.http%20status/values", "{status=error}", "tagValues")).hasToString("{\"tagValues\":[{\"type\":\"int\",\"value\":\"500\"}]}");
-        assertThat(get("v2/search/tag/resource.service.name/values", "{resource.service.name=}", "tagValues").toString()).contains("{\"type\":\"string\",\"value\":\"shop\"}");
-        assertThat(get("v2/search/tag/status/values", "", "tagValues").toString()).contains("{\"type\":\"keyword\",\"value\":\"error\"}");
+                .contains(
+                        "{\"name\":\"span\",\"tags\":[\"http status\"]}",
+                        "{\"name\":\"resource\",\"tags\":[\"service.name\"",
+                        "{\"name\":\"event\",\"tags\":[\"exception.message\"]}",
+                        "\"rootServiceName\"");
+        assertThat(get("v2/search/tag/span.http%20status/values", "{status=error}", "tagValues"))
+                .hasToString("{\"tagValues\":[{\"type\":\"int\",\"value\":\"500\"}]}");
+        assertThat(get("v2/search/tag/resource.service.name/values", "{resource.service.name=}", "tagValues")
+                        .toString())
+                .contains("{\"type\":\"string\",\"value\":\"shop\"}");
+        assertThat(get("v2/search/tag/status/values", "", "tagValues").toString())
+                .contains("{\"type\":\"keyword\",\"value\":\"error\"}");
         assertThat(get("search/tags", "", "tagNames").toString()).contains("\"http status\"");
         assertThat(get("search/tag/service.name/values", "", "tagValues")).hasToString("{\"tagValues\":[\"shop\"]}");
     }
 
     /** Each series as its labels and the sum of its samples. */
     private static List<String> series(String query) throws Exception {
-        return get("metrics/query_range?step=60s&exemplars=10", query, "series", "metrics").getAsJsonArray("series").asList().stream()
+        return get("metrics/query_range?step=60s&exemplars=10", query, "series", "metrics")
+                .getAsJsonArray("series")
+                .asList()
+                .stream()
                 .map(each -> object(each, "labels", "samples", "exemplars"))
-                .map(series -> pairs(series.get("labels")) + " " + (float) series.getAsJsonArray("samples").asList().stream().mapToDouble(sample -> object(sample, "timestampMs", "value").get("value").getAsDouble()).sum())
+                .map(series -> pairs(series.get("labels")) + " "
+                        + (float) series.getAsJsonArray("samples").asList().stream()
+                                .mapToDouble(sample -> object(sample, "timestampMs", "value")
+                                        .get("value")
+                                        .getAsDouble())
+                                .sum())
                 .toList();
     }
 
     @Test
     void drilldownsMetricsAreAnswered() throws Exception {
-        assertThat(series("{" + ROOTS + " && resource.service.name != nil} | rate() by(resource.service.name) with(sample=true)")).containsExactly("resource.service.name=string:shop " + 2 / 60f);
-        assertThat(series("{status=error} | quantile_over_time(duration, 0.9) by(name)")).containsExactly("name=string:op p=double:0.9 1.0E-6");
-        assertThat(series("{" + ROOTS + "} | histogram_over_time(duration) with(sample=true)")).containsExactly("__bucket=double:1.024E-6 2.0");
+        assertThat(series("{" + ROOTS
+                        + " && resource.service.name != nil} | rate() by(resource.service.name) with(sample=true)"))
+                .containsExactly("resource.service.name=string:shop " + 2 / 60f);
+        assertThat(series("{status=error} | quantile_over_time(duration, 0.9) by(name)"))
+                .containsExactly("name=string:op p=double:0.9 1.0E-6");
+        assertThat(series("{" + ROOTS + "} | histogram_over_time(duration) with(sample=true)"))
+                .containsExactly("__bucket=double:1.024E-6 2.0");
         assertThat(series("{true} | compare({status = error})"))
                 .contains(
                         "__meta_type=string:selection span.\"http status\"=int:500 1.0",
@@ -151,17 +204,34 @@ class TempoApiTest {
                         "__meta_type=string:baseline_total name=string:nil 2.0",
                         "__meta_type=string:selection_total name=string:nil 1.0");
 
-        JsonObject series = get("metrics/query_range", "{status=error} | rate()", "series", "metrics").getAsJsonArray("series").get(0).getAsJsonObject();
-        assertThat(pairs(object(series.getAsJsonArray("exemplars").get(0), "labels", "value", "timestampMs").get("labels"))).isEqualTo("trace:id=string:0000000000000001");
-        JsonElement instant = get("metrics/query", "{} | count_over_time()", "series", "metrics").getAsJsonArray("series").get(0);
-        assertThat(object(instant, "labels", "value").get("value").getAsDouble()).isEqualTo(3);
+        JsonObject series = get("metrics/query_range", "{status=error} | rate()", "series", "metrics")
+                .getAsJsonArray("series")
+                .get(0)
+                .getAsJsonObject();
+        assertThat(pairs(object(series.getAsJsonArray("exemplars").get(0), "labels", "value", "timestampMs")
+                        .get("labels")))
+                .isEqualTo("trace:id=string:0000000000000001");
+        JsonElement instant = get("metrics/query", "{} | count_over_time()", "series", "metrics")
+                .getAsJsonArray("series")
+                .get(0);
+        assertThat(object(instant, "labels", "value").get("value").getAsDouble())
+                .isEqualTo(3);
     }
 
     @Test
     void badRequestsAreRefused() throws Exception {
         for (String path : List.of(
-                "search?q=%7B", "search?limit=-1", "search?start=soon", "search?tags=a%3Db", "search?start=20&end=10", "search?q=%7B%7D%7Crate()", "metrics/query?q=%7B%7D",
-                "metrics/query_range?q=%7B%7D%7Crate()&step=1ms", "v2/search/tags?scope=x", "v2/search/tag/nothing/values", "traces/xyz")) {
+                "search?q=%7B",
+                "search?limit=-1",
+                "search?start=soon",
+                "search?tags=a%3Db",
+                "search?start=20&end=10",
+                "search?q=%7B%7D%7Crate()",
+                "metrics/query?q=%7B%7D",
+                "metrics/query_range?q=%7B%7D%7Crate()&step=1ms",
+                "v2/search/tags?scope=x",
+                "v2/search/tag/nothing/values",
+                "traces/xyz")) {
             assertThat(send(path).statusCode()).as(path).isEqualTo(400);
         }
     }

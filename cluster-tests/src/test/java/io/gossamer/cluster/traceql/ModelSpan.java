@@ -27,7 +27,8 @@ final class ModelSpan {
     static final List<String> KINDS = List.of("unspecified", "internal", "server", "client", "producer", "consumer");
     static final List<String> STATUSES = List.of("unset", "ok", "error");
     static final List<String> KEYS = List.of("code", "user.id", "odd key");
-    static final List<Object> SCALARS = List.of(0L, 7L, 200L, 500L, -3L, 500.0, 0.5, "500", "a", "ab", "B", "", true, false);
+    static final List<Object> SCALARS =
+            List.of(0L, 7L, 200L, 500L, -3L, 500.0, 0.5, "500", "a", "ab", "B", "", true, false);
 
     final List<ModelSpan> trace;
     final long traceId;
@@ -52,7 +53,7 @@ final class ModelSpan {
     private ModelSpan(Random random, List<ModelSpan> trace, long traceId, long traceStart) {
         this.trace = trace;
         this.traceId = traceId;
-        id = trace.size() + 1;
+        id = trace.size() + 1L;
         parent = trace.isEmpty() || random.nextInt(15) == 0 ? null : pick(random, trace);
         parentId = parent != null ? parent.id : trace.isEmpty() && random.nextInt(8) > 0 ? 0 : 999;
         node = pick(random, NODES);
@@ -93,7 +94,11 @@ final class ModelSpan {
         Map<String, Object> attributes = new TreeMap<>();
         for (String key : KEYS) {
             if (random.nextInt(oneIn) == 0) {
-                attributes.put(key, random.nextInt(6) == 0 ? List.of(pick(random, SCALARS), pick(random, SCALARS)) : pick(random, SCALARS));
+                attributes.put(
+                        key,
+                        random.nextInt(6) == 0
+                                ? List.of(pick(random, SCALARS), pick(random, SCALARS))
+                                : pick(random, SCALARS));
             }
         }
         return attributes;
@@ -114,25 +119,40 @@ final class ModelSpan {
                 .setEndTimeUnixNano(start + duration)
                 .addAllAttributes(otlp(attributes));
         span.getStatusBuilder().setCodeValue(STATUSES.indexOf(status));
-        events.forEach(event -> span.addEventsBuilder().setName("exception").setTimeUnixNano(start).addAllAttributes(otlp(event)));
-        links.forEach(link -> span.addLinksBuilder().setTraceId(new TraceId(0, 1).bytes()).setSpanId(Ids.toBytes(1)).addAllAttributes(otlp(link)));
+        events.forEach(event -> span.addEventsBuilder()
+                .setName("exception")
+                .setTimeUnixNano(start)
+                .addAllAttributes(otlp(event)));
+        links.forEach(link -> span.addLinksBuilder()
+                .setTraceId(new TraceId(0, 1).bytes())
+                .setSpanId(Ids.toBytes(1))
+                .addAllAttributes(otlp(link)));
         return new SpanRecord(
                 new Origin(
-                        Resource.newBuilder().addAttributes(Attributes.of("service.name", service)).addAllAttributes(otlp(resource)).build(),
+                        Resource.newBuilder()
+                                .addAttributes(Attributes.of("service.name", service))
+                                .addAllAttributes(otlp(resource))
+                                .build(),
                         "",
-                        InstrumentationScope.newBuilder().setName("library").addAllAttributes(otlp(scope)).build(),
+                        InstrumentationScope.newBuilder()
+                                .setName("library")
+                                .addAllAttributes(otlp(scope))
+                                .build(),
                         ""),
                 span.build());
     }
 
     private static List<KeyValue> otlp(Map<String, Object> attributes) {
-        return attributes.entrySet().stream().map(entry -> Attributes.of(entry.getKey(), value(entry.getValue()))).toList();
+        return attributes.entrySet().stream()
+                .map(entry -> Attributes.of(entry.getKey(), value(entry.getValue())))
+                .toList();
     }
 
     private static AnyValue value(Object value) {
         AnyValue.Builder out = AnyValue.newBuilder();
         if (value instanceof List<?> list) {
-            out.setArrayValue(ArrayValue.newBuilder().addAllValues(list.stream().map(ModelSpan::value).toList()));
+            out.setArrayValue(ArrayValue.newBuilder()
+                    .addAllValues(list.stream().map(ModelSpan::value).toList()));
         } else if (value instanceof Long number) {
             out.setIntValue(number);
         } else if (value instanceof Double number) {

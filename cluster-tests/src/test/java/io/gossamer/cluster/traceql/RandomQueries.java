@@ -56,12 +56,19 @@ final class RandomQueries {
         int choice = random.nextInt(9);
         Field scope = choice < 7
                 ? scopes.get(Math.max(0, choice - 2))
-                : new Field("", span -> scopes.stream().map(each -> each.read.apply(span)).filter(Objects::nonNull).findFirst().orElse(null));
+                : new Field("", span -> scopes.stream()
+                        .map(each -> each.read.apply(span))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null));
         return new Field(scope.text + "." + (key.contains(" ") ? literal(key) : key), scope.read);
     }
 
     private static @Nullable Object collect(List<Map<String, Object>> items, String key) {
-        List<Object> values = items.stream().filter(item -> item.containsKey(key)).map(item -> Objects.requireNonNull(item.get(key))).toList();
+        List<Object> values = items.stream()
+                .filter(item -> item.containsKey(key))
+                .map(item -> Objects.requireNonNull(item.get(key)))
+                .toList();
         if (values.stream().distinct().count() <= 1) {
             return values.isEmpty() ? null : values.get(0);
         }
@@ -75,12 +82,14 @@ final class RandomQueries {
     /** A field with at most one value per source. */
     Field groupField() {
         String key = pick(random, List.of("code", "user.id"));
-        return pick(random, List.of(
-                new Field("name", span -> span.name),
-                new Field("resource.service.name", span -> span.service),
-                new Field("span." + key, span -> span.attributes.get(key)),
-                new Field("resource." + key, span -> span.resource.get(key)),
-                standard ? new Field("name", span -> span.name) : new Field("span:node", span -> span.node)));
+        return pick(
+                random,
+                List.of(
+                        new Field("name", span -> span.name),
+                        new Field("resource.service.name", span -> span.service),
+                        new Field("span." + key, span -> span.attributes.get(key)),
+                        new Field("resource." + key, span -> span.resource.get(key)),
+                        standard ? new Field("name", span -> span.name) : new Field("span:node", span -> span.node)));
     }
 
     Field numberField() {
@@ -119,7 +128,8 @@ final class RandomQueries {
 
     private Condition compare(Field field, String written, Object value, boolean ordered) {
         String operator = random.nextBoolean() ? "=" : pick(random, ordered ? ORDERS : ORDERS.subList(0, 2));
-        return new Condition(field.text + " " + operator + " " + written, span -> holds(field.read.apply(span), operator, value));
+        return new Condition(
+                field.text + " " + operator + " " + written, span -> holds(field.read.apply(span), operator, value));
     }
 
     private Condition compareText(Field field, List<String> choices) {
@@ -135,7 +145,9 @@ final class RandomQueries {
     private Condition compareNumber(Field field, String unit, long scale, int bound) {
         long value = random.nextInt(bound);
         String operator = pick(random, ORDERS);
-        return new Condition(field.text + " " + operator + " " + value * (unit.isEmpty() ? 1 : 100) + unit, span -> holds(field.read.apply(span), operator, value * scale));
+        return new Condition(
+                field.text + " " + operator + " " + value * (unit.isEmpty() ? 1 : 100) + unit,
+                span -> holds(field.read.apply(span), operator, value * scale));
     }
 
     private static Optional<ModelSpan> root(ModelSpan span) {
@@ -148,35 +160,78 @@ final class RandomQueries {
         boolean flag = random.nextBoolean();
         return switch (random.nextInt(standard ? 17 : 21)) {
             case 0, 1, 2, 3 -> compare(attribute, literal(value), value, !(value instanceof Boolean));
-            case 4 -> new Condition(attribute.text + (flag ? " = nil" : " != nil"), span -> (attribute.read.apply(span) == null) == flag);
+            case 4 ->
+                new Condition(
+                        attribute.text + (flag ? " = nil" : " != nil"),
+                        span -> (attribute.read.apply(span) == null) == flag);
             case 5 -> regex(random.nextBoolean() ? attribute : new Field("name", span -> span.name), flag);
-            case 6 -> compareText(new Field(flag ? "resource.service.name" : ".service.name", span -> span.service), ModelSpan.SERVICES);
+            case 6 ->
+                compareText(
+                        new Field(flag ? "resource.service.name" : ".service.name", span -> span.service),
+                        ModelSpan.SERVICES);
             case 7 -> compareText(new Field(flag ? "name" : "span:name", span -> span.name), ModelSpan.NAMES);
             case 8 -> compareKeyword(new Field("status", span -> span.status), ModelSpan.STATUSES);
             case 9 -> compareKeyword(new Field("span:kind", span -> span.kind), ModelSpan.KINDS);
             case 10 -> compareNumber(DURATION, "ms", 100_000_000, 4);
             case 11 -> compareNumber(new Field("traceDuration", RandomQueries::traceDuration), "ms", 100_000_000, 5);
-            case 12 -> compareText(new Field("rootServiceName", span -> root(span).map(root -> root.service).orElse(null)), ModelSpan.SERVICES);
-            case 13 -> compareText(new Field("event:name", span -> span.events.isEmpty() ? null : "exception"), List.of("exception", "retry"));
+            case 12 ->
+                compareText(
+                        new Field(
+                                "rootServiceName",
+                                span -> root(span).map(root -> root.service).orElse(null)),
+                        ModelSpan.SERVICES);
+            case 13 ->
+                compareText(
+                        new Field("event:name", span -> span.events.isEmpty() ? null : "exception"),
+                        List.of("exception", "retry"));
             case 14 -> {
                 Field other = attribute();
                 String operator = pick(random, ORDERS);
-                yield new Condition(attribute.text + " " + operator + " " + other.text, span -> holds(attribute.read.apply(span), operator, other.read.apply(span)));
+                yield new Condition(
+                        attribute.text + " " + operator + " " + other.text,
+                        span -> holds(attribute.read.apply(span), operator, other.read.apply(span)));
             }
-            case 15 -> compare(new Field("span.code * 2 + 1", span -> span.attributes.get("code") instanceof Number code ? code.doubleValue() * 2 + 1 : null), "401", 401, true);
+            case 15 ->
+                compare(
+                        new Field(
+                                "span.code * 2 + 1",
+                                span -> span.attributes.get("code") instanceof Number code
+                                        ? code.doubleValue() * 2 + 1
+                                        : null),
+                        "401",
+                        401,
+                        true);
             case 16 -> {
-                long id = 1 + random.nextInt(20);
+                long id = 1L + random.nextInt(20);
                 yield new Condition("trace:id = \"" + Long.toHexString(id) + "\"", span -> span.traceId == id);
             }
-            case 17 -> new Condition(flag ? "nestedSetParent<0" : "nestedSetParent>=0", span -> (span.parentId == 0) == flag);
+            case 17 ->
+                new Condition(flag ? "nestedSetParent<0" : "nestedSetParent>=0", span -> (span.parentId == 0) == flag);
             case 18 -> compareText(new Field("span:node", span -> span.node), ModelSpan.NODES);
-            case 19 -> compareNumber(new Field("span:childCount", span -> span.trace.stream().filter(other -> span.equals(other.parent)).count()), "", 1, 3);
-            default -> compareNumber(new Field("(nestedSetRight - nestedSetLeft - 1) / 2", span -> span.trace.stream().filter(other -> other.descendsFrom(span)).count()), "", 1, 4);
+            case 19 ->
+                compareNumber(
+                        new Field("span:childCount", span -> span.trace.stream()
+                                .filter(other -> span.equals(other.parent))
+                                .count()),
+                        "",
+                        1,
+                        3);
+            default ->
+                compareNumber(
+                        new Field("(nestedSetRight - nestedSetLeft - 1) / 2", span -> span.trace.stream()
+                                .filter(other -> other.descendsFrom(span))
+                                .count()),
+                        "",
+                        1,
+                        4);
         };
     }
 
     private static long traceDuration(ModelSpan span) {
-        return span.trace.stream().mapToLong(other -> other.start + other.duration).max().orElseThrow()
+        return span.trace.stream()
+                        .mapToLong(other -> other.start + other.duration)
+                        .max()
+                        .orElseThrow()
                 - span.trace.stream().mapToLong(other -> other.start).min().orElseThrow();
     }
 
@@ -185,7 +240,8 @@ final class RandomQueries {
         return new Condition(field.text + (matching ? " =~ " : " !~ ") + literal(pattern), span -> {
             Object value = field.read.apply(span);
             return (value instanceof String || value instanceof List)
-                    && elements(value).anyMatch(each -> each instanceof String text && text.matches(pattern)) == matching;
+                    && elements(value).anyMatch(each -> each instanceof String text && text.matches(pattern))
+                            == matching;
         });
     }
 
@@ -219,7 +275,9 @@ final class RandomQueries {
         int choice = depth == 0 ? 0 : random.nextInt(8);
         if (choice < 4) {
             Condition condition = condition(2);
-            return random.nextInt(8) == 0 ? new Selector("{}", spans -> spans) : new Selector("{ " + condition.text + " }", spans -> filter(spans, condition.test));
+            return random.nextInt(8) == 0
+                    ? new Selector("{}", spans -> spans)
+                    : new Selector("{ " + condition.text + " }", spans -> filter(spans, condition.test));
         }
         Selector left = selector(depth - 1);
         Selector right = selector(depth - 1);
@@ -259,7 +317,9 @@ final class RandomQueries {
             search = withStage(search);
         }
         Search all = search;
-        return new Search(all.text, spans -> all.sets.apply(spans).stream().filter(set -> !set.isEmpty()).toList());
+        return new Search(all.text, spans -> all.sets.apply(spans).stream()
+                .filter(set -> !set.isEmpty())
+                .toList());
     }
 
     private Search withStage(Search before) {
@@ -267,7 +327,13 @@ final class RandomQueries {
         Selector selector = selector(1);
         Search stage =
                 switch (random.nextInt(6)) {
-                    case 0 -> new Search("by(" + key.text + ")", spans -> new ArrayList<>(spans.stream().collect(Collectors.groupingBy(span -> literal(key.read.apply(span)), Collectors.toSet())).values()));
+                    case 0 ->
+                        new Search(
+                                "by(" + key.text + ")",
+                                spans -> new ArrayList<>(spans.stream()
+                                        .collect(Collectors.groupingBy(
+                                                span -> literal(key.read.apply(span)), Collectors.toSet()))
+                                        .values()));
                     case 1 -> new Search(selector.text, spans -> List.of(selector.select.apply(spans)));
                     case 2 -> new Search("select(" + attribute().text + ", name)", List::of);
                     default -> aggregate();
@@ -275,7 +341,9 @@ final class RandomQueries {
         if (random.nextInt(10) == 0) {
             return new Search(before.text + " | coalesce()", spans -> List.of(union(before.sets.apply(spans))));
         }
-        return new Search(before.text + " | " + stage.text, spans -> before.sets.apply(spans).stream().flatMap(set -> stage.sets.apply(set).stream()).toList());
+        return new Search(before.text + " | " + stage.text, spans -> before.sets.apply(spans).stream()
+                .flatMap(set -> stage.sets.apply(set).stream())
+                .toList());
     }
 
     private Search aggregate() {
@@ -283,14 +351,24 @@ final class RandomQueries {
         Field field = function.equals("count") ? new Field("", span -> 1) : numberField();
         long bound = function.equals("count") ? 1 + random.nextInt(3) : field.equals(DURATION) ? 100_000_000 : 200;
         String operator = pick(random, ORDERS);
-        return new Search(function + "(" + field.text + ") " + operator + " " + (field.equals(DURATION) ? "100ms" : bound), spans -> {
-            DoubleSummaryStatistics values = Arrays.stream(numbers(spans, field)).summaryStatistics();
-            return values.getCount() > 0 && holds(reduce(function, values), operator, bound) ? List.of(spans) : List.of();
-        });
+        return new Search(
+                function + "(" + field.text + ") " + operator + " " + (field.equals(DURATION) ? "100ms" : bound),
+                spans -> {
+                    DoubleSummaryStatistics values =
+                            Arrays.stream(numbers(spans, field)).summaryStatistics();
+                    return values.getCount() > 0 && holds(reduce(function, values), operator, bound)
+                            ? List.of(spans)
+                            : List.of();
+                });
     }
 
     static double[] numbers(Collection<ModelSpan> spans, Field field) {
-        return spans.stream().map(field.read).filter(Number.class::isInstance).mapToDouble(value -> ((Number) value).doubleValue()).sorted().toArray();
+        return spans.stream()
+                .map(field.read)
+                .filter(Number.class::isInstance)
+                .mapToDouble(value -> ((Number) value).doubleValue())
+                .sorted()
+                .toArray();
     }
 
     static double reduce(String function, DoubleSummaryStatistics values) {

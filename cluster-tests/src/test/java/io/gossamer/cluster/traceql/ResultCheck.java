@@ -55,7 +55,11 @@ final class ResultCheck implements Shards, AutoCloseable {
     }
 
     static List<SpanRecord> records(List<List<ModelSpan>> traces, String node) {
-        return traces.stream().flatMap(List::stream).filter(span -> span.node.equals(node)).map(ModelSpan::record).toList();
+        return traces.stream()
+                .flatMap(List::stream)
+                .filter(span -> span.node.equals(node))
+                .map(ModelSpan::record)
+                .toList();
     }
 
     /** Adds a node whose store has its spans already. */
@@ -75,7 +79,9 @@ final class ResultCheck implements Shards, AutoCloseable {
                 store.close();
             } else {
                 store.keep(List.of(new TraceId(0, 1), new TraceId(0, 2)));
-                List<SpanRecord> copies = records(traces.subList(0, 5), "n3").stream().map(span -> new SpanRecord(span.origin().withNode("n3"), span.span())).toList();
+                List<SpanRecord> copies = records(traces.subList(0, 5), "n3").stream()
+                        .map(span -> new SpanRecord(span.origin().withNode("n3"), span.span()))
+                        .toList();
                 store.append(Tier.KEPT, copies, duplicate -> {});
             }
         }
@@ -108,17 +114,28 @@ final class ResultCheck implements Shards, AutoCloseable {
     }
 
     private List<Set<ModelSpan>> sets(Search search, List<ModelSpan> trace) {
-        return search.sets().apply(trace.stream().filter(span -> isWithin(span, 10 * MINUTE)).collect(Collectors.toSet())).stream()
+        return search
+                .sets()
+                .apply(trace.stream()
+                        .filter(span -> isWithin(span, 10 * MINUTE))
+                        .collect(Collectors.toSet()))
+                .stream()
                 .filter(set -> set.stream().anyMatch(span -> isWithin(span, 0)))
                 .toList();
     }
 
     private List<ModelSpan> spans(Search search) {
-        return traces.stream().flatMap(trace -> RandomQueries.union(sets(search, trace)).stream()).filter(span -> isWithin(span, 0)).toList();
+        return traces.stream()
+                .flatMap(trace -> RandomQueries.union(sets(search, trace)).stream())
+                .filter(span -> isWithin(span, 0))
+                .toList();
     }
 
     private TraceQlRequest.Builder request(String query) {
-        return TraceQlRequest.newBuilder().setQ(query).setStart(Timestamps.fromNanos(from)).setEnd(Timestamps.fromNanos(to));
+        return TraceQlRequest.newBuilder()
+                .setQ(query)
+                .setStart(Timestamps.fromNanos(from))
+                .setEnd(Timestamps.fromNanos(to));
     }
 
     private TraceQlReply ask(TraceQlRequest.Builder request) {
@@ -131,15 +148,22 @@ final class ResultCheck implements Shards, AutoCloseable {
     private void checkSearch(Search search, int pageSize) {
         List<String> expected = traces.stream()
                 .filter(trace -> !sets(search, trace).isEmpty())
-                .sorted(Comparator.comparingLong(trace -> -trace.stream().mapToLong(span -> span.start).min().orElseThrow()))
-                .map(trace -> describe(trace.get(0).traceId, sets(search, trace).stream().map(set -> set.stream().map(span -> span.id))))
+                .sorted(Comparator.comparingLong(trace ->
+                        -trace.stream().mapToLong(span -> span.start).min().orElseThrow()))
+                .map(trace -> describe(
+                        trace.get(0).traceId,
+                        sets(search, trace).stream().map(set -> set.stream().map(span -> span.id))))
                 .toList();
         List<String> found = new ArrayList<>();
-        TraceQlRequest.Builder request = request(search.text()).setLimit(pageSize).setSpansPerSet(100);
+        TraceQlRequest.Builder request =
+                request(search.text()).setLimit(pageSize).setSpansPerSet(100);
         do {
             TraceQlReply page = ask(request);
             for (TraceQlMatch match : page.getTracesList()) {
-                found.add(describe(Long.parseLong(match.getSummary().getTraceId(), 16), match.getSpanSetsList().stream().map(set -> set.getSpansList().stream().map(span -> Long.parseLong(span.getSpanId(), 16)))));
+                found.add(describe(
+                        Long.parseLong(match.getSummary().getTraceId(), 16),
+                        match.getSpanSetsList().stream().map(set -> set.getSpansList().stream()
+                                .map(span -> Long.parseLong(span.getSpanId(), 16)))));
             }
             request.setPageToken(page.getNextPageToken());
         } while (!request.getPageToken().isEmpty());
@@ -147,7 +171,8 @@ final class ResultCheck implements Shards, AutoCloseable {
     }
 
     private static String describe(long trace, Stream<Stream<Long>> sets) {
-        return trace + " " + sets.map(set -> set.sorted().toList().toString()).sorted().toList();
+        return trace + " "
+                + sets.map(set -> set.sorted().toList().toString()).sorted().toList();
     }
 
     private void checkSeries(Search search, RandomQueries generator, Random random) {
@@ -155,22 +180,33 @@ final class ResultCheck implements Shards, AutoCloseable {
         boolean counts = function.equals("rate") || function.equals("count");
         Field field = counts ? new Field("", span -> 1) : generator.numberField();
         double unit = field.text().equals("duration") ? 1e9 : 1;
-        List<Field> by = Stream.generate(generator::groupField).limit(random.nextInt(3)).toList();
+        List<Field> by =
+                Stream.generate(generator::groupField).limit(random.nextInt(3)).toList();
         long step = pick(random, List.of(1, 7, 60)) * MINUTE;
         Map<String, List<ModelSpan>> groups = new HashMap<>();
         for (ModelSpan span : spans(search)) {
             if (field.read().apply(span) instanceof Number value) {
-                List<String> labels = new ArrayList<>(by.stream().map(key -> RandomQueries.literal(key.read().apply(span))).toList());
+                List<String> labels = new ArrayList<>(by.stream()
+                        .map(key -> RandomQueries.literal(key.read().apply(span)))
+                        .toList());
                 if (function.equals("histogram") || function.equals("quantile")) {
-                    labels.add(Double.toString(function.equals("quantile") ? 0.75 : bucket(value.doubleValue()) / unit));
+                    labels.add(
+                            Double.toString(function.equals("quantile") ? 0.75 : bucket(value.doubleValue()) / unit));
                 }
-                groups.computeIfAbsent(labels + " " + span.start / step * step, key -> new ArrayList<>()).add(span);
+                groups.computeIfAbsent(labels + " " + span.start / step * step, key -> new ArrayList<>())
+                        .add(span);
             }
         }
-        String metric = (function.equals("rate") ? "rate(" : function + "_over_time(") + field.text() + (function.equals("quantile") ? ", .75)" : ")")
+        String metric = (function.equals("rate") ? "rate(" : function + "_over_time(")
+                + field.text()
+                + (function.equals("quantile") ? ", .75)" : ")")
                 + (by.isEmpty() ? "" : by.stream().map(Field::text).collect(Collectors.joining(", ", " by (", ")")));
-        for (TraceQlSeries series : ask(request(search.text() + " | " + metric).setStepSeconds(step / 1e9).setExemplars(10_000)).getSeriesList()) {
-            List<String> labels = series.getLabelsList().stream().map(ResultCheck::label).toList();
+        for (TraceQlSeries series : ask(request(search.text() + " | " + metric)
+                        .setStepSeconds(step / 1e9)
+                        .setExemplars(10_000))
+                .getSeriesList()) {
+            List<String> labels =
+                    series.getLabelsList().stream().map(ResultCheck::label).toList();
             for (TraceQlSeries.Point point : series.getPointsList()) {
                 long start = Timestamps.toNanos(point.getTime());
                 List<ModelSpan> spans = Objects.requireNonNullElse(groups.remove(labels + " " + start), List.of());
@@ -180,19 +216,29 @@ final class ResultCheck implements Shards, AutoCloseable {
                             case "rate" -> values.length * 1e9 / (Math.min(to, start + step) - Math.max(from, start));
                             case "count", "histogram" -> values.length;
                             case "quantile" -> values[(int) Math.ceil(0.75 * values.length) - 1] / unit;
-                            default -> RandomQueries.reduce(function, Arrays.stream(values).summaryStatistics()) / unit;
+                            default ->
+                                RandomQueries.reduce(
+                                                function, Arrays.stream(values).summaryStatistics())
+                                        / unit;
                         };
-                assertThat(point.getValue()).as("%s %s", metric, labels).isCloseTo(expected, within(Math.abs(expected) * (function.equals("quantile") ? 0.016 : 1e-12)));
-                assertThat(series.getExemplarsList().stream().filter(exemplar -> Timestamps.toNanos(exemplar.getTime()) / step == start / step))
+                assertThat(point.getValue())
+                        .as("%s %s", metric, labels)
+                        .isCloseTo(
+                                expected, within(Math.abs(expected) * (function.equals("quantile") ? 0.016 : 1e-12)));
+                assertThat(series.getExemplarsList().stream()
+                                .filter(exemplar -> Timestamps.toNanos(exemplar.getTime()) / step == start / step))
                         .hasSize(Math.min(1, spans.size()))
-                        .allMatch(exemplar -> spans.stream().anyMatch(span -> span.traceId == Long.parseLong(exemplar.getTraceId(), 16)));
+                        .allMatch(exemplar -> spans.stream()
+                                .anyMatch(span -> span.traceId == Long.parseLong(exemplar.getTraceId(), 16)));
             }
         }
         assertThat(groups.keySet()).as("points missing from %s", metric).isEmpty();
     }
 
     private static String label(TraceQlValue label) {
-        return label.getType().equals("float") ? Double.toString(Double.parseDouble(label.getText())) : label.getType().equals("string") ? label.getLiteral() : label.getText();
+        return label.getType().equals("float")
+                ? Double.toString(Double.parseDouble(label.getText()))
+                : label.getType().equals("string") ? label.getLiteral() : label.getText();
     }
 
     private static double bucket(double value) {
@@ -209,20 +255,42 @@ final class ResultCheck implements Shards, AutoCloseable {
         for (ModelSpan span : spans(search)) {
             String group = selection.test().test(span) && span.start < until ? "selection" : "baseline";
             List<String> values = new ArrayList<>(List.of(
-                    "", "name=" + RandomQueries.literal(span.name), "kind=" + span.kind, "status=" + span.status, "span:node=\"" + span.node + '"',
-                    "resource.service.name=\"" + span.service + '"', "instrumentation:name=\"library\""));
+                    "",
+                    "name=" + RandomQueries.literal(span.name),
+                    "kind=" + span.kind,
+                    "status=" + span.status,
+                    "span:node=\"" + span.node + '"',
+                    "resource.service.name=\"" + span.service + '"',
+                    "instrumentation:name=\"library\""));
             span.events.forEach(event -> values.add("event:name=\"exception\""));
-            Map.of("span", List.of(span.attributes), "resource", List.of(span.resource), "instrumentation", List.of(span.scope), "event", span.events, "link", span.links)
-                    .forEach((scope, maps) -> maps.forEach(map -> map.forEach((key, value) -> RandomQueries.elements(value)
-                            .forEach(element -> values.add(scope + "." + (key.contains(" ") ? '"' + key + '"' : key) + "=" + RandomQueries.literal(element))))));
+            Map.of(
+                            "span",
+                            List.of(span.attributes),
+                            "resource",
+                            List.of(span.resource),
+                            "instrumentation",
+                            List.of(span.scope),
+                            "event",
+                            span.events,
+                            "link",
+                            span.links)
+                    .forEach((scope, maps) -> maps.forEach(map -> map.forEach((key, value) -> RandomQueries.elements(
+                                    value)
+                            .forEach(element -> values.add(scope + "." + (key.contains(" ") ? '"' + key + '"' : key)
+                                    + "=" + RandomQueries.literal(element))))));
             values.stream().distinct().forEach(value -> expected.merge(group + " " + value, 1L, Long::sum));
         }
-        TraceQlComparison comparison = ask(request(search.text() + " | compare({" + selection.text() + "}, 100, " + from + ", " + until + ")")).getComparison();
-        Map<String, Long> found = new TreeMap<>(Map.of("selection ", comparison.getSelection(), "baseline ", comparison.getBaseline()));
+        TraceQlComparison comparison = ask(request(
+                        search.text() + " | compare({" + selection.text() + "}, 100, " + from + ", " + until + ")"))
+                .getComparison();
+        Map<String, Long> found =
+                new TreeMap<>(Map.of("selection ", comparison.getSelection(), "baseline ", comparison.getBaseline()));
         for (TraceQlComparison.Field field : comparison.getFieldsList()) {
             for (TraceQlComparison.Value value : field.getValuesList()) {
-                found.put("selection " + field.getField() + "=" + value.getValue().getLiteral(), value.getSelection());
-                found.put("baseline " + field.getField() + "=" + value.getValue().getLiteral(), value.getBaseline());
+                found.put(
+                        "selection " + field.getField() + "=" + value.getValue().getLiteral(), value.getSelection());
+                found.put(
+                        "baseline " + field.getField() + "=" + value.getValue().getLiteral(), value.getBaseline());
             }
         }
         found.values().removeIf(count -> count == 0);
@@ -237,7 +305,11 @@ final class ResultCheck implements Shards, AutoCloseable {
     @Override
     public Replies ask(Set<String> nodes, ShardRequest request) {
         Replies replies = new Replies(new HashMap<>(), Map.of());
-        nodes.forEach(node -> replies.answers().put(node, new LocalShard(() -> Optional.ofNullable(stores.get(node)), minute -> List.of(), () -> node).read(request)));
+        nodes.forEach(node -> replies.answers()
+                .put(
+                        node,
+                        new LocalShard(() -> Optional.ofNullable(stores.get(node)), minute -> List.of(), () -> node)
+                                .read(request)));
         return replies;
     }
 

@@ -35,20 +35,27 @@ class TraceQlSyntaxIT {
 
     @Test
     void bothParsersAgree(@TempDir Path directory) throws Exception {
-        Needs.that(Files.isDirectory(TOOLS.resolve("node_modules/@grafana/lezer-traceql")), "lezer-traceql is installed");
+        Needs.that(
+                Files.isDirectory(TOOLS.resolve("node_modules/@grafana/lezer-traceql")), "lezer-traceql is installed");
         Random random = new Random(1);
         List<String> queries = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
             String query = new RandomQueries(random, true).search().text();
-            List<MatchResult> brackets = BRACKET.matcher(query).results().filter(match -> match.group(1) != null).toList();
+            List<MatchResult> brackets = BRACKET.matcher(query)
+                    .results()
+                    .filter(match -> match.group(1) != null)
+                    .toList();
             int at = ModelSpan.pick(random, brackets).start();
             queries.add(query);
-            queries.add(query.substring(0, at) + ModelSpan.pick(random, List.of("", " && && ", " | | ", "}}", "((")) + query.substring(at + 1));
+            queries.add(query.substring(0, at)
+                    + ModelSpan.pick(random, List.of("", " && && ", " | | ", "}}", "(("))
+                    + query.substring(at + 1));
         }
         Path output = directory.resolve("verdicts");
         Process node = new ProcessBuilder("node", "-e", SCRIPT)
                 .directory(TOOLS.toFile())
-                .redirectInput(Files.write(directory.resolve("queries"), queries).toFile())
+                .redirectInput(
+                        Files.write(directory.resolve("queries"), queries).toFile())
                 .redirectOutput(output.toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -65,7 +72,11 @@ class TraceQlSyntaxIT {
                 disagreements.add("Grafana says " + verdicts.get(i) + ": " + queries.get(i));
             }
         }
-        assertThat(disagreements.stream().sorted(Comparator.comparingInt(String::length)).limit(12)).as("%d disagreements", disagreements.size()).isEmpty();
+        assertThat(disagreements.stream()
+                        .sorted(Comparator.comparingInt(String::length))
+                        .limit(12))
+                .as("%d disagreements", disagreements.size())
+                .isEmpty();
     }
 
     private static boolean isValid(String query) {

@@ -55,7 +55,10 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
     @Option(names = "--trace", paramLabel = "ID", description = "Only this trace, however old.")
     String trace = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "The newest N records, up to 1000 (default: 100).")
+    @Option(
+            names = {"-n", "--limit"},
+            paramLabel = "N",
+            description = "The newest N records, up to 1000 (default: 100).")
     int limit = 100;
 
     @Option(names = "--page", paramLabel = "TOKEN", description = "Continue an earlier search.")

@@ -96,7 +96,10 @@ public final class TracesCommand extends QueryCommand<Message> {
     @Option(names = "--link", paramLabel = "NODE,NODE", description = "Traces with a call between these two nodes.")
     String link = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "Traces per page, up to 1000 (default: 20).")
+    @Option(
+            names = {"-n", "--limit"},
+            paramLabel = "N",
+            description = "Traces per page, up to 1000 (default: 20).")
     int limit = 20;
 
     @Option(names = "--page", paramLabel = "TOKEN", description = "Continue an earlier search.")

@@ -10,8 +10,8 @@ import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.SpanAggregation;
-import io.gossamer.proto.TraceQlCompletionRequest;
 import io.gossamer.proto.TraceQlComparison;
+import io.gossamer.proto.TraceQlCompletionRequest;
 import io.gossamer.proto.TraceQlReply;
 import io.gossamer.proto.TraceQlRequest;
 import io.gossamer.proto.TraceQlSeries;
@@ -49,7 +49,11 @@ class TraceQlQueriesTest {
     private static final Origin SHOP = Origin.of("shop");
     private static final KeyValue ARRAY = Attributes.of(
             "roles",
-            AnyValue.newBuilder().setArrayValue(ArrayValue.newBuilder().addValues(AnyValue.newBuilder().setStringValue("a,\"b")).addValues(AnyValue.newBuilder().setIntValue(7))).build());
+            AnyValue.newBuilder()
+                    .setArrayValue(ArrayValue.newBuilder()
+                            .addValues(AnyValue.newBuilder().setStringValue("a,\"b"))
+                            .addValues(AnyValue.newBuilder().setIntValue(7)))
+                    .build());
 
     @TempDir
     Path directory;
@@ -69,11 +73,21 @@ class TraceQlQueriesTest {
     }
 
     private static Span.Builder span(long trace, KeyValue... attributes) {
-        return Span.newBuilder().setTraceId(new TraceId(0, trace).bytes()).setSpanId(Ids.toBytes(1)).setName("op").setStartTimeUnixNano(START).setEndTimeUnixNano(START + 1_000_000).addAllAttributes(List.of(attributes));
+        return Span.newBuilder()
+                .setTraceId(new TraceId(0, trace).bytes())
+                .setSpanId(Ids.toBytes(1))
+                .setName("op")
+                .setStartTimeUnixNano(START)
+                .setEndTimeUnixNano(START + 1_000_000)
+                .addAllAttributes(List.of(attributes));
     }
 
     private void store(String node, Span.Builder... spans) throws Exception {
-        mesh.stores.get(node).appendSpans(Stream.of(spans).map(span -> new SpanRecord(SHOP, span.build())).toList());
+        mesh.stores
+                .get(node)
+                .appendSpans(Stream.of(spans)
+                        .map(span -> new SpanRecord(SHOP, span.build()))
+                        .toList());
     }
 
     private void store(long from, long to, LongFunction<Span.Builder> span) throws Exception {
@@ -86,21 +100,37 @@ class TraceQlQueriesTest {
     }
 
     private TraceQlReply run(String query) {
-        return traceQl.run(TraceQlRequest.newBuilder().setQ(query).setInstant(true).build());
+        return traceQl.run(
+                TraceQlRequest.newBuilder().setQ(query).setInstant(true).build());
     }
 
     private List<Long> search(String attributes) {
-        return mesh.queries.searchTraces(SearchTracesRequest.newBuilder().setAttributes(attributes).build()).getTracesList().stream().map(trace -> Long.parseLong(trace.getTraceId(), 16)).toList();
+        return mesh
+                .queries
+                .searchTraces(SearchTracesRequest.newBuilder()
+                        .setAttributes(attributes)
+                        .build())
+                .getTracesList()
+                .stream()
+                .map(trace -> Long.parseLong(trace.getTraceId(), 16))
+                .toList();
     }
 
     @Test
     void partialResultsDoNotGrowWithSpans() throws Exception {
-        LongFunction<Span.Builder> span = id -> span(id, Attributes.of("route", "/" + id % 5)).setEndTimeUnixNano(START + 1_000_000 * (1 + id % 101));
-        ShardRequest request = TimeRange.ALL.request().setMaxBytes(1 << 20).setAggregation(SpanAggregation.newBuilder().setQuery("{} | quantile_over_time(duration, .9) by(.route)")).build();
+        LongFunction<Span.Builder> span = id ->
+                span(id, Attributes.of("route", "/" + id % 5)).setEndTimeUnixNano(START + 1_000_000 * (1 + id % 101));
+        ShardRequest request = TimeRange.ALL
+                .request()
+                .setMaxBytes(1 << 20)
+                .setAggregation(
+                        SpanAggregation.newBuilder().setQuery("{} | quantile_over_time(duration, .9) by(.route)"))
+                .build();
         store(1, 1_000, span);
         int few = mesh.ask(Set.of("n1"), request).answers().get("n1").getSerializedSize();
         store(1_000, 10_000, span);
-        assertThat(mesh.ask(Set.of("n1"), request).answers().get("n1").getSerializedSize()).isBetween(500, few + 20);
+        assertThat(mesh.ask(Set.of("n1"), request).answers().get("n1").getSerializedSize())
+                .isBetween(500, few + 20);
     }
 
     @Test
@@ -110,17 +140,32 @@ class TraceQlQueriesTest {
         mesh.down.add("n2");
 
         TraceQlReply grouped = run("{} | count_over_time() by(.url)");
-        long counted = grouped.getSeriesList().stream().mapToLong(TraceQlSeries::getSpans).sum();
+        long counted = grouped.getSeriesList().stream()
+                .mapToLong(TraceQlSeries::getSpans)
+                .sum();
         assertThat(grouped.getCoverage().getMissing(0).getNode()).isEqualTo("n2");
-        assertThat(grouped.getCoverage().getWarningsList()).anyMatch(warning -> warning.contains((6_000 - counted) + " spans are left out"));
-        assertThat(run("{} | compare({status = error})").getComparison().getFieldsList().stream().filter(TraceQlComparison.Field::getLowerBounds).map(field -> field.getField())).containsExactly("span.url");
-        assertThat(run("{ .code > 499 }").getCoverage().getWarningsList()).singleElement().asString().startsWith(".code is a string in some spans");
-        assertThat(traceQl.run(TraceQlRequest.newBuilder().setQ("{} | rate()").setEnd(Timestamps.fromMillis(TestMesh.NOW_MILLIS + 1)).build()).getCoverage().getWarningsList())
+        assertThat(grouped.getCoverage().getWarningsList())
+                .anyMatch(warning -> warning.contains((6_000 - counted) + " spans are left out"));
+        assertThat(run("{} | compare({status = error})").getComparison().getFieldsList().stream()
+                        .filter(TraceQlComparison.Field::getLowerBounds)
+                        .map(field -> field.getField()))
+                .containsExactly("span.url");
+        assertThat(run("{ .code > 499 }").getCoverage().getWarningsList())
+                .singleElement()
+                .asString()
+                .startsWith(".code is a string in some spans");
+        assertThat(traceQl.run(TraceQlRequest.newBuilder()
+                                .setQ("{} | rate()")
+                                .setEnd(Timestamps.fromMillis(TestMesh.NOW_MILLIS + 1))
+                                .build())
+                        .getCoverage()
+                        .getWarningsList())
                 .containsExactly("1 matching spans have no timestamp and are left out.");
 
         mesh.stores.get("n1").clear();
         store("n1", span(1));
-        assertThat(run("{} | rate()").getCoverage().getWarningsList()).containsExactly("Spans before 2027-01-15T07:50:00Z on n1 are left out: retention has deleted them.");
+        assertThat(run("{} | rate()").getCoverage().getWarningsList())
+                .containsExactly("Spans before 2027-01-15T07:50:00Z on n1 are left out: retention has deleted them.");
     }
 
     @Test
@@ -129,48 +174,90 @@ class TraceQlQueriesTest {
         assertThat(names("| topk(2)")).containsExactly("a", "b");
         assertThat(names("| bottomk(1)")).containsExactly("c");
         assertThat(names("> 1 | bottomk(1)")).containsExactly("b");
-        assertThat(run("{ false } | rate()").getSeries(0).getPoints(0).getValue()).isZero();
+        assertThat(run("{ false } | rate()").getSeries(0).getPoints(0).getValue())
+                .isZero();
     }
 
     private List<String> names(String cuts) {
-        return run("{} | count_over_time() by(name) " + cuts).getSeriesList().stream().map(series -> series.getLabels(0).getText()).toList();
+        return run("{} | count_over_time() by(name) " + cuts).getSeriesList().stream()
+                .map(series -> series.getLabels(0).getText())
+                .toList();
     }
 
     @Test
     void verdictsAndLinksAreFields() throws Exception {
-        store("n1", span(1).setKind(Span.SpanKind.SPAN_KIND_CLIENT), span(2).setKind(Span.SpanKind.SPAN_KIND_CLIENT).setEndTimeUnixNano(START + 900_000_000), span(3));
+        store(
+                "n1",
+                span(1).setKind(Span.SpanKind.SPAN_KIND_CLIENT),
+                span(2).setKind(Span.SpanKind.SPAN_KIND_CLIENT).setEndTimeUnixNano(START + 900_000_000),
+                span(3));
         for (long trace = 1; trace <= 2; trace++) {
-            store("n2", span(trace).setKind(Span.SpanKind.SPAN_KIND_SERVER).setSpanId(Ids.toBytes(2)).setParentSpanId(Ids.toBytes(1)));
+            store(
+                    "n2",
+                    span(trace)
+                            .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+                            .setSpanId(Ids.toBytes(2))
+                            .setParentSpanId(Ids.toBytes(1)));
         }
-        assertThat(run("{ span:link = \"n1->n2\" } | count_over_time() by(span:verdict, span:cause)").getSeriesList())
-                .map(series -> series.getLabels(0).getText() + " " + series.getLabels(1).getText() + " " + series.getSpans())
+        assertThat(run("{ span:link = \"n1->n2\" } | count_over_time() by(span:verdict, span:cause)")
+                        .getSeriesList())
+                .map(series -> series.getLabels(0).getText() + " "
+                        + series.getLabels(1).getText() + " " + series.getSpans())
                 .containsExactly("application server 1", "unknown unmeasured 1");
-        assertThat(run("{ trace:verdict = \"unknown\" && span:node = \"n2\" }").getTracesList()).map(match -> match.getSummary().getTraceId()).containsExactly("0000000000000002");
+        assertThat(run("{ trace:verdict = \"unknown\" && span:node = \"n2\" }").getTracesList())
+                .map(match -> match.getSummary().getTraceId())
+                .containsExactly("0000000000000002");
     }
 
     @Test
     void completionOffersWhatMatches() throws Exception {
         store("n1", span(1, ARRAY), span(2, Attributes.of("roles", 7)).setName("other"));
-        TraceQlCompletionRequest.Builder request = TraceQlCompletionRequest.newBuilder().setField("span.roles");
-        assertThat(traceQl.values(request.build()).getValuesList()).map(TraceQlValue::getLiteral).containsExactly("7", "\"a,\\\"b\"");
-        assertThat(traceQl.values(request.setQ("{ name = \"other\" }").build()).getValuesList()).map(TraceQlValue::getLiteral).containsExactly("7");
-        assertThat(traceQl.values(request.setQ("{ name = ").build()).getValuesList()).hasSize(2);
-        assertThat(traceQl.values(request.setField("rootServiceName").build()).getValues(0).getText()).isEqualTo("shop");
-        assertThat(traceQl.fields(request.build()).getFieldsList()).map(field -> field.getField()).contains("span.roles", "resource.service.name", "span:verdict");
+        TraceQlCompletionRequest.Builder request =
+                TraceQlCompletionRequest.newBuilder().setField("span.roles");
+        assertThat(traceQl.values(request.build()).getValuesList())
+                .map(TraceQlValue::getLiteral)
+                .containsExactly("7", "\"a,\\\"b\"");
+        assertThat(traceQl.values(request.setQ("{ name = \"other\" }").build()).getValuesList())
+                .map(TraceQlValue::getLiteral)
+                .containsExactly("7");
+        assertThat(traceQl.values(request.setQ("{ name = ").build()).getValuesList())
+                .hasSize(2);
+        assertThat(traceQl.values(request.setField("rootServiceName").build())
+                        .getValues(0)
+                        .getText())
+                .isEqualTo("shop");
+        assertThat(traceQl.fields(request.build()).getFieldsList())
+                .map(field -> field.getField())
+                .contains("span.roles", "resource.service.name", "span:verdict");
     }
 
     @Test
     void attributeSearchEvaluatesOperatorsInEveryScope() throws Exception {
         store(
                 "n1",
-                span(1, Attributes.of("status", 503), Attributes.of("a", "b=c"), Attributes.of("q", "x and y")).setKind(Span.SpanKind.SPAN_KIND_SERVER).addEvents(Span.Event.newBuilder().setName("cache miss")),
+                span(1, Attributes.of("status", 503), Attributes.of("a", "b=c"), Attributes.of("q", "x and y"))
+                        .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+                        .addEvents(Span.Event.newBuilder().setName("cache miss")),
                 span(1, Attributes.of("status", 200)).setSpanId(Ids.toBytes(2)),
-                span(2, Attributes.of("status", "1000"), Attributes.of("version", "1.10")).setStatus(Status.newBuilder().setCodeValue(2)),
-                span(3, Attributes.of("status", AnyValue.newBuilder().setDoubleValue(404).build()), ARRAY),
-                span(4, Attributes.of("error", "true")).addEvents(Span.Event.newBuilder().addAttributes(Attributes.of("exception.type", "ValueError"))),
-                span(5, Attributes.of("error", false)).addLinks(Span.Link.newBuilder().addAttributes(Attributes.of("ref", "follows"))));
-        InstrumentationScope scope = InstrumentationScope.newBuilder().addAttributes(Attributes.of("language", "go")).build();
-        mesh.stores.get("n1").appendSpans(List.of(new SpanRecord(new Origin(SHOP.resource(), "", scope, ""), span(6).build())));
+                span(2, Attributes.of("status", "1000"), Attributes.of("version", "1.10"))
+                        .setStatus(Status.newBuilder().setCodeValue(2)),
+                span(
+                        3,
+                        Attributes.of(
+                                "status",
+                                AnyValue.newBuilder().setDoubleValue(404).build()),
+                        ARRAY),
+                span(4, Attributes.of("error", "true"))
+                        .addEvents(
+                                Span.Event.newBuilder().addAttributes(Attributes.of("exception.type", "ValueError"))),
+                span(5, Attributes.of("error", false))
+                        .addLinks(Span.Link.newBuilder().addAttributes(Attributes.of("ref", "follows"))));
+        InstrumentationScope scope = InstrumentationScope.newBuilder()
+                .addAttributes(Attributes.of("language", "go"))
+                .build();
+        mesh.stores
+                .get("n1")
+                .appendSpans(List.of(new SpanRecord(new Origin(SHOP.resource(), "", scope, ""), span(6).build())));
         for (int pass = 0; pass < 2; pass++, seal()) {
             assertThat(search("status>499")).containsExactly(1L, 2L);
             assertThat(search("status >= 400 and status<500")).containsExactly(3L);
@@ -188,26 +275,57 @@ class TraceQlQueriesTest {
             assertThat(search("language=go")).containsExactly(6L);
             assertThat(search("roles=7")).containsExactly(3L);
             assertThat(search("roles=[a,\"b,7]")).containsExactly(3L);
-            assertThat(search(" a = b=c AND cache miss and q=\"x and y\" and \"status\"=200")).containsExactly(1L);
+            assertThat(search(" a = b=c AND cache miss and q=\"x and y\" and \"status\"=200"))
+                    .containsExactly(1L);
         }
     }
 
     @Test
     void attributeSearchRefusesWhatItCannotEvaluate() {
-        for (String text : List.of("a>b", "a>", "a==1", "a=>1", "a<>1", "a~b", "!a", "a=1 or b=2", "a=1&&b=2", "a || b", "a=1 and a=2", "a=~(", "a>5ms")) {
+        for (String text : List.of(
+                "a>b",
+                "a>",
+                "a==1",
+                "a=>1",
+                "a<>1",
+                "a~b",
+                "!a",
+                "a=1 or b=2",
+                "a=1&&b=2",
+                "a || b",
+                "a=1 and a=2",
+                "a=~(",
+                "a>5ms")) {
             assertThatThrownBy(() -> search(text), text).isInstanceOf(CallFailure.class);
             assertThatThrownBy(() -> logs(text), text).isInstanceOf(CallFailure.class);
         }
     }
 
     private List<String> logs(String attributes) {
-        return mesh.queries.searchLogs(SearchLogsRequest.newBuilder().setAttributes(attributes).setLimit(2).build()).getLogsList().stream().map(AppLog::getBody).toList();
+        return mesh
+                .queries
+                .searchLogs(SearchLogsRequest.newBuilder()
+                        .setAttributes(attributes)
+                        .setLimit(2)
+                        .build())
+                .getLogsList()
+                .stream()
+                .map(AppLog::getBody)
+                .toList();
     }
 
     @Test
     void logsAreFilteredBeforeTheLimit() throws Exception {
         for (int code = 1; code <= 12; code++) {
-            mesh.stores.get("n" + (1 + code % 2)).appendLogs(List.of(new LogEntry(SHOP, LogRecord.newBuilder().setTimeUnixNano(START + code).setEventName("e" + code).addAttributes(Attributes.of("code", code)).build())));
+            mesh.stores
+                    .get("n" + (1 + code % 2))
+                    .appendLogs(List.of(new LogEntry(
+                            SHOP,
+                            LogRecord.newBuilder()
+                                    .setTimeUnixNano(START + code)
+                                    .setEventName("e" + code)
+                                    .addAttributes(Attributes.of("code", code))
+                                    .build())));
         }
         assertThat(logs("code<3")).containsExactly("e2", "e1");
         assertThat(logs("code>9 and code!=12 and service.name=shop")).containsExactly("e11", "e10");
@@ -216,6 +334,8 @@ class TraceQlQueriesTest {
 
     @Test
     void zipkinTagsShowArraysAsJson() {
-        assertThat(ZipkinMapper.toZipkin(new SpanRecord(SHOP, span(1, ARRAY).build())).tags()).containsEntry("roles", "[\"a,\\\"b\",7]");
+        assertThat(ZipkinMapper.toZipkin(new SpanRecord(SHOP, span(1, ARRAY).build()))
+                        .tags())
+                .containsEntry("roles", "[\"a,\\\"b\",7]");
     }
 }

@@ -35,26 +35,29 @@ class QueryTest {
                     .build());
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "{ duration = 1m30s && duration = 1.5m && duration > 1e3 && duration < 1h }",
-        "{ 2 + 3 * 2 ^ 2 = 14 && -2 ^ 2 = -4 && 2 ^ 3 ^ 2 = 512 && 7 / 2 = 3.5 && 7 % 4 = 3 && 8 - 2 - 1 = 5 }",
-        "{ maxInt + 1 > maxInt - 4096 && minInt < 0 && .n / 0 = nil }",
-        "{ span.hit && !span.absent && (.absent || .n = 6.0) }",
-        "{ !(true || true && false) }",
-        "{ name = \"a\\\"b\\\\\" && name = `a\"b\\` && name =~ \"a.\\w.\" && name !~ \"a\" }",
-        "{ span.a.\"b c\"-d =~ \"two.*\" }",
-        "{ span:id = \"AB\" && link:spanID = \"5\" && span:parentID = nil && event:timeSinceStart = 2us }",
-        "/* c */ { nestedSetLeft = 1 && nestedSetRight = 2 && nestedSetParent = -1 } // c",
-        "count() = 1",
-        "{} | (max(duration) - min(duration)) * 2 < 1ns | 6 = sum(.n)",
-        "({} | count() > 0) && ({ rootName != \"\" } | select(.n)) with (most_recent = true)"
-    })
+    @ValueSource(
+            strings = {
+                "{ duration = 1m30s && duration = 1.5m && duration > 1e3 && duration < 1h }",
+                "{ 2 + 3 * 2 ^ 2 = 14 && -2 ^ 2 = -4 && 2 ^ 3 ^ 2 = 512 && 7 / 2 = 3.5 && 7 % 4 = 3 && 8 - 2 - 1 = 5 }",
+                "{ maxInt + 1 > maxInt - 4096 && minInt < 0 && .n / 0 = nil }",
+                "{ span.hit && !span.absent && (.absent || .n = 6.0) }",
+                "{ !(true || true && false) }",
+                "{ name = \"a\\\"b\\\\\" && name = `a\"b\\` && name =~ \"a.\\w.\" && name !~ \"a\" }",
+                "{ span.a.\"b c\"-d =~ \"two.*\" }",
+                "{ span:id = \"AB\" && link:spanID = \"5\" && span:parentID = nil && event:timeSinceStart = 2us }",
+                "/* c */ { nestedSetLeft = 1 && nestedSetRight = 2 && nestedSetParent = -1 } // c",
+                "count() = 1",
+                "{} | (max(duration) - min(duration)) * 2 < 1ns | 6 = sum(.n)",
+                "({} | count() > 0) && ({ rootName != \"\" } | select(.n)) with (most_recent = true)"
+            })
     void matches(String text) {
-        assertThat(new TraceMatcher(Query.parse(text), 0, 2_000).match(trace(), 3)).hasSize(1);
+        assertThat(new TraceMatcher(Query.parse(text), 0, 2_000).match(trace(), 3))
+                .hasSize(1);
     }
 
     private static QueryTrace trace() {
-        return new QueryTrace(new SpanTree(new ArrayList<>(List.of(SpanNode.of(SPAN, "n1")))), QueryTrace.Verdicts.NONE);
+        return new QueryTrace(
+                new SpanTree(new ArrayList<>(List.of(SpanNode.of(SPAN, "n1")))), QueryTrace.Verdicts.NONE);
     }
 
     @ParameterizedTest
@@ -96,17 +99,29 @@ class QueryTest {
 
     @Test
     void lengthAndNestingAreLimited() {
-        for (String deep : List.of("(".repeat(4_000) + "{}", "{" + "(".repeat(4_000), "{" + "!".repeat(4_000), "{" + "-".repeat(4_000), "{" + "1+".repeat(4_000), "{" + "1^".repeat(4_000), "{" + ".a&&.a||".repeat(1_000))) {
+        for (String deep : List.of(
+                "(".repeat(4_000) + "{}",
+                "{" + "(".repeat(4_000),
+                "{" + "!".repeat(4_000),
+                "{" + "-".repeat(4_000),
+                "{" + "1+".repeat(4_000),
+                "{" + "1^".repeat(4_000),
+                "{" + ".a&&.a||".repeat(1_000))) {
             assertThatThrownBy(() -> Query.parse(deep)).hasMessageContaining("levels deep");
         }
         assertThatThrownBy(() -> Query.parse("{}>".repeat(2_000))).hasMessageContaining("more than 64 filters");
         assertThatThrownBy(() -> Query.parse("{}" + " ".repeat(8_192))).hasMessageContaining("longer than 8192");
-        assertThat(Query.parse("{" + ".a=1||".repeat(1_000) + ".n=6}").resultCondition().test(new RecordView(SPAN, ""))).isTrue();
+        assertThat(Query.parse("{" + ".a=1||".repeat(1_000) + ".n=6}")
+                        .resultCondition()
+                        .test(new RecordView(SPAN, "")))
+                .isTrue();
     }
 
     @Test
     void rootSpansAreAggregatedWhereTheyAreStored() {
-        assertThat(Query.parse("{nestedSetParent<0 && .a != nil} | rate() by(.a) with(sample=true)").isLocal()).isTrue();
+        assertThat(Query.parse("{nestedSetParent<0 && .a != nil} | rate() by(.a) with(sample=true)")
+                        .isLocal())
+                .isTrue();
         assertThat(Query.parse("{nestedSetParent>0} | rate()").isLocal()).isFalse();
         assertThat(Query.parse("{} | rate() by(rootName)").isLocal()).isFalse();
     }
@@ -129,7 +144,12 @@ class QueryTest {
                 String donor = random.nextBoolean() ? characters : seeds.get(random.nextInt(seeds.size()));
                 int from = random.nextInt(donor.length());
                 int at = random.nextInt(text.length());
-                text.replace(at, at + random.nextInt(4), donor.substring(from, Math.min(donor.length(), from + random.nextInt(donor.equals(characters) ? 2 : 12))));
+                text.replace(
+                        at,
+                        at + random.nextInt(4),
+                        donor.substring(
+                                from,
+                                Math.min(donor.length(), from + random.nextInt(donor.equals(characters) ? 2 : 12))));
             }
             Query query;
             try {
