@@ -1,143 +1,238 @@
 package io.gossamer.swarm;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.control.ControlView;
+import io.gossamer.model.Arrivals;
+import io.gossamer.model.DelayRise;
+import io.gossamer.model.LinkDetail;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.PathTraits;
 import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
-import io.gossamer.proto.PeerGrpc;
-import io.gossamer.proto.SummaryAck;
+import io.gossamer.model.StorageHealth;
+import io.gossamer.network.links.WindowReporter;
+import io.gossamer.proto.Excursion;
+import io.gossamer.proto.FindingRecord;
+import io.gossamer.proto.RuleRecord;
+import io.gossamer.proto.SeriesReport;
 import io.gossamer.proto.SummaryContent;
+import io.gossamer.wire.summary.ArrivalCodec;
+import io.gossamer.wire.summary.StorageCodec;
 import io.gossamer.wire.summary.SummaryCodec;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.StreamObserver;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.NullMarked;
 
-/** Every member's ten-second summaries, pushed over gRPC through a connection of its own, spread over the ten seconds. */
+/** Makes up every member's ten-second windows from the {@link Faults}, and reports them as a daemon would. */
+@NullMarked
 final class SummaryFeed implements AutoCloseable {
     private static final int WINDOW_MILLIS = 10_000;
-    private static final long SLICE_MILLIS = 100;
-    private static final int SLICES = (int) (WINDOW_MILLIS / SLICE_MILLIS);
+    private static final int PROBES = 10;
+    private static final long NEAR_NANOS = 250_000;
+    private static final long FAR_NANOS = 2_000_000;
 
-    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    /** Members close their windows within this long of each other, which also spreads the swarm's own work. */
+    private static final int SKEW_MILLIS = 2_000;
+
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread feed = new Thread(work, "swarm-summaries");
         feed.setDaemon(true);
         return feed;
     });
-    private final List<Sender> senders = new ArrayList<>();
+    private final List<SwarmMember> members;
+    private final Map<NodeId, String> zones = new HashMap<>();
+    private final Faults faults;
+    private final SwarmUplinks uplinks;
+    private final ControlView shippedRules = shippedRules();
     private final Random random = new Random(11);
-    private final AtomicLong acknowledged = new AtomicLong();
-    private final AtomicLong failed = new AtomicLong();
-    private final AtomicLong pushed = new AtomicLong();
-    private volatile String lastFailure = "";
-    private long slice;
 
-    /** A member and its connection. */
-    private record Sender(SwarmMember member, ManagedChannel channel) {}
+    SummaryFeed(List<SwarmMember> members, Faults faults, SwarmUplinks uplinks) {
+        this.members = members;
+        this.faults = faults;
+        this.uplinks = uplinks;
+        members.forEach(member -> zones.put(member.id(), member.zone()));
+    }
 
-    /** Batches. */
-    record Counts(long pushed, long acknowledged, long failed, String lastFailure) {}
-
-    SummaryFeed(List<SwarmMember> members, InetSocketAddress grpc) {
-        for (SwarmMember member : members) {
-            ManagedChannel channel = NettyChannelBuilder.forAddress(grpc)
-                    .eventLoopGroup(loop)
-                    .channelType(NioSocketChannel.class)
-                    .directExecutor()
-                    .usePlaintext()
-                    .build();
-            senders.add(new Sender(member, channel));
-        }
+    private static ControlView shippedRules() {
+        TreeMap<String, RuleRecord> rules = new TreeMap<>();
+        AlertRules.shipped(Duration.ZERO).records().forEach(rule -> rules.put(rule.getName(), rule));
+        ControlView none = ControlView.EMPTY;
+        return new ControlView(
+                0,
+                0,
+                0,
+                0,
+                none.open(),
+                none.resolved(),
+                none.silences(),
+                none.drains(),
+                none.departures(),
+                rules,
+                none.receivers(),
+                none.counts(),
+                none.targets());
     }
 
     void start() {
-        thread.scheduleAtFixedRate(this::pushSlice, 0, SLICE_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    Counts counts() {
-        return new Counts(pushed.get(), acknowledged.get(), failed.get(), lastFailure);
-    }
-
-    private void pushSlice() {
-        int turn = (int) (slice++ % SLICES);
-        long start = System.currentTimeMillis() / WINDOW_MILLIS * WINDOW_MILLIS - WINDOW_MILLIS;
-        for (int i = turn; i < senders.size(); i += SLICES) {
-            push(senders.get(i), start);
+        long untilNextWindow = WINDOW_MILLIS - System.currentTimeMillis() % WINDOW_MILLIS;
+        long firstStart = System.currentTimeMillis() + untilNextWindow - WINDOW_MILLIS;
+        for (int i = 0; i < members.size(); i++) {
+            Reporter reporter = new Reporter(members.get(i), firstStart / WINDOW_MILLIS * WINDOW_MILLIS);
+            var unused = thread.scheduleAtFixedRate(
+                    reporter::closeWindow,
+                    untilNextWindow + (long) i * SKEW_MILLIS / members.size(),
+                    WINDOW_MILLIS,
+                    TimeUnit.MILLISECONDS);
         }
     }
 
-    private void push(Sender sender, long windowStart) {
-        SwarmMember member = sender.member();
-        SummaryContent.Builder content = SummaryContent.newBuilder()
-                .setOrigin(ByteString.copyFrom(member.id().bytes()))
-                .setEpoch(SwarmMember.EPOCH)
-                .setSequence(windowStart / WINDOW_MILLIS);
-        for (NodeId to : member.targets()) {
-            content.addSummaries(SummaryCodec.encode(summary(new LinkId(member.id(), to), windowStart)));
-        }
-        pushed.incrementAndGet();
-        PeerGrpc.newStub(sender.channel())
-                .withDeadlineAfter(9, TimeUnit.SECONDS)
-                .pushSummaries(member.sign(content), new Acknowledgement());
-    }
+    /** One member's reports. */
+    private final class Reporter {
+        private final SwarmMember member;
+        private final WindowReporter judge;
+        private final long upSince;
+        private long windowStart;
+        private long sequence;
 
-    /** Ten probes a second would be rare: ten a window, none lost, round trips around a quarter of a millisecond. */
-    private LinkSummary summary(LinkId link, long windowStart) {
-        long p50 = 200_000L + random.nextInt(100_000);
-        return new LinkSummary(
-                link,
-                SwarmMember.EPOCH,
-                new LinkSummary.Window(windowStart, WINDOW_MILLIS),
-                new ProbeCounts(20, 20, 0, OptionalInt.empty(), OptionalInt.empty(), 0, 0, 0),
-                Optional.of(new Quantiles(p50 / 2, p50, OptionalLong.empty(), OptionalLong.empty(), 2 * p50)),
-                Optional.of(new Quantiles(0, p50 / 8, OptionalLong.empty(), OptionalLong.empty(), p50)),
-                OptionalLong.of(250_000),
-                LinkState.UP,
-                windowStart - 3_600_000,
-                false,
-                false);
-    }
-
-    private final class Acknowledgement implements StreamObserver<SummaryAck> {
-        @Override
-        public void onNext(SummaryAck ack) {
-            acknowledged.incrementAndGet();
+        Reporter(SwarmMember member, long firstWindowStart) {
+            this.member = member;
+            this.judge = new WindowReporter(member.id());
+            this.upSince = firstWindowStart - 3_600_000;
+            this.windowStart = firstWindowStart;
         }
 
-        @Override
-        public void onError(Throwable refused) {
-            failed.incrementAndGet();
-            lastFailure = refused.toString();
+        void closeWindow() {
+            LinkSummary.Window window = new LinkSummary.Window(windowStart, WINDOW_MILLIS);
+            windowStart += WINDOW_MILLIS;
+            if (faults.isDown(member.id())) {
+                return;
+            }
+            List<LinkSummary> links =
+                    member.targets().stream().map(peer -> measure(peer, window)).toList();
+            WindowReporter.Report report = judge.report(links, uplinks.isRelayed(), members.size() + 1, shippedRules);
+            SummaryContent.Builder content = SummaryContent.newBuilder()
+                    .setArrivals(ArrivalCodec.encode(arrivals(window)))
+                    .setStorage(StorageCodec.encode(new StorageHealth(1L << 36, 1L << 28, true, true)));
+            report.detailed().forEach(summary -> content.addSummaries(SummaryCodec.encode(summary)));
+            report.healthy().ifPresent(content::setHealthy);
+            var unused = thread.schedule(() -> send(content), report.delay().toMillis(), TimeUnit.MILLISECONDS);
+            List<FindingRecord> findings = excursions(window);
+            if (!findings.isEmpty()) {
+                send(SummaryContent.newBuilder().addAllFindings(findings));
+            }
         }
 
-        @Override
-        public void onCompleted() {
-            // counted when it came
+        private void send(SummaryContent.Builder content) {
+            uplinks.push(
+                    member,
+                    member.sign(
+                            content.setOrigin(ByteString.copyFrom(member.id().bytes()))
+                                    .setEpoch(SwarmMember.EPOCH)
+                                    .setSequence(++sequence)));
+        }
+
+        private Arrivals arrivals(LinkSummary.Window window) {
+            List<Arrivals.OfPeer> peers = new ArrayList<>();
+            for (NodeId from : member.observers()) {
+                int count = faults.isDown(from) ? 0 : PROBES;
+                peers.add(new Arrivals.OfPeer(from, count, count, 0, 0));
+            }
+            return new Arrivals(window, false, peers);
+        }
+
+        private long baseline(NodeId peer) {
+            return member.zone().equals(zones.get(peer)) ? NEAR_NANOS : FAR_NANOS;
+        }
+
+        private Faults.Delay delay(NodeId peer) {
+            return faults.delay(member.zone(), zones.getOrDefault(peer, ""));
+        }
+
+        private LinkSummary measure(NodeId peer, LinkSummary.Window window) {
+            LinkId link = new LinkId(member.id(), peer);
+            boolean down = faults.isDown(peer);
+            int forward = lost(PROBES, faults.loss(link));
+            int reverse = lost(PROBES - forward, faults.loss(link));
+            int lost = down ? PROBES : forward + reverse;
+            boolean directed = !down && lost > 0;
+            long extra = delay(peer).roundTripNanos();
+            long p50 = baseline(peer) - 50_000 + random.nextInt(100_000) + extra;
+            OptionalLong none = OptionalLong.empty();
+            return new LinkSummary(
+                    link,
+                    SwarmMember.EPOCH,
+                    window,
+                    new ProbeCounts(
+                            PROBES,
+                            PROBES - lost,
+                            lost,
+                            directed ? OptionalInt.of(forward) : OptionalInt.empty(),
+                            directed ? OptionalInt.of(reverse) : OptionalInt.empty(),
+                            0,
+                            0,
+                            0),
+                    down ? Optional.empty() : Optional.of(new Quantiles(p50 - 50_000, p50, none, none, p50 + 200_000)),
+                    down ? Optional.empty() : Optional.of(new Quantiles(0, 30_000, none, none, 200_000)),
+                    OptionalLong.of(baseline(peer)),
+                    down ? LinkState.DOWN : extra > 0 ? LinkState.DEGRADED : LinkState.UP,
+                    upSince,
+                    false,
+                    true,
+                    extra > 0 ? new PathTraits(DelayRise.BOTH, Optional.empty()) : PathTraits.NONE,
+                    LinkDetail.NONE);
+        }
+
+        private int lost(int packets, double ratio) {
+            int lost = 0;
+            for (int i = 0; i < packets; i++) {
+                lost += random.nextDouble() < ratio ? 1 : 0;
+            }
+            return lost;
+        }
+
+        /** What a member's change detection says of its delayed links. */
+        private List<FindingRecord> excursions(LinkSummary.Window window) {
+            List<FindingRecord> findings = new ArrayList<>();
+            for (NodeId peer : member.targets()) {
+                Faults.Delay delay = delay(peer);
+                long sustainedMillis = window.startUnixMillis() - delay.sinceUnixMillis();
+                if (delay.roundTripNanos() > 0 && sustainedMillis > 0 && !faults.isDown(peer)) {
+                    findings.add(FindingRecord.newBuilder()
+                            .setKind("analysis")
+                            .setReport(SeriesReport.newBuilder()
+                                    .setTo(ByteString.copyFrom(peer.bytes()))
+                                    .setBaselineSeconds(baseline(peer) / 1e9)
+                                    .setSinceUnixMillis(delay.sinceUnixMillis())
+                                    .setRtt(Excursion.newBuilder()
+                                            .setOnsetUnixMillis(delay.sinceUnixMillis())
+                                            .setBeforeSeconds(baseline(peer) / 1e9)
+                                            .setNowSeconds((baseline(peer) + delay.roundTripNanos()) / 1e9)
+                                            .setNoiseSeconds(0.000_03)
+                                            .setSustainedSeconds(sustainedMillis / 1e3)))
+                            .build());
+                }
+            }
+            return findings;
         }
     }
 
     @Override
     public void close() {
         thread.shutdownNow();
-        senders.forEach(sender -> sender.channel().shutdownNow());
-        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

@@ -1,8 +1,12 @@
 package io.gossamer.swarm;
 
+import com.google.protobuf.ByteString;
+import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.linkstate.LinkRow;
 import io.gossamer.linkstate.LinkRowSigning;
 import io.gossamer.model.LinkState;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
@@ -16,11 +20,9 @@ import io.gossamer.wire.gossip.Envelope;
 import io.gossamer.wire.gossip.Gossip;
 import io.gossamer.wire.record.Lifecycle;
 import io.gossamer.wire.record.MemberRecord;
+import io.gossamer.wire.record.Notice;
 import io.gossamer.wire.record.SignedRow;
 import io.gossamer.wire.summary.SignedSummaries;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,7 @@ final class SwarmMember {
     private static final int BOOT_NONCE = 1;
     private static final int KEYS_HELD = 8;
 
+    private final NodeKeys keys = NodeKeys.generate();
     private final Signer signer;
     private final Envelope envelope;
     private final NodeProfile profile;
@@ -43,31 +46,67 @@ final class SwarmMember {
     private volatile MemberRecord record;
     private long rowVersion;
 
-    SwarmMember(String name, String zone, int port, ClusterKey cluster, NodeId meshId) {
-        this.signer = freshSigner();
+    SwarmMember(
+            String name, String zone, int port, ClusterKey cluster, NodeId meshId, long capabilities, int grpcPort) {
+        this.signer = signerOf(keys);
         this.id = Ed25519.nodeId(signer.publicKey());
         this.envelope = new Envelope(cluster, id, EPOCH, KEYS_HELD);
         this.meshId = meshId;
-        // Raft and gRPC at a port where nobody answers: these have no vote and are never asked anything.
+        // Raft at a port where nobody answers: these have no vote.
         this.profile = new NodeProfile(
                 name,
                 new Zone(zone),
                 "127.0.0.1",
-                new NodePorts(port, port, 1, 1, 1),
+                new NodePorts(port, port, 1, grpcPort, 1),
                 Map.of("rack", "r" + port % 40),
                 "0.1.0",
                 1_700_000_000_000L,
-                Optional.empty());
+                Optional.empty(),
+                capabilities);
         this.record = MemberRecord.sign(signer, EPOCH << 32 | 1, Lifecycle.RUNNING, BOOT_NONCE, profile);
     }
 
-    private static Signer freshSigner() {
-        try {
-            KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            return Ed25519.signer(pair.getPrivate(), pair.getPublic());
-        } catch (NoSuchAlgorithmException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
-        }
+    private static Signer signerOf(NodeKeys keys) {
+        return new Signer() {
+            @Override
+            public ByteString publicKey() {
+                return ByteString.copyFrom(keys.publicKey());
+            }
+
+            @Override
+            public ByteString sign(ByteString content) {
+                return ByteString.copyFrom(keys.sign(content.toByteArray()));
+            }
+        };
+    }
+
+    NodeKeys keys() {
+        return keys;
+    }
+
+    NodeProfile profile() {
+        return profile;
+    }
+
+    Member member() {
+        return new Member(id, profile, MemberState.ALIVE, record.incarnation(), 0, List.of(), 0);
+    }
+
+    String zone() {
+        return profile.zone().path();
+    }
+
+    List<NodeId> observers() {
+        return observers;
+    }
+
+    Notice accuse(SwarmMember subject) {
+        return Notice.sign(
+                signer,
+                Notice.Kind.ACCUSATION,
+                id,
+                subject.id(),
+                subject.record().incarnation());
     }
 
     /**
@@ -114,18 +153,19 @@ final class SwarmMember {
         return true;
     }
 
-    /** A newer row than any before: every link up, in bands that wobble. */
-    synchronized SignedRow nextRow(Random random) {
+    /** A newer row than any before: every link to a member that is not down is up, in bands that wobble. */
+    synchronized SignedRow nextRow(Random random, Faults faults) {
         List<LinkRow.Outbound> outbound = targets.stream()
                 .map(to -> new LinkRow.Outbound(
                         to,
-                        LinkState.UP,
+                        faults.isDown(to) ? LinkState.DOWN : LinkState.UP,
                         OptionalInt.of(10 + random.nextInt(12)),
                         OptionalInt.of(0),
                         OptionalInt.of(2 + random.nextInt(4))))
                 .toList();
-        List<LinkRow.Inbound> inbound =
-                observers.stream().map(from -> new LinkRow.Inbound(from, true)).toList();
+        List<LinkRow.Inbound> inbound = observers.stream()
+                .map(from -> new LinkRow.Inbound(from, !faults.isDown(from)))
+                .toList();
         LinkRow row = new LinkRow(id, EPOCH, ++rowVersion, outbound, inbound);
         return LinkRowSigning.sign(row, signer, reference -> false);
     }

@@ -22,9 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * The members' datagram sockets, one each, all on one thread: answers pings and STAMP probes, refutes accusations, and sends
@@ -33,12 +36,17 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SwarmSockets implements AutoCloseable {
     private static final long WAIT_MILLIS = 20;
 
+    /** About 500 datagrams a second: gossip spreads news over seconds, and the daemon's socket buffer is not the subject. */
+    private static final long REPORT_NANOS = 2_000_000;
+
     private final Selector selector;
     private final SocketAddress leader;
     private final double rowsPerSecond;
+    private final Faults faults;
+    private final Queue<Report> reports = new ConcurrentLinkedQueue<>();
     private final Map<NodeId, Seat> seats = new TreeMap<>();
     private final List<Seat> inOrder = new ArrayList<>();
-    private final ByteBuffer buffer = ByteBuffer.allocate(2_048);
+    private final ByteBuffer buffer = ByteBuffer.allocate(16_384);
     private final Random random = new Random(7);
     private final AtomicLong pings = new AtomicLong();
     private final AtomicLong stamps = new AtomicLong();
@@ -50,12 +58,16 @@ final class SwarmSockets implements AutoCloseable {
     /** A member and its socket. */
     private record Seat(SwarmMember member, DatagramChannel socket) {}
 
+    /** News that a member is about to gossip. */
+    private record Report(NodeId from, Supplier<Update> news) {}
+
     /** What was answered and sent so far. */
     record Counts(long pings, long stamps, long refutations, long rows) {}
 
-    SwarmSockets(InetSocketAddress leader, double rowsPerSecond) throws IOException {
+    SwarmSockets(InetSocketAddress leader, double rowsPerSecond, Faults faults) throws IOException {
         this.selector = Selector.open();
         this.leader = leader;
+        this.faults = faults;
         this.rowsPerSecond = rowsPerSecond;
     }
 
@@ -79,15 +91,31 @@ final class SwarmSockets implements AutoCloseable {
         thread.start();
     }
 
+    /** Has a member gossip this soon. Any thread. */
+    void report(SwarmMember from, Update news) {
+        reports.add(new Report(from.id(), () -> news));
+    }
+
+    /** Has a member renew its row soon. Any thread. */
+    void reportRow(SwarmMember from) {
+        reports.add(new Report(from.id(), () -> from.nextRow(random, faults)));
+    }
+
     Counts counts() {
         return new Counts(pings.get(), stamps.get(), refutations.get(), rows.get());
     }
 
     private void run() {
         long start = System.nanoTime();
+        long nextReport = start;
         while (!closed) {
             try {
                 selector.select(key -> read((Seat) key.attachment()), WAIT_MILLIS);
+                nextReport = Math.max(nextReport, System.nanoTime() - 20 * REPORT_NANOS);
+                for (; !reports.isEmpty() && nextReport < System.nanoTime(); nextReport += REPORT_NANOS) {
+                    Report report = reports.remove();
+                    tell(seats.get(report.from()), report.news().get());
+                }
                 while (rows.get() < (System.nanoTime() - start) / 1e9 * rowsPerSecond) {
                     renewRow(inOrder.get((int) (rows.getAndIncrement() % inOrder.size())));
                 }
@@ -115,6 +143,9 @@ final class SwarmSockets implements AutoCloseable {
     }
 
     private void answer(Seat seat, InetSocketAddress source) throws IOException, MalformedPacketException {
+        if (faults.isDown(seat.member().id())) {
+            return;
+        }
         if (buffer.remaining() == StampPacket.BYTES) {
             reflect(seat, source);
             return;
@@ -123,6 +154,10 @@ final class SwarmSockets implements AutoCloseable {
         buffer.get(packet);
         Endpoint from = new Endpoint(source.getAddress().getHostAddress(), source.getPort());
         if (!(seat.member().envelope().open(from, packet) instanceof Opened.Ok opened)) {
+            if (packet.length > StampPacket.BYTES) { // a probe with TLVs
+                buffer.rewind();
+                reflect(seat, source);
+            }
             return;
         }
         Gossip gossip = GossipCodec.decode(opened.senderHash(), opened.body());
@@ -133,7 +168,11 @@ final class SwarmSockets implements AutoCloseable {
                 pings.incrementAndGet();
                 send(seat, source, Gossip.Kind.ACK, gossip.number(), Optional.empty(), own);
             }
-            case PING_REQ -> send(seat, source, Gossip.Kind.INDIRECT_ACK, gossip.number(), gossip.subject(), own);
+            case PING_REQ -> {
+                if (gossip.subject().filter(faults::isDown).isEmpty()) {
+                    send(seat, source, Gossip.Kind.INDIRECT_ACK, gossip.number(), gossip.subject(), own);
+                }
+            }
             default -> {
                 if (!own.isEmpty()) {
                     send(seat, source, Gossip.Kind.NEWS, 0, Optional.empty(), own);
@@ -144,7 +183,9 @@ final class SwarmSockets implements AutoCloseable {
 
     private void refute(List<Update> updates) throws IOException {
         for (Update update : updates) {
-            if (update instanceof Notice notice && seats.containsKey(notice.subject())) {
+            if (update instanceof Notice notice
+                    && seats.containsKey(notice.subject())
+                    && !faults.isDown(notice.subject())) {
                 Seat accused = seats.get(notice.subject());
                 if (accused.member().refute(notice.incarnation())) {
                     refutations.incrementAndGet();
@@ -155,7 +196,9 @@ final class SwarmSockets implements AutoCloseable {
     }
 
     private void renewRow(Seat seat) throws IOException {
-        tell(seat, seat.member().nextRow(random));
+        if (!faults.isDown(seat.member().id())) {
+            tell(seat, seat.member().nextRow(random, faults));
+        }
     }
 
     private void tell(Seat seat, Update news) throws IOException {

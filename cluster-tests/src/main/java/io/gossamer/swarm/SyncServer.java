@@ -23,11 +23,13 @@ final class SyncServer implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final Selector selector;
+    private final Faults faults;
     private final AtomicLong answered = new AtomicLong();
     private final Thread thread = new Thread(this::run, "swarm-sync");
     private volatile boolean closed;
 
-    SyncServer() throws IOException {
+    SyncServer(Faults faults) throws IOException {
+        this.faults = faults;
         selector = Selector.open();
     }
 
@@ -64,7 +66,7 @@ final class SyncServer implements AutoCloseable {
 
     private void accept(ServerSocketChannel listening, SwarmMember member) {
         try (SocketChannel accepted = listening.accept()) {
-            if (accepted != null) {
+            if (accepted != null && !faults.isDown(member.id())) {
                 answer(accepted.socket(), member);
             }
         } catch (IOException | MalformedPacketException brokenOff) {

@@ -17,13 +17,20 @@ import java.util.TreeMap;
 /** A voter's copy of the newest {@link SeriesReport} per link and target, bounded in size and age. Thread-safe. */
 public final class AnalysisReports {
     /** Serialized size; the parsed form takes about five times as much. */
-    static final int BYTES_MAX = 2 << 20;
+    public static final int BYTES_MAX = 12 << 20;
+
+    /** With more reports than this, the evidence is rebuilt only every {@link #REBUILD_NANOS}. */
+    private static final int MANY_REPORTS = 8_192;
+
+    private static final long REBUILD_NANOS = 3_000_000_000L;
 
     private static final int OVERHEAD_BYTES = 50;
 
     private final Map<Key, Received> reports = new HashMap<>();
     private final Tally tally;
     private int bytes;
+    private AnalysisEvidence built = AnalysisEvidence.NONE;
+    private long builtNanos;
 
     private record Key(NodeId origin, ByteString to, String target) {}
 
@@ -60,6 +67,9 @@ public final class AnalysisReports {
 
     /** The reports that are still fresh. */
     public synchronized AnalysisEvidence evidence(long nowNanos) {
+        if (reports.size() > MANY_REPORTS && !built.links().isEmpty() && nowNanos - builtNanos < REBUILD_NANOS) {
+            return built;
+        }
         reports.values().removeIf(received -> nowNanos - received.atNanos() > LinkMatrix.FRESH_NANOS);
         bytes = reports.values().stream().mapToInt(Received::size).sum();
         SortedMap<LinkId, SeriesReport> links = new TreeMap<>();
@@ -74,7 +84,9 @@ public final class AnalysisReports {
                 targets.computeIfAbsent(key.target(), unseen -> new TreeMap<>()).put(key.origin(), received.report());
             }
         });
-        return new AnalysisEvidence(
+        built = new AnalysisEvidence(
                 Collections.unmodifiableSortedMap(links), Collections.unmodifiableSortedMap(targets));
+        builtNanos = nowNanos;
+        return built;
     }
 }

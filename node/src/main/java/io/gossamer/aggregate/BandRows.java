@@ -4,7 +4,10 @@ import io.gossamer.linkstate.LinkRow;
 import io.gossamer.linkstate.LinkStateTable;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.NodeId;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,13 +18,14 @@ import java.util.TreeSet;
  * time. One thread.
  */
 public final class BandRows {
-    private final TreeMap<NodeId, Indexed> byOrigin = new TreeMap<>();
+    private final Map<NodeId, Indexed> byOrigin = new HashMap<>();
 
     private record Indexed(
             long order,
             SortedMap<NodeId, LinkState> outbound,
             SortedMap<NodeId, Boolean> heard,
-            SortedSet<NodeId> deaf) {}
+            SortedSet<NodeId> deaf,
+            List<NodeId> down) {}
 
     /** {@code rows}: all that are held now; origins that are not among them are let go. */
     public SortedMap<NodeId, BandRow> of(List<LinkStateTable.Received> rows, long nowNanos) {
@@ -31,11 +35,17 @@ public final class BandRows {
             Indexed known = byOrigin.get(row.origin());
             boolean same = known != null && known.order == row.order();
             Indexed indexed = same ? known : index(row);
-            byOrigin.put(row.origin(), indexed);
+            if (!same) {
+                byOrigin.put(row.origin(), indexed);
+            }
             long age = Math.max(0, nowNanos - received.receivedAtNanos());
-            bands.put(row.origin(), new BandRow(row.origin(), age, indexed.outbound, indexed.heard, indexed.deaf));
+            bands.put(
+                    row.origin(),
+                    new BandRow(row.origin(), age, indexed.outbound, indexed.heard, indexed.deaf, indexed.down));
         }
-        byOrigin.keySet().retainAll(bands.keySet());
+        if (byOrigin.size() > bands.size()) {
+            byOrigin.keySet().retainAll(bands.keySet());
+        }
         return bands;
     }
 
@@ -50,6 +60,11 @@ public final class BandRows {
                 deaf.add(link.from());
             }
         }
-        return new Indexed(row.order(), outbound, heard, deaf);
+        return new Indexed(
+                row.order(),
+                Collections.unmodifiableSortedMap(outbound),
+                Collections.unmodifiableSortedMap(heard),
+                Collections.unmodifiableSortedSet(deaf),
+                BandRow.downOf(outbound));
     }
 }

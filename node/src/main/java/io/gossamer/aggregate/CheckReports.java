@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * every ten seconds, so what is not repeated is over. Any thread; time is an argument.
  */
 public final class CheckReports {
-    /** A node with 64 neighbours that is cut off suspects all of them; a mesh of 500 of which half does has the rest counted. */
-    static final int REPORTS_MAX = 16_384;
+    /** A node with 64 neighbours that is cut off suspects all of them; this is enough for a lost zone of 2,000. */
+    public static final int REPORTS_MAX = 65_536;
 
     static final long KEPT_NANOS = Duration.ofSeconds(35).toNanos();
 

@@ -1,6 +1,7 @@
 package io.gossamer.aggregate;
 
 import io.gossamer.aggregate.link.LinkEvidence;
+import io.gossamer.aggregate.link.LinkSnapshot;
 import io.gossamer.control.ControlView;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -50,11 +52,12 @@ public record MeshPicture(
     public static final long YOUNG_NANOS = Duration.ofSeconds(15).toNanos();
 
     private static final int SMALL_MESH_MAX = 24;
+    private static final int LARGE_LINKS_MIN = 8_192;
     private static final long BAND_FRESH_SMALL_NANOS = Duration.ofSeconds(35).toNanos();
     private static final long BAND_FRESH_LARGE_NANOS = Duration.ofSeconds(330).toNanos();
 
     public MeshPicture {
-        links = List.copyOf(links);
+        links = links instanceof LinkSnapshot ? links : List.copyOf(links);
         rows = Collections.unmodifiableSortedMap(rows);
         targets = Collections.unmodifiableSortedMap(targets);
         checks = Collections.unmodifiableSortedMap(checks);
@@ -187,6 +190,37 @@ public record MeshPicture(
         return row == null || row.ageNanos() > limit ? Optional.empty() : Optional.of(row);
     }
 
+    /** Whether the mesh has too many links to localise faults on all of them every second. */
+    public boolean isLarge() {
+        return links.size() > LARGE_LINKS_MIN && membership.members().size() > Witnesses.COUNT;
+    }
+
+    /** The links that were reported in full, in order. Their measuring nodes judge all others healthy. In a small mesh, all links. */
+    public List<LinkEvidence> detailedLinks() {
+        return links instanceof LinkSnapshot snapshot ? snapshot.detailed() : links;
+    }
+
+    /** As {@link #anyLink}, for a condition that never holds of a healthy link. */
+    public boolean anyDetailedLink(Predicate<LinkEvidence> holds) {
+        for (LinkEvidence evidence : detailedLinks()) {
+            if (holds.test(evidence)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The first links, up to {@code limit}, whose source and destination are accepted. */
+    public List<LinkEvidence> selectLinks(BiPredicate<NodeId, NodeId> wanted, int limit) {
+        return links instanceof LinkSnapshot snapshot
+                ? snapshot.select(wanted, limit)
+                : links.stream()
+                        .filter(evidence -> wanted.test(
+                                evidence.link().from(), evidence.link().to()))
+                        .limit(limit)
+                        .toList();
+    }
+
     /** Does it hold of any link? Mostly none is bad, and then no detector need sort thousands of them once a second. */
     public boolean anyLink(Predicate<LinkEvidence> holds) {
         for (LinkEvidence evidence : links) {
@@ -199,6 +233,9 @@ public record MeshPicture(
 
     /** Summaries of one link, if this node is sent any. */
     public Optional<LinkEvidence> evidence(LinkId link) {
+        if (links instanceof LinkSnapshot snapshot) {
+            return snapshot.find(link);
+        }
         int low = 0;
         int high = links.size() - 1;
         while (low <= high) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public final class StorageReports {
     /** One a member. */
-    static final int REPORTS_MAX = 16_384;
+    public static final int REPORTS_MAX = 16_384;
 
     static final long KEPT_NANOS = Duration.ofSeconds(35).toNanos();
 

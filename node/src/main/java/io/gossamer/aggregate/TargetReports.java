@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** The newest window of each target from each node that probes it, as a voter hears it. Any thread; time is an argument. */
 public final class TargetReports {
     /** Targets times vantage points. */
-    static final int REPORTS_MAX = 32_768;
+    public static final int REPORTS_MAX = 131_072;
 
     static final long KEPT_NANOS = Duration.ofMinutes(10).toNanos();
 

@@ -52,6 +52,9 @@ public final class AlertLoop implements AutoCloseable {
     private volatile AlertParts parts;
     private boolean sendScheduled;
 
+    /** A large mesh changes all the time, so it is evaluated only once a second. */
+    private volatile boolean largeMesh;
+
     /** What the desk needs of the rest of the node. */
     record Setup(
             Clock clock,
@@ -119,7 +122,7 @@ public final class AlertLoop implements AutoCloseable {
      * nothing, and looks each second as always: a crash is many changes, and voters have enough to do then.
      */
     public void lookSoon() {
-        if (log.view().isLeader() && lookIsDue.compareAndSet(false, true)) {
+        if (!largeMesh && log.view().isLeader() && lookIsDue.compareAndSet(false, true)) {
             submit(this::look);
         }
     }
@@ -134,6 +137,7 @@ public final class AlertLoop implements AutoCloseable {
         lookIsDue.set(false);
         try {
             MeshPicture now = picture.get();
+            largeMesh = now.isLarge();
             // First those that need nobody: a fault in what the leader does must not silence them.
             parts.fallback().onTick(now);
             keeper.keep(parts.fallback());

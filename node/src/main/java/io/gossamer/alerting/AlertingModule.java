@@ -113,6 +113,13 @@ public final class AlertingModule implements NodeModule {
         service.register(registry.rpcs());
         registry.metrics().add(tally);
         registry.metrics().addAll(loop::tallies);
+        registry.limits()
+                .watch(
+                        "open alerts",
+                        "problems got no alert",
+                        "the limit is fixed (docs/scale.md): fix the common cause, or narrow the noisiest rule",
+                        () -> loop.parts().evaluator().alertsNotOpened()
+                                + replication.control().view().counts().getOrDefault("alerts_full", 0L));
         receivers.register(registry);
         muteClock.register(registry.rpcs());
         new AlertmanagerApi(receiverContext, membership, replication, service, loop::parts).register(registry.http());

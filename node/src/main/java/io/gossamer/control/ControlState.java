@@ -98,6 +98,9 @@ public final class ControlState implements CommandLog.ReplicatedState {
 
     private void act(Command command) {
         StateMoment now = now();
+        if (command.getManyTargets()) {
+            targets.allowMany(true);
+        }
         switch (command.getActionCase()) {
             case ALERTS ->
                 command.getAlerts()
@@ -148,6 +151,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                         .addAllReceivers(operators.receivers()))
                 .putAllCounts(counts.copy())
                 .setUsesTargetChanges(targets.usesChanges())
+                .setManyTargets(targets.allowsMany())
                 .addAllTargets(targets.byName().values())
                 .build();
         if (meshConfig.getVersionsCount() > 0) {
@@ -199,6 +203,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                         operators.departures().put(NodeId.of(gone.getNode().toByteArray()), gone));
         operators.setRules(snapshot.getRules());
         targets.restore(snapshot.getTargetsList(), snapshot.getUsesTargetChanges());
+        targets.allowMany(snapshot.getManyTargets());
         publish();
     }
 

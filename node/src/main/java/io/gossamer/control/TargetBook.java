@@ -15,6 +15,7 @@ final class TargetBook {
     private final Counts counts;
     private final TreeMap<String, TargetRecord> targets = new TreeMap<>();
     private boolean usesChanges;
+    private boolean many;
 
     TargetBook(ControlLimits limits, Counts counts) {
         this.limits = limits;
@@ -37,7 +38,7 @@ final class TargetBook {
             counts.add("target_malformed");
         } else if (targets.containsKey(target.getName())) {
             counts.add("target_repeated");
-        } else if (targets.size() >= limits.targetsMax()) {
+        } else if (isFull()) {
             counts.add("targets_full");
         } else {
             targets.put(target.getName(), target.toBuilder().setAt(now).build());
@@ -61,8 +62,10 @@ final class TargetBook {
                 counts.add("target_malformed");
             } else if (old != null && changes.getCreateOnly()) {
                 counts.add("target_repeated");
-            } else if ((old == null && targets.size() >= limits.targetsMax())
-                    || (growth > 0 && bytes + growth > TargetLimits.TOTAL_BYTES_MAX)) {
+            } else if ((old == null && isFull())
+                    || (growth > 0
+                            && bytes + growth
+                                    > (many ? TargetLimits.MANY_TOTAL_BYTES_MAX : TargetLimits.TOTAL_BYTES_MAX))) {
                 counts.add("targets_full");
             } else {
                 bytes += growth;
@@ -73,6 +76,19 @@ final class TargetBook {
                                 .build());
             }
         }
+    }
+
+    /** Sets whether the larger {@link TargetLimits} apply. */
+    void allowMany(boolean allowed) {
+        many = allowed;
+    }
+
+    boolean allowsMany() {
+        return many;
+    }
+
+    private boolean isFull() {
+        return targets.size() >= (many ? TargetLimits.MANY_TARGETS_MAX : limits.targetsMax());
     }
 
     boolean usesChanges() {

@@ -11,6 +11,11 @@ public final class TargetLimits {
     /** All targets together. */
     public static final int TOTAL_BYTES_MAX = 3 << 20;
 
+    /** The limits from the first command marked {@code many_targets} on. */
+    public static final int MANY_TARGETS_MAX = 10_000;
+
+    public static final int MANY_TOTAL_BYTES_MAX = 8 << 20;
+
     private TargetLimits() {}
 
     /** What a target counts towards the total, the same before and after it is applied. */

@@ -26,6 +26,9 @@ public final class Rules {
     public static final String LATENCY_CHANGE = "latency_change";
     public static final String TARGET_LATENCY = "target_latency";
 
+    /** Stands for the problems of one rule that are too many for an alert each. Its key is that rule. */
+    public static final String MANY_ALERTS = "many_alerts";
+
     /** The rules whose key is a {@link Pair}. */
     public static final List<String> OF_LINKS = List.of(LINK_DOWN, LINK_LOSS, LINK_RTT);
 

@@ -2,6 +2,7 @@ package io.gossamer.history;
 
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
+import io.gossamer.network.links.WindowReporter;
 import io.gossamer.storage.archive.HistoryArchive;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +16,7 @@ import java.util.Map;
  * its place until it has been silent for an hour, so that its history has no holes. Thread-safe.
  */
 final class ReplicaSelector {
-    static final int LINKS_MAX = 2048;
+    static final int LINKS_MAX = WindowReporter.REPLICATED_LINKS;
     private static final long IDLE_MILLIS = 3_600_000;
 
     /** When each kept link was last seen, by origin, in order of admission. */

@@ -1,7 +1,7 @@
 package io.gossamer.swim;
 
 /** A fixed 64-bit mixing function (SplitMix64's finaliser): ring positions and fingerprints must be alike on every node. */
-final class Mix {
+public final class Mix {
     private Mix() {}
 
     static long of(long value) {
@@ -11,7 +11,8 @@ final class Mix {
         return z ^ (z >>> 31);
     }
 
-    static long of(long a, long b, long c) {
+    /** With a member's id and a ring's number: its position on that ring. */
+    public static long of(long a, long b, long c) {
         return of(of(of(a) ^ b) ^ c);
     }
 }

@@ -162,6 +162,12 @@ final class LinkTrack {
                 : summary.with(counts.directed(split.forward(), split.reverse()));
     }
 
+    /** Whether the newest window is one of the {@code windows} that follow this one. */
+    boolean isAheadOf(LinkSummary.Window window, int windows) {
+        long ahead = PackedClasses.millis(packed[0]) - window.startUnixMillis();
+        return ahead > 0 && ahead <= (long) windows * window.lengthMillis();
+    }
+
     boolean isEmpty() {
         return packed[COUNT] == 0;
     }

@@ -1,6 +1,7 @@
 package io.gossamer.alerting.analysis;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.aggregate.Witnesses;
 import io.gossamer.alerting.analysis.series.SeriesSettings;
 import io.gossamer.alerting.rule.AlertRule;
 import io.gossamer.alerting.rule.AlertRules;
@@ -27,6 +28,7 @@ import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.AnalysisGrpc;
 import io.gossamer.proto.DiagnoseReply;
 import io.gossamer.proto.DiagnoseRequest;
+import io.gossamer.proto.FindingRecord;
 import io.gossamer.proto.LevelChange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,11 +123,11 @@ public final class AnalysisModule implements NodeModule {
         registry.metrics().add(tally);
         registry.addProblems(() -> pluginProblems);
         links.meter()
-                .onSamples((window, samples) -> thread.execute(
-                        () -> links.shipper().shipFindings(analyzer.addLinks(window, samples, peer -> membership
-                                .directory()
-                                .ref(peer)
-                                .getName()))));
+                .onSamples((window, samples) -> thread.execute(() -> links.shipper()
+                        .shipFindings(forVoters(analyzer.addLinks(
+                                window,
+                                samples,
+                                peer -> membership.directory().ref(peer).getName())))));
         targets.windows()
                 .subscribe(window -> thread.execute(() -> analyzer.addTargets(
                         window,
@@ -188,6 +190,22 @@ public final class AnalysisModule implements NodeModule {
             settings = new SeriesSettings(
                     section.adoptAfter(), threshold.parameter("factor"), threshold.parameter("floor_seconds"));
         };
+    }
+
+    /** In a large mesh only the {@link Witnesses} report healthy links and flows; the others report only their excursions. */
+    private List<FindingRecord> forVoters(List<FindingRecord> findings) {
+        if (!membership.relays().isLargeMesh()
+                || Witnesses.include(context.self(), membership.view().members().size())) {
+            return findings;
+        }
+        return findings.stream()
+                .filter(finding -> finding.getReport().hasRtt()
+                        || finding.getReport().hasJitter()
+                        || finding.getReport().getAdopted())
+                .map(finding -> finding.toBuilder()
+                        .setReport(finding.getReport().toBuilder().clearFlows())
+                        .build())
+                .toList();
     }
 
     private ControlView control() {

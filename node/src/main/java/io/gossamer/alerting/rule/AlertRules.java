@@ -64,6 +64,7 @@ import java.util.TreeMap;
  *                    warning   30 s  30 s
  *  certificate_expiring
  *                    warning    0 s  60 s  days 14
+ *  many_alerts       its rule's 20 s  30 s
  * </pre>
  */
 public final class AlertRules {
@@ -178,6 +179,14 @@ public final class AlertRules {
                 "a node cannot store history, or its data directory was emptied while running");
         addPathRules(rules);
         addTargetRules(rules);
+        add(
+                rules,
+                Rules.MANY_ALERTS,
+                "critical",
+                20,
+                30,
+                List.of(),
+                "one rule found too many problems for an alert each; has that rule's severity");
         add(
                 rules,
                 Rules.LATENCY_CHANGE,

@@ -22,10 +22,13 @@ import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateMoment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -69,10 +72,17 @@ final class AlertBook {
     private final Outbox outbox;
     private ControlLimits limits = ControlLimits.SHIPPED;
     private CauseLinks causes = new CauseLinks(CausePlan.NONE);
+    private final AtomicLong notOpened = new AtomicLong();
+    private Set<String> withoutRoom = Set.of();
 
     AlertBook(AlertRules rules, Outbox outbox) {
         this.rules = rules;
         this.outbox = outbox;
+    }
+
+    /** Problems that found no room, each counted once while it lasts. */
+    long notOpened() {
+        return notOpened.get();
     }
 
     /** Sets the limits under which the next changes will be applied. */
@@ -112,6 +122,7 @@ final class AlertBook {
             change(view, before, after, Optional.ofNullable(detection), inhibitor, now)
                     .ifPresent(changes::add);
         }
+        Set<String> refused = new HashSet<>();
         for (Detection detection : detected.values()) {
             Finding finding = detection.finding();
             String inhibitor = inhibitedBy.apply(finding.kind(), finding.key());
@@ -126,8 +137,14 @@ final class AlertBook {
                 linksMayFire -= opened.getPhase() == AlertPhase.PHASE_FIRING ? 1 : 0;
                 change(view, null, Optional.of(opened), Optional.of(detection), inhibitor, now)
                         .ifPresent(changes::add);
+            } else if (inhibitor.isEmpty()) {
+                refused.add(trouble(finding.kind(), finding.key()));
             }
         }
+        notOpened.addAndGet(refused.stream()
+                .filter(trouble -> !withoutRoom.contains(trouble))
+                .count());
+        withoutRoom = refused;
         return changes;
     }
 
@@ -161,8 +178,9 @@ final class AlertBook {
     private AlertRecord withDetection(
             AlertRecord before, Detection detection, String inhibitor, boolean linksMayFire, StateMoment now) {
         AlertRule rule = rules.rule(before.getRule());
+        AlertRule severityOf = before.getRule().equals(Rules.MANY_ALERTS) ? rules.rule(before.getKey()) : rule;
         AlertRecord.Builder after =
-                before.toBuilder().clearClearSince().clearUnjudgedSince().setSeverity(rule.severity());
+                before.toBuilder().clearClearSince().clearUnjudgedSince().setSeverity(severityOf.severity());
         boolean held = now.getStateNanos() - before.getPendingAt().getStateNanos()
                 >= rule.holdFor().toNanos();
         boolean waits = Inhibition.isLinkRule(before.getRule()) && (!inhibitor.isEmpty() || !linksMayFire);

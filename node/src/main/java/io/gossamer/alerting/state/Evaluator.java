@@ -12,10 +12,12 @@ import io.gossamer.control.StateTime;
 import io.gossamer.detect.CheckWords;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
+import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Capability;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.RuleRecord;
 import io.gossamer.proto.StateMoment;
@@ -24,7 +26,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,7 +80,7 @@ public final class Evaluator {
         this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream())
                 .toList();
         this.stateTime = stateTime;
-        this.inOrder = rules.detectors();
+        this.inOrder = rules.detectors().stream().map(PacedDetector::ifOfLinks).toList();
     }
 
     /**
@@ -101,6 +105,9 @@ public final class Evaluator {
             detectors.put(detector.rule(), detector);
             detections.addAll(detector.detect(picture));
         }
+        if (picture.isLarge()) {
+            dropExplained(view, detections);
+        }
         detections.replaceAll(detection -> CheckWords.with(picture, rules.annotate(detection)));
         inhibition.look(picture, stateTime.now(now), detections);
         calm = detections.isEmpty();
@@ -110,13 +117,39 @@ public final class Evaluator {
             proposed &= leader;
             return List.of();
         }
-        List<Command> commands = commands(picture, detections);
+        boolean folds = Floods.apply(picture) && rules.rule(Rules.MANY_ALERTS).enabled();
+        List<Command> commands = commands(
+                picture,
+                folds
+                        ? Floods.fold(picture, rules, detections, inhibition::inhibitedBy, stateTime.now(now))
+                        : detections);
         if (!commands.isEmpty()) {
             proposed = true;
             proposedNanos = now;
             proposedAtIndex = view.index();
         }
         return commands;
+    }
+
+    /** Thousands of slow or lossy links with a shared cause would open no alert, so they are not annotated and tracked each second. */
+    private static void dropExplained(ControlView view, List<Detection> detections) {
+        List<String> shared = List.of(Rules.SHARED_LOSS, Rules.SHARED_RTT, Rules.LATENCY_CHANGE);
+        List<Detection> causes = detections.stream()
+                .filter(found -> shared.contains(found.finding().kind()))
+                .toList();
+        Set<String> open =
+                view.open().values().stream().map(AlertRecord::getKey).collect(Collectors.toSet());
+        for (Detection cause : causes) {
+            String rule = cause.finding().kind().equals(Rules.SHARED_LOSS) ? Rules.LINK_LOSS : Rules.LINK_RTT;
+            detections.removeIf(found -> found.finding().kind().equals(rule)
+                    && cause.pairs().contains(found.finding().key())
+                    && !open.contains(found.finding().key()));
+        }
+    }
+
+    /** How often a problem got no alert because too many were open. Any thread. */
+    public long alertsNotOpened() {
+        return book.notOpened();
     }
 
     /** Who has no vote is sent no summaries, and leads nothing before it has followed for a while. */
@@ -162,6 +195,11 @@ public final class Evaluator {
 
     /** A rule that is switched off here is over; one that only another version knows is left alone. */
     private Verdict judge(MeshPicture picture, String rule, String key) {
+        if (rule.equals(Rules.MANY_ALERTS)) {
+            return picture.isYoung()
+                    ? Verdict.blind()
+                    : Verdict.cleared("the remaining problems have alerts of their own");
+        }
         Detector detector = detectors.get(rule);
         if (detector != null) {
             return detector.judge(picture, key);

@@ -91,6 +91,7 @@ public final class ReplicationModule implements NodeModule {
 
     @Override
     public void register(Registry registry) {
+        consensus.useRelays(membership.relays()::plan);
         raftService.register(registry.rpcs());
         memberService.register(registry.rpcs());
         registry.rpcs().grpcOnly(consensus.service(), Permission.PEER);

@@ -101,7 +101,7 @@ final class RelayedCall<Q extends Message, A extends Message> {
         NodeRef relay = pending.remove(relays.get(0).toString());
         return CompletableFuture.allOf(
                 callDirectly(relay == null ? List.of() : List.of(relay), 1),
-                new Attempt(channel.get(), pending).run().thenCompose(left -> {
+                new Attempt(channel.get(), pending, others.isEmpty()).run().thenCompose(left -> {
                     if (!left.isEmpty()) {
                         tally.count("relays_bypassed", "query");
                     }
@@ -126,11 +126,16 @@ final class RelayedCall<Q extends Message, A extends Message> {
         private final Map<String, NodeRef> pending;
         private final ClientCall<RelayRequest, RelayFrame> call;
         private final CompletableFuture<List<NodeRef>> left = new CompletableFuture<>();
+
+        /** A relay that reaches less than half of its group may itself be cut off or stopping, so the next one tries those members. */
+        private final int unreachedMax;
+
         private int missedHeartbeats;
         private boolean ended;
 
-        Attempt(Channel channel, Map<String, NodeRef> pending) {
+        Attempt(Channel channel, Map<String, NodeRef> pending, boolean isLast) {
             this.pending = pending;
+            this.unreachedMax = isLast ? pending.size() : pending.size() / 2;
             long deadlineMillis = (Fanout.TIMEOUTS_MAX + 1) * fanout.timeout().toMillis();
             this.call = channel.newCall(
                     RelayGrpc.getRelayQueryMethod(),
@@ -181,9 +186,11 @@ final class RelayedCall<Q extends Message, A extends Message> {
                 }
                 deliver(ids.stream().map(pending::remove).toList(), reply);
             }
-            addUnreached(frame.getUnreachedList().stream()
-                    .filter(member -> pending.remove(member.getNode().getId()) != null)
-                    .toList());
+            if (frame.getUnreachedCount() <= unreachedMax) {
+                addUnreached(frame.getUnreachedList().stream()
+                        .filter(member -> pending.remove(member.getNode().getId()) != null)
+                        .toList());
+            }
         }
 
         @Override

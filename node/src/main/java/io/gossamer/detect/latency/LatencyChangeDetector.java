@@ -8,6 +8,8 @@ import io.gossamer.detect.Pair;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
+import io.gossamer.detect.locate.FlowEvidence;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.locate.Localiser;
 import io.gossamer.detect.locate.Way;
 import io.gossamer.model.Finding;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,13 +74,15 @@ public final class LatencyChangeDetector implements Detector {
                         || limits.relaxed().symptom(report).isPresent())) {
             return List.of();
         }
-        Map<LinkId, Double> rises = rises(picture);
+        LinkScope scope = LinkScope.around(picture, affected(picture));
+        Map<LinkId, Double> rises = rises(picture, scope.links());
         Map<LinkId, SeriesReport> reports = new TreeMap<>(picture.analysis().links());
         reports.keySet().retainAll(rises.keySet());
         List<Detection> found = new ArrayList<>();
-        for (LatencyFault fault : new LatencyLocator(
+        for (LatencyFault located : new LatencyLocator(
                         limits, localiser, picture::zoneOf, component -> picture.isFiring(rule(), component.key()))
                 .locate(reports, rises)) {
+            LatencyFault fault = withLinksOutside(picture, located, scope);
             PathComponent component = fault.cause().component();
             linksByKey.put(component.key(), fault.links());
             boolean explains = !component.isSingle() && !isStuckPending(picture, component.key());
@@ -99,6 +104,33 @@ public final class LatencyChangeDetector implements Detector {
         return found;
     }
 
+    /** The links whose measuring nodes report a symptom, each with the same weight. */
+    private Map<LinkId, Integer> affected(MeshPicture picture) {
+        Map<LinkId, Integer> affected = new TreeMap<>();
+        picture.analysis().links().forEach((link, report) -> {
+            if (report.getDelayedSeconds() > 0
+                    || limits.relaxed().symptom(report).isPresent()) {
+                affected.put(link, 1);
+            }
+        });
+        return affected;
+    }
+
+    private static LatencyFault withLinksOutside(MeshPicture picture, LatencyFault fault, LinkScope scope) {
+        Set<LinkId> links = new LinkedHashSet<>(fault.links());
+        PathComponent component = fault.cause().component();
+        links.addAll(
+                component.isHop()
+                        ? scope.outside().stream()
+                                .filter(FlowEvidence.reach(fault.cause().best(), picture::zoneOf))
+                                .toList()
+                        : scope.outsideThrough(picture, component));
+        return scope.outside().isEmpty()
+                ? fault
+                : new LatencyFault(
+                        fault.cause(), fault.component(), fault.symptom(), List.copyOf(links), fault.remark());
+    }
+
     /** A finding that does not fire must not hold back the threshold rules indefinitely. */
     private boolean isStuckPending(MeshPicture picture, String key) {
         return picture.control()
@@ -108,9 +140,9 @@ public final class LatencyChangeDetector implements Detector {
                 .isPresent();
     }
 
-    private static Map<LinkId, Double> rises(MeshPicture picture) {
+    private static Map<LinkId, Double> rises(MeshPicture picture, List<LinkEvidence> links) {
         Map<LinkId, Double> rises = new TreeMap<>();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : links) {
             if (isMeasured(picture, evidence)) {
                 long newest = evidence.recentRtt().nanos(0);
                 rises.put(evidence.link(), (newest - evidence.baselineRttNanos().orElse(newest)) / 1e9);

@@ -11,7 +11,6 @@ import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -40,13 +39,11 @@ public final class DownLinks {
     private static SortedSet<Pair> find(MeshPicture picture) {
         TreeSet<Pair> pairs = new TreeSet<>();
         for (BandRow row : picture.rows().values()) {
-            for (Map.Entry<NodeId, LinkState> link : row.outbound().entrySet()) {
-                if (link.getValue() == LinkState.DOWN) {
-                    addIfDown(picture, new LinkId(row.origin(), link.getKey()), pairs);
-                }
+            for (NodeId peer : row.down()) {
+                addIfDown(picture, new LinkId(row.origin(), peer), pairs);
             }
         }
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : picture.detailedLinks()) {
             if (evidence.latest()
                     .filter(latest -> latest.state() == LinkState.DOWN)
                     .isPresent()) {

@@ -35,6 +35,9 @@ public final class LinkLossDetector implements Detector {
     /** What six windows of two probes have. A loss must be significant besides, and in several windows. */
     private static final int SAMPLES_FLOOR = 12;
 
+    /** The default of {@code probe.full_mesh_max}. */
+    private static final int FULL_MESH_MAX = 64;
+
     private final double lossRatio;
     private final int samplesMin;
 
@@ -65,7 +68,7 @@ public final class LinkLossDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         TreeMap<Pair, WayLosses> pairs = new TreeMap<>();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : picture.detailedLinks()) {
             if (evidence.pooled().lost() > 0 && isWatched(picture, evidence.link())) {
                 pairs.computeIfAbsent(Pair.of(evidence.link()), pair -> ways(picture, pair));
             }
@@ -95,6 +98,12 @@ public final class LinkLossDetector implements Detector {
         for (WayLosses.Count way : List.of(forward, reverse)) {
             worst = way.isLasting() ? worse(worst, new Ratio(way.lost(), way.sent(), way.windows())) : worst;
         }
+        if (isProbedByOneEnd(picture, pair)
+                && Integer.bitCount(forward.lossyWindows() | reverse.lossyWindows()) >= WayLosses.LOSSY_WINDOWS_MIN) {
+            worst = worse(
+                    worst,
+                    new Ratio(forward.lost() + reverse.lost(), forward.sent() + reverse.sent(), forward.windows()));
+        }
         for (LinkId link : List.of(pair.forward(), pair.reverse())) {
             Optional<LinkEvidence> evidence =
                     picture.evidence(link).filter(known -> isWatched(picture, link) && isUntold(known.pooled()));
@@ -105,6 +114,13 @@ public final class LinkLossDetector implements Detector {
         }
         return worst.filter(ratio -> LossRecovery.nanos(picture, List.of(pair.forward())) == 0)
                 .map(ratio -> new Lossy(pair, forward, reverse, ratio));
+    }
+
+    /** Such a pair has half the packets per direction, too few to show a loss of 5% in each, so both directions also count together. */
+    private static boolean isProbedByOneEnd(MeshPicture picture, Pair pair) {
+        return picture.membership().members().size() > FULL_MESH_MAX
+                && (picture.evidence(pair.forward()).isEmpty()
+                        || picture.evidence(pair.reverse()).isEmpty());
     }
 
     /** Those that lose enough for sure; of two, what loses more. */

@@ -33,7 +33,7 @@ public final class LinkRttDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         TreeMap<Pair, List<LinkEvidence>> byPair = new TreeMap<>();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : picture.detailedLinks()) {
             boolean slow = slowness.isSlow(evidence)
                     && picture.isCounted(evidence.link().from())
                     && picture.isCounted(evidence.link().to());

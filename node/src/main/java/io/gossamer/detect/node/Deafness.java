@@ -24,6 +24,9 @@ enum Deafness {
     private static final int WITNESSES_SHARE = 3;
 
     static Deafness of(MeshPicture picture, NodeId node) {
+        if (!isCalledDeaf(picture, node)) {
+            return NO;
+        }
         int asked = 0;
         int hearing = 0;
         for (BandRow row : picture.rows().values()) {
@@ -38,5 +41,14 @@ enum Deafness {
             return NO;
         }
         return hearing >= Math.min(WITNESSES_MIN, asked) && hearing * WITNESSES_SHARE >= asked ? YES : PERHAPS;
+    }
+
+    private static boolean isCalledDeaf(MeshPicture picture, NodeId node) {
+        for (BandRow row : picture.rows().values()) {
+            if (!row.deaf().isEmpty() && row.deaf().contains(node)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -23,7 +23,7 @@ record ImpairedNodes(Set<NodeId> nodes) {
 
     static ImpairedNodes of(MeshPicture picture) {
         Set<NodeId> nodes = new HashSet<>();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : picture.detailedLinks()) {
             if (evidence.latest().filter(LinkEvidence.Latest::selfImpaired).isPresent()) {
                 nodes.add(evidence.link().from());
             }

@@ -27,7 +27,7 @@ public final class NodeImpairedDetector implements Detector {
     public List<Detection> detect(MeshPicture picture) {
         List<Detection> found = new ArrayList<>();
         NodeId last = null;
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : picture.detailedLinks()) {
             NodeId node = evidence.link().from();
             boolean impaired =
                     evidence.latest().filter(LinkEvidence.Latest::selfImpaired).isPresent();
@@ -57,10 +57,10 @@ public final class NodeImpairedDetector implements Detector {
         if (!picture.isCounted(node)) {
             return NodeFate.of(picture, node);
         }
-        Optional<LinkEvidence.Latest> newest = picture.links().stream()
-                .filter(evidence -> evidence.link().from().equals(node))
-                .flatMap(evidence -> evidence.latest().stream())
-                .findFirst();
+        Optional<LinkEvidence.Latest> newest =
+                picture.selectLinks((from, to) -> from.equals(node), Integer.MAX_VALUE).stream()
+                        .flatMap(evidence -> evidence.latest().stream())
+                        .findFirst();
         return newest.isPresent() ? Verdict.cleared("measuring on schedule again") : Verdict.blind();
     }
 }

@@ -43,6 +43,10 @@ public final class NodeUnreachableDetector implements Detector {
     static final long DIRECTION_NANOS = Duration.ofMillis(1_500).toNanos();
 
     private static final int WITNESSES_MAX = 8;
+
+    /** Every row is searched for evidence on so many nodes; of further ones only the accusers are named. */
+    private static final int SEARCHED_MAX = 128;
+
     private static final String COMPONENT = "component";
 
     @Override
@@ -65,7 +69,7 @@ public final class NodeUnreachableDetector implements Detector {
                 boolean deaf = deafness == Deafness.YES || isCalledDeaf(picture, member);
                 boolean ripe = isRipe(picture, member, othersUndecided)
                         && !(deafness == Deafness.PERHAPS && !deaf && isNew(picture, member, DIRECTION_NANOS));
-                found.add(new Detection(finding(picture, member, deaf), ripe));
+                found.add(new Detection(finding(picture, member, deaf, found.size() < SEARCHED_MAX), ripe));
             }
         }
         return found;
@@ -96,7 +100,7 @@ public final class NodeUnreachableDetector implements Detector {
                 .isPresent();
     }
 
-    private Finding finding(MeshPicture picture, Member member, boolean deaf) {
+    private Finding finding(MeshPicture picture, Member member, boolean deaf, boolean withRows) {
         TreeMap<String, String> labels = picture.labelsOf(member.id());
         String which = deaf ? "inbound traffic is lost, outbound traffic arrives; " : "";
         if (deaf) {
@@ -107,7 +111,8 @@ public final class NodeUnreachableDetector implements Detector {
         String summary = "%s is %s: %s%s"
                 .formatted(
                         member.name(), isGone(member) ? "unreachable" : "suspected", which, accusers(picture, member));
-        return new Finding(rule(), member.id().toString(), member.name(), summary, labels, evidence(picture, member));
+        return new Finding(
+                rule(), member.id().toString(), member.name(), summary, labels, evidence(picture, member, withRows));
     }
 
     private static String accusers(MeshPicture picture, Member member) {
@@ -120,14 +125,14 @@ public final class NodeUnreachableDetector implements Detector {
                 .formatted(String.join(", ", names), member.accusers().size(), member.accusersNeeded());
     }
 
-    private static List<Evidence> evidence(MeshPicture picture, Member member) {
+    private static List<Evidence> evidence(MeshPicture picture, Member member, boolean withRows) {
         List<Evidence> evidence = new ArrayList<>();
         for (NodeId accuser : member.accusers()) {
             if (evidence.size() < WITNESSES_MAX) {
                 evidence.add(new Evidence(accuser, "gets no answer from " + member.name(), false));
             }
         }
-        for (BandRow row : picture.rows().values()) {
+        for (BandRow row : withRows ? picture.rows().values() : List.<BandRow>of()) {
             boolean hears = row.deaf().contains(member.id())
                     && picture.freshRow(row.origin()).isPresent();
             if (hears && evidence.size() < 2 * WITNESSES_MAX) {
@@ -135,9 +140,9 @@ public final class NodeUnreachableDetector implements Detector {
                         new Evidence(row.origin(), "receives from " + member.name() + ", but gets no replies", false));
             }
             // what was said before it fell silent is no contradiction
-            boolean saysUp = row.outbound().get(member.id()) == LinkState.UP
-                    && picture.freshRow(row.origin()).isPresent()
-                    && row.ageNanos() < picture.nowNanos() - member.stateSinceNanos();
+            boolean saysUp = row.ageNanos() < picture.nowNanos() - member.stateSinceNanos()
+                    && row.outbound().get(member.id()) == LinkState.UP
+                    && picture.freshRow(row.origin()).isPresent();
             if (saysUp
                     && evidence.size() < 2 * WITNESSES_MAX
                     && !member.accusers().contains(row.origin())) {

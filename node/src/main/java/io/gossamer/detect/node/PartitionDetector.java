@@ -2,6 +2,7 @@ package io.gossamer.detect.node;
 
 import io.gossamer.aggregate.BandRow;
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.detect.CheckWords;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
@@ -19,10 +20,12 @@ import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,11 +59,20 @@ public final class PartitionDetector implements Detector {
     static final long SETTLED_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final int SIDE_MIN = 2;
+    private static final long SEARCH_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /** In a large mesh, even the smallest side has more links than this to the others. */
+    private static final int LARGE_CUT_MIN = 4;
 
     /** When a member was first seen silent; absent value: while this node's picture was young, or alive. */
     private final TreeMap<NodeId, Optional<Long>> silentSince = new TreeMap<>();
 
     private boolean looked;
+
+    /** The last result of the search through the graph of links, which a large mesh repeats only every {@link #SEARCH_NANOS}. */
+    private List<SortedSet<NodeId>> searched = List.of();
+
+    private Optional<Long> searchedNanos = Optional.empty();
 
     /** When this node itself was last alone, or on a side without a quorum: what it hears of others then, it hears all at once. */
     private Optional<Long> cutOffNanos = Optional.empty();
@@ -74,7 +86,8 @@ public final class PartitionDetector implements Detector {
     public List<Detection> detect(MeshPicture picture) {
         remember(picture);
         List<SortedSet<NodeId>> sides = sidesThatTalk(picture);
-        List<SortedSet<NodeId>> gone = answering(picture).isEmpty() ? List.of() : goneTogether(picture);
+        List<SortedSet<NodeId>> gone =
+                silentSince.isEmpty() || answering(picture).isEmpty() ? List.of() : goneTogether(picture);
         if (sides.size() < 2 && gone.isEmpty()) {
             return List.of();
         }
@@ -223,11 +236,22 @@ public final class PartitionDetector implements Detector {
         return settled;
     }
 
-    private static List<SortedSet<NodeId>> sidesThatTalk(MeshPicture picture) {
-        SortedSet<NodeId> settled = settled(picture);
-        if (!isAnyDown(picture, settled)) {
+    private List<SortedSet<NodeId>> sidesThatTalk(MeshPicture picture) {
+        if (downLinks(picture).size() < (picture.isLarge() ? LARGE_CUT_MIN : 1)) {
+            searchedNanos = Optional.empty();
             return List.of(); // nearly always: each node looks every second
         }
+        if (!picture.isLarge()
+                || searchedNanos
+                        .filter(at -> picture.nowNanos() - at < SEARCH_NANOS)
+                        .isEmpty()) {
+            searched = searchSides(picture, settled(picture));
+            searchedNanos = Optional.of(picture.nowNanos());
+        }
+        return searched;
+    }
+
+    private static List<SortedSet<NodeId>> searchSides(MeshPicture picture, SortedSet<NodeId> settled) {
         TreeMap<NodeId, SortedSet<NodeId>> works = new TreeMap<>();
         TreeSet<LinkId> down = new TreeSet<>();
         settled.forEach(node -> works.put(node, new TreeSet<>()));
@@ -243,21 +267,29 @@ public final class PartitionDetector implements Detector {
         return sides.size() > 1 && isCutBetween(sides, down) ? sides : List.of();
     }
 
-    /** Does any of these call a link to another one down? Without one there is no cut, whatever the graph. */
-    private static boolean isAnyDown(MeshPicture picture, SortedSet<NodeId> members) {
+    /** The links between settled members that their source calls down. Without one there is no cut, whatever the graph. */
+    private static Set<LinkId> downLinks(MeshPicture picture) {
+        Set<LinkId> down = new HashSet<>();
         for (BandRow row : picture.rows().values()) {
-            if (members.contains(row.origin())) {
-                for (Map.Entry<NodeId, LinkState> link : row.outbound().entrySet()) {
-                    if (link.getValue() == LinkState.DOWN && members.contains(link.getKey())) {
-                        return true;
-                    }
-                }
+            for (NodeId peer : row.down()) {
+                down.add(new LinkId(row.origin(), peer));
             }
         }
-        return picture.anyLink(link ->
-                link.latest().filter(latest -> latest.state() == LinkState.DOWN).isPresent()
-                        && members.contains(link.link().from())
-                        && members.contains(link.link().to()));
+        for (LinkEvidence link : picture.detailedLinks()) {
+            if (link.latest().isPresent() && link.latest().get().state() == LinkState.DOWN) {
+                down.add(link.link());
+            }
+        }
+        down.removeIf(link -> !isSettled(picture, link.from()) || !isSettled(picture, link.to()));
+        return down;
+    }
+
+    private static boolean isSettled(MeshPicture picture, NodeId node) {
+        return picture.membership()
+                .member(node)
+                .filter(member -> member.state() == MemberState.ALIVE
+                        && picture.nowNanos() - member.stateSinceNanos() >= SETTLED_NANOS)
+                .isPresent();
     }
 
     private static void sort(

@@ -6,6 +6,7 @@ import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.shared.SharedWays.State;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
@@ -32,8 +33,11 @@ public final class BlackHoleDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
-        boolean any = picture.anyLink(BlackHoleDetector::isBlackHole);
-        return faults.detect(picture, any ? ways(picture) : new TreeMap<>(), "", Map.of());
+        if (!picture.anyDetailedLink(BlackHoleDetector::isBlackHole)) {
+            return faults.detect(picture, new TreeMap<>(), List.of(), "", Map.of());
+        }
+        LinkScope scope = LinkScope.around(picture, link -> isBlackHole(link) ? 1 : 0);
+        return faults.detect(picture, ways(picture, WayFaults.allOf(picture, scope)), scope.outside(), "", Map.of());
     }
 
     private static boolean isBlackHole(LinkEvidence link) {
@@ -43,10 +47,10 @@ public final class BlackHoleDetector implements Detector {
                 .isPresent();
     }
 
-    private TreeMap<LinkId, State> ways(MeshPicture picture) {
+    private TreeMap<LinkId, State> ways(MeshPicture picture, List<LinkEvidence> links) {
         TreeMap<LinkId, State> ways = new TreeMap<>();
         found.clear();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : links) {
             Optional<PathMtu> mtu = WayFaults.watched(picture, evidence)
                     .flatMap(latest -> latest.traits().mtu());
             mtu.ifPresent(known -> {
@@ -102,6 +106,10 @@ public final class BlackHoleDetector implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        return WayFaults.judge(picture, ways(picture), key, "large packets are delivered, or another alert covers it");
+        return WayFaults.judge(
+                picture,
+                ways(picture, LinkScope.toJudge(picture, key)),
+                key,
+                "large packets are delivered, or another alert covers it");
     }
 }

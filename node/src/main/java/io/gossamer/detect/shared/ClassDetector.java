@@ -6,6 +6,7 @@ import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.shared.SharedWays.State;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.PathClass;
@@ -51,16 +52,18 @@ public final class ClassDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
-        if (!picture.anyLink(this::hasBad)) {
+        if (!picture.anyDetailedLink(this::hasBad)) {
             byClass.clear();
             return List.of();
         }
         List<Detection> detections = new ArrayList<>();
-        TreeMap<Integer, TreeMap<LinkId, State>> ways = ways(picture);
+        LinkScope scope = LinkScope.around(picture, link -> hasBad(link) ? 1 : 0);
+        TreeMap<Integer, TreeMap<LinkId, State>> ways = ways(picture, WayFaults.allOf(picture, scope));
         byClass.keySet().retainAll(ways.keySet());
         ways.forEach((dscp, of) -> {
             WayFaults faults = byClass.computeIfAbsent(dscp, unseen -> new WayFaults(rule, sentences(dscp)));
-            detections.addAll(faults.detect(picture, of, SUFFIX + dscp, Map.of("class", TrafficClass.name(dscp))));
+            detections.addAll(faults.detect(
+                    picture, of, scope.outside(), SUFFIX + dscp, Map.of("class", TrafficClass.name(dscp))));
         });
         return detections;
     }
@@ -77,9 +80,9 @@ public final class ClassDetector implements Detector {
         return false;
     }
 
-    private TreeMap<Integer, TreeMap<LinkId, State>> ways(MeshPicture picture) {
+    private TreeMap<Integer, TreeMap<LinkId, State>> ways(MeshPicture picture, List<LinkEvidence> links) {
         TreeMap<Integer, TreeMap<LinkId, State>> ways = new TreeMap<>();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : links) {
             WayFaults.watched(picture, evidence).ifPresent(latest -> {
                 for (PathClass each : latest.traits().classes()) {
                     ways.computeIfAbsent(each.dscp(), unseen -> new TreeMap<>())
@@ -122,7 +125,8 @@ public final class ClassDetector implements Detector {
             return Verdict.cleared(cleared);
         }
         int dscp = Integer.parseInt(key.substring(at + SUFFIX.length()));
-        TreeMap<LinkId, State> of = ways(picture).getOrDefault(dscp, new TreeMap<>());
+        TreeMap<LinkId, State> of =
+                ways(picture, LinkScope.toJudge(picture, key.substring(0, at))).getOrDefault(dscp, new TreeMap<>());
         return WayFaults.judge(picture, of, key.substring(0, at), cleared);
     }
 }

@@ -14,6 +14,7 @@ import io.gossamer.detect.link.LossRecovery;
 import io.gossamer.detect.link.WayLosses;
 import io.gossamer.detect.locate.Cause;
 import io.gossamer.detect.locate.FlowEvidence;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.locate.Localiser;
 import io.gossamer.detect.locate.Observation;
 import io.gossamer.detect.locate.Suspect;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Loss that many links share: one alert that names the node, zone or hop instead of one per link.
@@ -83,10 +85,16 @@ public final class SharedLossDetector implements Detector {
     public List<Detection> detect(MeshPicture picture) {
         latelyGone.look(picture);
         hopLinks.keySet().removeIf(key -> picture.control().open(rule(), key).isEmpty());
-        if (picture.isYoung() || !picture.anyLink(link -> link.pooled().lost() > 0 && isUsable(picture, link.link()))) {
+        if (picture.isYoung()
+                || !picture.anyDetailedLink(link -> link.pooled().lost() > 0 && isUsable(picture, link.link()))) {
             return List.of();
         }
-        Map<LinkId, WayLosses.Count> ways = ways(picture);
+        LinkScope scope = LinkScope.around(
+                picture,
+                link -> link.pooled().lost() > 0 && isUsable(picture, link.link())
+                        ? link.pooled().lost()
+                        : 0);
+        Map<LinkId, WayLosses.Count> ways = ways(picture, scope.links());
         if (ways.values().stream().noneMatch(way -> way.lost() >= 2)) {
             return List.of();
         }
@@ -106,6 +114,11 @@ public final class SharedLossDetector implements Detector {
                 reached.forEach(link -> explained.merge(link, cause.best().ratio(), Math::max));
                 hopLinks.put(cause.component().key(), reached);
                 detection(picture, cause, reached, ways, FlowEvidence.ecmpRemark(cause.best(), flows))
+                        .map(detection -> explaining(
+                                detection,
+                                scope.outside().stream()
+                                        .filter(FlowEvidence.reach(cause.best(), picture::zoneOf))
+                                        .toList()))
                         .ifPresent(found::add);
             }
         }
@@ -124,10 +137,17 @@ public final class SharedLossDetector implements Detector {
                                 cause.best().links(),
                                 ways,
                                 "")
+                        .map(detection -> explaining(detection, scope.outsideThrough(picture, cause.component())))
                         .ifPresent(found::add);
             }
         }
         return found.stream().limit(FOUND_MAX).toList();
+    }
+
+    private static Detection explaining(Detection detection, List<LinkId> moreLinks) {
+        TreeSet<String> pairs = new TreeSet<>(detection.pairs());
+        moreLinks.forEach(link -> pairs.add(Pair.of(link).key()));
+        return new Detection(detection.finding(), detection.ripe(), detection.sides(), detection.lostNodes(), pairs);
     }
 
     private List<Cause> locate(MeshPicture picture, List<Observation> observations) {
@@ -172,9 +192,9 @@ public final class SharedLossDetector implements Detector {
     }
 
     /** Both ends' probes measure both directions; a link that is down measures neither. */
-    private Map<LinkId, WayLosses.Count> ways(MeshPicture picture) {
+    private Map<LinkId, WayLosses.Count> ways(MeshPicture picture, List<LinkEvidence> links) {
         WayLosses ways = new WayLosses();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : links) {
             if (isUsable(picture, evidence.link())) {
                 ways.add(evidence);
             }
@@ -216,7 +236,14 @@ public final class SharedLossDetector implements Detector {
         if (fate.isPresent()) {
             return fate.get();
         }
-        Map<LinkId, WayLosses.Count> ways = ways(picture);
+        List<LinkEvidence> links = hopLinks.containsKey(key)
+                ? hopLinks.get(key).stream()
+                        .flatMap(link -> Stream.of(link, link.reversed()))
+                        .distinct()
+                        .flatMap(link -> picture.evidence(link).stream())
+                        .toList()
+                : LinkScope.toJudge(picture, key);
+        Map<LinkId, WayLosses.Count> ways = ways(picture, links);
         if (hopLinks.containsKey(key)) {
             ways.keySet().retainAll(new HashSet<>(hopLinks.get(key)));
         } else {

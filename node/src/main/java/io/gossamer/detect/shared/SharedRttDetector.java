@@ -9,6 +9,7 @@ import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
 import io.gossamer.detect.link.LinkRttDetector;
 import io.gossamer.detect.link.SlowLink;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.shared.SharedWays.Found;
 import io.gossamer.detect.shared.SharedWays.State;
 import io.gossamer.model.DelayRise;
@@ -75,21 +76,34 @@ public final class SharedRttDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
-        if (!picture.anyLink(slowness::isSlow)) {
+        if (!picture.anyDetailedLink(slowness::isSlow)) {
             return List.of();
         }
-        TreeMap<LinkId, Way> ways = ways(picture);
+        LinkScope scope = LinkScope.around(picture, link -> slowness.isSlow(link) ? 1 : 0);
+        TreeMap<LinkId, Way> ways = ways(picture, scope.links());
+        TreeMap<LinkId, State> states = states(ways);
+        List<LinkId> outside = new ArrayList<>();
+        ways(
+                        picture,
+                        scope.outside().stream()
+                                .flatMap(link -> picture.evidence(link).stream())
+                                .toList())
+                .forEach((link, way) -> {
+                    if (way.state() == State.BAD && ways.putIfAbsent(link, way) == null) {
+                        outside.add(link);
+                    }
+                });
         List<Detection> detections = new ArrayList<>();
-        for (Found found : SharedWays.locate(picture, states(ways))) {
+        for (Found found : SharedWays.locate(picture, states, outside)) {
             detections.add(new Detection(
                     finding(picture, found, ways), true, List.of(), Collections.emptySortedSet(), found.pairs()));
         }
         return detections;
     }
 
-    private TreeMap<LinkId, Way> ways(MeshPicture picture) {
+    private TreeMap<LinkId, Way> ways(MeshPicture picture, List<LinkEvidence> links) {
         TreeMap<LinkId, Way> ways = new TreeMap<>();
-        for (LinkEvidence evidence : picture.links()) {
+        for (LinkEvidence evidence : links) {
             LinkId link = evidence.link();
             boolean watched = picture.isCounted(link.from()) && picture.isCounted(link.to());
             if (!watched || !slowness.isKnown(evidence)) {
@@ -153,7 +167,7 @@ public final class SharedRttDetector implements Detector {
         if (fate.isPresent()) {
             return fate.get();
         }
-        return SharedWays.isAnyThrough(picture, states(ways(picture)), key)
+        return SharedWays.isAnyThrough(picture, states(ways(picture, LinkScope.toJudge(picture, key))), key)
                 ? Verdict.cleared("RTT is back to normal, or another alert covers it")
                 : Verdict.blind();
     }

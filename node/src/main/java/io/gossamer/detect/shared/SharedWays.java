@@ -4,11 +4,14 @@ import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.detect.Pair;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.detect.PathComponent.Kind;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.locate.Way;
 import io.gossamer.model.LinkId;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,6 +65,17 @@ final class SharedWays {
     static List<Found> locate(MeshPicture picture, SortedMap<LinkId, State> ways) {
         boolean enough = ways.values().stream().filter(State.BAD::equals).count() >= BAD_MIN;
         return enough ? new SharedWays(picture, ways).locate() : List.of();
+    }
+
+    /** As {@link #locate(MeshPicture, SortedMap)}, where each component also takes those of the {@code outside} bad ways that pass it. */
+    static List<Found> locate(MeshPicture picture, SortedMap<LinkId, State> ways, List<LinkId> outside) {
+        List<Found> found = new ArrayList<>();
+        for (Found each : locate(picture, ways)) {
+            Set<LinkId> all = new LinkedHashSet<>(each.ways());
+            all.addAll(LinkScope.through(picture, outside, each.component(), false));
+            found.add(new Found(each.component(), List.copyOf(all)));
+        }
+        return found;
     }
 
     /** Does a way that is in {@code ways} go through the component of this key? */

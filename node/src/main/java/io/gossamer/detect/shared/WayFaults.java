@@ -7,6 +7,7 @@ import io.gossamer.detect.Pair;
 import io.gossamer.detect.Pair.Direction;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.detect.Verdict;
+import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.shared.SharedWays.Found;
 import io.gossamer.detect.shared.SharedWays.State;
 import io.gossamer.model.Finding;
@@ -64,6 +65,13 @@ final class WayFaults {
         this.words = words;
     }
 
+    /** The links of the scope and the bad ones outside it. */
+    static List<LinkEvidence> allOf(MeshPicture picture, LinkScope scope) {
+        List<LinkEvidence> all = new ArrayList<>(scope.links());
+        scope.outside().forEach(link -> picture.evidence(link).ifPresent(all::add));
+        return all;
+    }
+
     /** Both ends are watched, and its newest window says something. */
     static Optional<LinkEvidence.Latest> watched(MeshPicture picture, LinkEvidence evidence) {
         LinkId link = evidence.link();
@@ -79,11 +87,16 @@ final class WayFaults {
     }
 
     /**
+     * @param outside ways that are in {@code ways} only because they are bad, and so are no fair sample; see {@link LinkScope}
      * @param suffix of keys, where a rule tells of several sorts of trouble of one way; else ""
      * @param labels that each finding has besides those of its component
      */
     List<Detection> detect(
-            MeshPicture picture, SortedMap<LinkId, State> ways, String suffix, Map<String, String> labels) {
+            MeshPicture picture,
+            SortedMap<LinkId, State> ways,
+            List<LinkId> outside,
+            String suffix,
+            Map<String, String> labels) {
         List<Detection> detections = new ArrayList<>();
         TreeSet<LinkId> alone = new TreeSet<>();
         ways.forEach((link, state) -> {
@@ -95,7 +108,10 @@ final class WayFaults {
         badSince.keySet().retainAll(alone);
         long patience =
                 Math.max(OTHERS_NANOS_MIN, Math.min(LINKS_MAX, picture.members().size()) * OTHERS_NANOS_EACH);
-        for (Found shared : SharedWays.locate(picture, ways)) {
+        TreeMap<LinkId, State> sample = new TreeMap<>(ways);
+        outside.forEach(sample::remove);
+        for (Found shared : SharedWays.locate(
+                picture, sample, outside.stream().filter(alone::contains).toList())) {
             shared.ways().forEach(alone::remove);
             TreeSet<String> singles = new TreeSet<>();
             shared.ways().forEach(link -> singles.add(key(link) + suffix));

@@ -29,6 +29,9 @@ public record Intake(
     public void accept(Delivery delivery, long receivedNanos, boolean replay) {
         matrix.accept(delivery.origin(), delivery.epoch(), delivery.summaries(), replay, receivedNanos);
         if (!replay) {
+            delivery.healthy()
+                    .ifPresent(healthy ->
+                            matrix.acceptHealthy(delivery.origin(), delivery.epoch(), healthy, receivedNanos));
             delivery.arrivals().ifPresent(arrivals -> matrix.arrived(delivery.origin(), arrivals));
             // of these, too, only the newest is news; the histories have the rest
             targets.accept(delivery.origin(), delivery.targets(), receivedNanos);

@@ -9,6 +9,9 @@ import java.util.function.Supplier;
 public final class LinkView {
     private static final long FRESH_NANOS = 250_000_000L;
 
+    /** Counting takes about a microsecond per link, so a large mesh is counted less often. */
+    private static final long FRESH_NANOS_PER_LINK = 30_000;
+
     private final Clock clock;
     private final LinkPicture picture;
     private final Supplier<LinkPicture.Heard> heard;
@@ -27,10 +30,15 @@ public final class LinkView {
         picture.forEach(heard.get(), consumer);
     }
 
-    /** At most a quarter of a second old. */
+    /** At most a quarter of a second old; five seconds with 5,000 nodes. */
     public synchronized LinkTotals totals() {
         long now = clock.monotonicNanos();
-        if (counted.isEmpty() || now - counted.get().atNanos() > FRESH_NANOS) {
+        if (counted.isEmpty()
+                || now - counted.get().atNanos()
+                        > Math.max(
+                                FRESH_NANOS,
+                                FRESH_NANOS_PER_LINK
+                                        * counted.get().totals().counts().getTotal())) {
             LinkPicture.Heard latest = heard.get();
             LinkTotals.Sum sum = new LinkTotals.Sum(latest.view().self());
             picture.forEach(latest, sum::add);

@@ -1,5 +1,9 @@
 package io.gossamer.network.links;
 
+import io.gossamer.aggregate.AnalysisReports;
+import io.gossamer.aggregate.CheckReports;
+import io.gossamer.aggregate.StorageReports;
+import io.gossamer.aggregate.TargetReports;
 import io.gossamer.aggregate.link.LinkMatrix;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.service.ReplicationModule;
@@ -9,18 +13,21 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.membership.MembershipNode;
 import io.gossamer.core.membership.transport.Addresses;
 import io.gossamer.core.metrics.MetricsRegistry;
+import io.gossamer.core.module.Limits;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.model.Arrivals;
+import io.gossamer.model.Capability;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.network.links.relay.PeerService;
 import io.gossamer.network.links.relay.SummaryIntake;
+import io.gossamer.network.links.relay.SummaryRoutes;
 import io.gossamer.network.links.relay.SummaryShipper;
 import io.gossamer.network.links.relay.SummarySpool;
 import io.gossamer.network.measure.LinkRows;
@@ -47,6 +54,9 @@ public final class LinksModule implements NodeModule {
     /** A protocol or probe thread that is this late measures itself and not the network. */
     private static final long LATE_NANOS = 500_000_000L;
 
+    /** In a large mesh the spool is replayed once in so many ticks, or a returning voter would get every member's spool at once. */
+    private static final int LARGE_MESH_REPLAY_TICKS = 60;
+
     private final NodeContext context;
     private final MembershipModule membership;
     private final ReplicationModule replication;
@@ -59,9 +69,11 @@ public final class LinksModule implements NodeModule {
     private final Neighbours neighbours;
     private final LinkRows rows;
     private final SummaryShipper shipper;
+    private final WindowReporter reporter;
     private final LinkView known;
     private final PictureTaker pictures;
     private final LinkService service;
+    private long ticks;
     private volatile Supplier<List<PeerCheckRecord>> peerChecks = List::of;
 
     public LinksModule(
@@ -103,6 +115,8 @@ public final class LinksModule implements NodeModule {
                 clock,
                 context.scheduler().workers(),
                 context.apiTally());
+        shipper.useRelays(voter -> SummaryRoutes.relays(membership.relays().plan(), node.view(), self, voter));
+        this.reporter = new WindowReporter(self);
         this.known = new LinkView(
                 clock,
                 new LinkPicture(clock, intake.matrix(), config.probe().fullMeshMax()),
@@ -142,6 +156,7 @@ public final class LinksModule implements NodeModule {
                         Permission.PEER);
         membership.changes().subscribe(event -> context.scheduler().soon("probe planning", this::planProbes));
 
+        watchLimits(registry.limits());
         MetricsRegistry metrics = registry.metrics();
         metrics.add(meter.tally(), coordinates.tally(), aggregateTally);
         LinkSeries series =
@@ -156,7 +171,7 @@ public final class LinksModule implements NodeModule {
         Scheduler scheduler = context.scheduler();
         scheduler.every(TICK, "probe planning", this::planProbes);
         scheduler.every(TICK, "link state gossip", this::publishRow);
-        scheduler.every(TICK, "summary delivery", shipper::tick);
+        scheduler.every(TICK, "summary delivery", this::replaySpool);
         scheduler.every(EXPIRY_PERIOD, "link expiry", () -> intake.matrix()
                 .expire(context.clock().monotonicNanos()));
     }
@@ -171,13 +186,73 @@ public final class LinksModule implements NodeModule {
             return;
         }
         windows.publish(window);
-        shipper.ship(
+        MembershipView view = membership.view();
+        boolean compact = membership.relays().isLargeMesh()
+                && Capability.RELAY.onAllVoters(replication.consensus().view(), view);
+        WindowReporter.Report report = reporter.report(
                 LinkSummary.withoutDetail(window),
+                compact,
+                view.members().size(),
+                replication.control().view());
+        Runnable ship = () -> shipper.ship(
+                report.detailed(),
+                report.healthy(),
                 List.of(),
                 peerChecks.get(),
                 arrivals,
                 Optional.of(context.disk().latest()));
+        if (report.delay().isZero()) {
+            ship.run();
+        } else {
+            context.scheduler().after(context.scheduler().background(), report.delay(), "summary delivery", ship);
+        }
         context.scheduler().soon("coordinate update", () -> coordinates.onWindow(window));
+    }
+
+    private void replaySpool() {
+        if (!membership.relays().isLargeMesh()
+                || Math.floorMod(ticks++ + context.self().high(), LARGE_MESH_REPLAY_TICKS) == 0) {
+            shipper.tick();
+        }
+    }
+
+    private void watchLimits(Limits limits) {
+        String split = "the limit is fixed: split the mesh (docs/scale.md)";
+        limits.watch(
+                LinkMatrix.ORIGINS_MAX + " reporting nodes",
+                "reports dropped",
+                split,
+                () -> aggregateTally.value("origins_refused", ""));
+        limits.watch(
+                LinkMatrix.LINKS_PER_ORIGIN_MAX + " links per node",
+                "link summaries dropped",
+                "lower probe.degree_max",
+                () -> aggregateTally.value("summaries_refused", "links_per_origin"));
+        limits.watch(
+                TargetReports.REPORTS_MAX + " pairs of target and vantage point",
+                "target results dropped",
+                "probe targets from fewer nodes (--from)",
+                () -> aggregateTally.value("target_reports_dropped", "full"));
+        limits.watch(
+                CheckReports.REPORTS_MAX + " checks of suspected nodes",
+                "checks dropped",
+                "alerts still fire, with less detail; " + split,
+                () -> aggregateTally.value("check_reports_dropped", "full"));
+        limits.watch(
+                StorageReports.REPORTS_MAX + " storage reports",
+                "reports dropped",
+                split,
+                () -> aggregateTally.value("storage_reports_dropped", "full"));
+        limits.watch(
+                (AnalysisReports.BYTES_MAX >> 20) + " MB of latency findings",
+                "findings dropped",
+                "latency_change may miss links; lower probe.degree_max",
+                () -> aggregateTally.value("analysis_reports_dropped", "full"));
+        limits.watch(
+                SummaryShipper.SPOOLED_MAX + " spooled windows",
+                "windows not sent to a voter",
+                "`gossamer raft` shows which voter is unreachable",
+                () -> context.apiTally().value("spool_dropped", "full"));
     }
 
     private void onDelivery(SummaryIntake.Delivery delivery, long receivedNanos, boolean replay) {

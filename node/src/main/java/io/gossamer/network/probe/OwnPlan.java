@@ -13,12 +13,15 @@ import java.util.Set;
 /**
  * What the probe plan says of this node; the plan itself, two and a half kilobytes a member, is let go of.
  *
- * <p>Making it takes a tenth of a second with 500 members and some four with 5,000 ({@code ProbePlan}, as the daemon compiles it). So it is made
+ * <p>Making it takes a tenth of a second with 500 members and, unless it is sampled, some four with 5,000 ({@code ProbePlan}, as the daemon compiles it). So it is made
  * only when somebody came, went or moved, not at each suspicion, and then not again before some time has passed. Any thread.
  */
 public final class OwnPlan {
     /** Fifteen seconds with 500 members, two and a half minutes with 5,000: a fiftieth of a core at most. */
     static final long PAUSE_NANOS_PER_MEMBER = 30_000_000L;
+
+    /** The sampled plan costs time in proportion to the mesh, so it can follow the membership more closely. */
+    private static final long SAMPLED_PAUSE_NANOS_PER_MEMBER = 10_000_000L;
 
     private final NodeId self;
     private Optional<Part> part = Optional.empty();
@@ -65,14 +68,18 @@ public final class OwnPlan {
             madeNanos = nowNanos;
             // By what this one took: a node that has just started knew nobody, and is not to wait for its first
             // neighbours.
-            pauseNanos = members.size() > config.fullMeshMax() ? members.size() * PAUSE_NANOS_PER_MEMBER : 0;
+            pauseNanos = members.size() > config.fullMeshMax()
+                    ? members.size()
+                            * (ProbePlan.isSampled(members) ? SAMPLED_PAUSE_NANOS_PER_MEMBER : PAUSE_NANOS_PER_MEMBER)
+                    : 0;
         }
         return part.get();
     }
 
     /** Equal when the plan is, whatever the order. */
     private static long content(List<Member> members, GossamerConfig.Probe config) {
-        long sum = SessionIds.mix(31L * config.fullMeshMax() + config.degreeMax());
+        long sum = SessionIds.mix(31L * config.fullMeshMax() + config.degreeMax())
+                + (ProbePlan.isSampled(members) ? 1 : 0);
         for (Member member : members) {
             if (ProbePlan.isProbed(member)) {
                 long where = 31L * member.profile().zone().hashCode()

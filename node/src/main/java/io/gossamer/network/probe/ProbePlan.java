@@ -1,5 +1,6 @@
 package io.gossamer.network.probe;
 
+import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -7,7 +8,9 @@ import io.gossamer.model.Zone;
 import io.gossamer.network.probe.reflector.SessionIds;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,18 +28,26 @@ import java.util.TreeSet;
  * {@value #WITNESSES} sources and {@value #WITNESSES} destinations where there are places left.
  *
  * <p>A node that comes or goes touches its own links and those that it displaced or set free: under twice the degree.
+ *
+ * <p>Ranking every node for every other is quadratic. Once all members support it, a large mesh ranks only a {@link SampledOrder sample}
+ * of each large zone.
  */
 public final class ProbePlan {
     /** Fewer cannot tell a bad host from a bad path. */
     static final int WITNESSES = 3;
 
+    /** Larger meshes may use samples, for their zones of more than {@link #RANKED_ZONE_MAX} nodes. */
+    private static final int RANKED_MESH_MAX = 256;
+
+    private static final int RANKED_ZONE_MAX = 64;
     private static final long INDEX_MASK = 0xffff;
 
     private final Map<NodeId, Member> members = new TreeMap<>();
-    private final Map<NodeId, SortedSet<NodeId>> targets = new TreeMap<>();
-    private final Map<NodeId, SortedSet<NodeId>> observers = new TreeMap<>();
+    private final Map<NodeId, SortedSet<NodeId>> targets = new HashMap<>();
+    private final Map<NodeId, SortedSet<NodeId>> observers = new HashMap<>();
     private final Map<Zone, List<NodeId>> zones = new TreeMap<>();
     private final boolean fullMesh;
+    private final boolean sampled;
     private final int degreeMax;
 
     private ProbePlan(List<Member> candidates, int fullMeshMax, int degreeMax) {
@@ -49,6 +60,10 @@ public final class ProbePlan {
         }
         this.fullMesh = members.size() <= fullMeshMax;
         this.degreeMax = degreeMax;
+        this.sampled = isSampled(candidates);
+        if (sampled) {
+            zones.values().forEach(Collections::sort);
+        }
     }
 
     /** Of the members that should answer, or that are unreachable: those may come back any moment, and their links tell. */
@@ -61,6 +76,13 @@ public final class ProbePlan {
             plan.coverZonePairs();
         }
         return plan;
+    }
+
+    /** All nodes must derive the same plan, so one member of an older release keeps everybody on the old one. */
+    static boolean isSampled(List<Member> members) {
+        List<Member> probed = members.stream().filter(ProbePlan::isProbed).toList();
+        return probed.size() > RANKED_MESH_MAX
+                && probed.stream().allMatch(member -> member.profile().supports(Capability.RELAY));
     }
 
     static boolean isProbed(Member member) {
@@ -154,6 +176,9 @@ public final class ProbePlan {
     /** The zone's nodes in the order of their rank for this one, packed with their index so that only numbers are sorted. */
     private List<NodeId> preferred(NodeId node, Zone zone) {
         List<NodeId> nodes = zones.get(zone);
+        if (sampled && nodes.size() > RANKED_ZONE_MAX) {
+            return new SampledOrder(node, nodes);
+        }
         long[] ranks = new long[nodes.size()];
         for (int i = 0; i < ranks.length; i++) {
             ranks[i] = (rank(node, nodes.get(i)) & ~INDEX_MASK) | i;
@@ -179,16 +204,19 @@ public final class ProbePlan {
     private void cover(List<NodeId> from, List<NodeId> to) {
         TreeSet<NodeId> sources = new TreeSet<>();
         TreeSet<NodeId> destinations = new TreeSet<>();
-        TreeSet<NodeId> there = new TreeSet<>(to);
-        for (NodeId source : from) {
-            TreeSet<NodeId> seen = new TreeSet<>(targets.get(source));
-            seen.retainAll(there);
-            if (!seen.isEmpty()) {
-                sources.add(source);
-            }
-            destinations.addAll(seen);
-        }
+        Zone there = members.get(to.get(0)).profile().zone();
         int wanted = Math.min(WITNESSES, Math.min(from.size(), to.size()));
+        for (NodeId source : from) {
+            for (NodeId target : targets.get(source)) {
+                if (members.get(target).profile().zone().equals(there)) {
+                    sources.add(source);
+                    destinations.add(target);
+                }
+            }
+            if (sources.size() >= wanted && destinations.size() >= wanted) {
+                return;
+            }
+        }
         Zone zone = members.get(from.get(0)).profile().zone();
         boolean found = true;
         while (found && (sources.size() < wanted || destinations.size() < wanted)) {
@@ -218,7 +246,7 @@ public final class ProbePlan {
         return false;
     }
 
-    private static long rank(NodeId node, NodeId observer) {
+    static long rank(NodeId node, NodeId observer) {
         long hash = SessionIds.mix(node.high() ^ Long.rotateLeft(observer.high(), 32));
         return SessionIds.mix(hash + node.low() + Long.rotateLeft(observer.low(), 17));
     }

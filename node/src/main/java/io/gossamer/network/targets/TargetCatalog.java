@@ -3,7 +3,9 @@ package io.gossamer.network.targets;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
+import io.gossamer.control.TargetLimits;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.core.events.EventLog;
 import io.gossamer.core.membership.MemberMapper;
@@ -163,16 +165,16 @@ final class TargetCatalog {
         if (view.targets().containsKey(target.getName())) {
             throw refused(view, target.getName());
         }
-        TargetChanges creation = TargetPlan.of(view.targets(), List.of(target), false).batches().get(0).toBuilder()
-                .setCreateOnly(true)
-                .build();
+        TargetPlan plan = TargetPlan.of(view.targets(), List.of(target), false);
+        TargetChanges creation =
+                plan.batches().get(0).toBuilder().setCreateOnly(true).build();
         MeshPicture now = picture.get();
         TargetStatus.Builder status = described(target).setVerdict(TargetVerdict.TARGET_UNKNOWN);
         VantageRule.parse(target.getFrom())
                 .choose(now.membership().members(), target.getName())
                 .forEach(node -> status.addVantages(at(now, node).setReach("unknown")));
-        CompletableFuture<ControlView> decided = TargetDefinitions.isExtended(target)
-                ? change(creation)
+        CompletableFuture<ControlView> decided = TargetDefinitions.isExtended(target) || plan.many()
+                ? change(creation, plan.many())
                 : decisions.decide(stamp -> Commands.addTarget(stamp, target));
         return decided.thenApply(after -> {
             if (!TargetPlan.isIn(after.targets(), target)) {
@@ -206,7 +208,7 @@ final class TargetCatalog {
     private CompletableFuture<ApplyTargetsReply> execute(TargetPlan plan, ControlView before) {
         CompletableFuture<ControlView> state = CompletableFuture.completedFuture(before);
         for (TargetChanges batch : plan.batches()) {
-            state = state.thenCompose(previous -> change(batch));
+            state = state.thenCompose(previous -> change(batch, plan.many()));
         }
         return state.thenApply(after -> {
             if (!plan.put().stream().allMatch(target -> TargetPlan.isIn(after.targets(), target))) {
@@ -218,7 +220,16 @@ final class TargetCatalog {
     }
 
     /** Non-voters apply commands too and may be chosen to probe, so every member must understand this one. */
-    private CompletableFuture<ControlView> change(TargetChanges changes) {
+    private CompletableFuture<ControlView> change(TargetChanges changes, boolean many) {
+        List<String> limited =
+                many ? Capability.RELAY.membersLacking(picture.get().membership()) : List.of();
+        if (!limited.isEmpty()) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "more than " + ControlLimits.SHIPPED.targetsMax() + " targets or " + TargetLimits.TOTAL_BYTES_MAX
+                            + " bytes need support on every node",
+                    "upgrade " + String.join(", ", limited));
+        }
         List<String> older =
                 Capability.TARGET_OPTIONS.membersLacking(picture.get().membership());
         if (!older.isEmpty()) {
@@ -227,7 +238,9 @@ final class TargetCatalog {
                     "target options, labels, credentials and lists need support on every node",
                     "upgrade " + String.join(", ", older));
         }
-        return decisions.decide(stamp -> Commands.changeTargets(stamp, changes));
+        return decisions.decide(stamp -> Commands.changeTargets(stamp, changes).toBuilder()
+                .setManyTargets(many)
+                .build());
     }
 
     /** Spells {@code node=} names as the members do, since each node compares them exactly. Unknown ones may join later. */

@@ -1,5 +1,6 @@
 package io.gossamer.network.targets;
 
+import com.google.protobuf.CodedOutputStream;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.TargetLimits;
 import io.gossamer.control.raft.CommandLog;
@@ -13,8 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The difference between a declared target list and the replicated one. */
-record TargetPlan(ApplyTargetsReply summary, List<TargetRecord> put) {
+/**
+ * The difference between a declared target list and the replicated one.
+ *
+ * @param many whether the resulting list exceeds the limits of earlier releases
+ */
+record TargetPlan(ApplyTargetsReply summary, List<TargetRecord> put, boolean many) {
     /** Leaves room for one more target of the largest size below the limit of a Raft command. */
     private static final int BATCH_BYTES = CommandLog.COMMAND_BYTES_MAX - 2 * TargetLimits.EXTENDED_BYTES_MAX;
 
@@ -45,17 +50,31 @@ record TargetPlan(ApplyTargetsReply summary, List<TargetRecord> put) {
             current.forEach(after::putIfAbsent);
         }
         checkSize(after.values());
-        return new TargetPlan(summary.build(), put);
+        return new TargetPlan(
+                summary.build(),
+                put,
+                after.size() > ControlLimits.SHIPPED.targetsMax()
+                        || bytes(after.values()) > TargetLimits.TOTAL_BYTES_MAX);
     }
 
     /** Commands in order, removals first to make room. Most lists fit in one, which is applied atomically. */
     List<TargetChanges> batches() {
         List<TargetChanges> batches = new ArrayList<>();
-        TargetChanges.Builder batch = TargetChanges.newBuilder().addAllRemove(summary.getRemovedList());
-        for (TargetRecord target : put) {
-            if (batch.addPut(target).build().getSerializedSize() > BATCH_BYTES) {
+        TargetChanges.Builder batch = TargetChanges.newBuilder();
+        int bytes = 0;
+        for (int i = 0; i < summary.getRemovedCount() + put.size(); i++) {
+            if (i < summary.getRemovedCount()) {
+                bytes += CodedOutputStream.computeStringSize(1, summary.getRemoved(i));
+                batch.addRemove(summary.getRemoved(i));
+            } else {
+                TargetRecord target = put.get(i - summary.getRemovedCount());
+                bytes += CodedOutputStream.computeMessageSize(2, target);
+                batch.addPut(target);
+            }
+            if (bytes > BATCH_BYTES) {
                 batches.add(batch.build());
                 batch.clear();
+                bytes = 0;
             }
         }
         if (batch.getPutCount() + batch.getRemoveCount() > 0) {
@@ -71,13 +90,17 @@ record TargetPlan(ApplyTargetsReply summary, List<TargetRecord> put) {
                 && known.toBuilder().clearAt().setBy(target.getBy()).build().equals(target);
     }
 
+    private static int bytes(Collection<TargetRecord> targets) {
+        return targets.stream().mapToInt(TargetLimits::bytes).sum();
+    }
+
     private static void checkSize(Collection<TargetRecord> targets) {
-        int bytes = targets.stream().mapToInt(TargetLimits::bytes).sum();
-        if (targets.size() > ControlLimits.SHIPPED.targetsMax() || bytes > TargetLimits.TOTAL_BYTES_MAX) {
+        int bytes = bytes(targets);
+        if (targets.size() > TargetLimits.MANY_TARGETS_MAX || bytes > TargetLimits.MANY_TOTAL_BYTES_MAX) {
             throw new CallFailure(
                     CallFailure.Kind.BUSY,
                     "the list would have " + targets.size() + " targets in " + bytes + " bytes; the limits are "
-                            + ControlLimits.SHIPPED.targetsMax() + " targets and " + TargetLimits.TOTAL_BYTES_MAX
+                            + TargetLimits.MANY_TARGETS_MAX + " targets and " + TargetLimits.MANY_TOTAL_BYTES_MAX
                             + " bytes",
                     "remove some with `gossamer target rm`");
         }

@@ -5,6 +5,7 @@ import io.gossamer.core.tls.Sha256;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
@@ -18,7 +19,9 @@ import io.netty.channel.EventLoop;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -44,6 +47,7 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
     private List<TargetRecord> chosen = List.of();
     private Optional<TargetMeter> meter = Optional.empty();
     private boolean closed;
+    private List<Long> chosenAt = List.of();
 
     /**
      * @param names may wait for a name server
@@ -73,12 +77,22 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
         if (closed || (picture.control().targets().isEmpty() && chosen.isEmpty())) {
             return;
         }
+        List<Long> versions = List.of(
+                picture.membership().version(),
+                picture.control().index(),
+                picture.control().restores());
+        Optional<Member> own = picture.membership().member(self);
+        if (own.isEmpty() || versions.equals(chosenAt)) {
+            return;
+        }
+        chosenAt = versions;
+        List<Member> members = List.copyOf(picture.membership().members());
+        Map<String, VantageRule> rules = new HashMap<>();
         List<TargetRecord> mine = new ArrayList<>();
         for (TargetRecord target : picture.control().targets().values()) {
             try {
-                if (VantageRule.parse(target.getFrom())
-                        .choose(picture.membership().members(), target.getName())
-                        .contains(self)) {
+                if (rules.computeIfAbsent(target.getFrom(), VantageRule::parse)
+                        .chooses(own.get(), members, target.getName())) {
                     mine.add(target);
                 }
             } catch (IllegalArgumentException newer) {

@@ -47,6 +47,12 @@ public final class TargetsModule implements NodeModule {
     public void register(Registry registry) {
         service.register(registry.rpcs());
         registry.metrics().add(scheduler.tally());
+        registry.limits()
+                .watch(
+                        "512 target probes in flight",
+                        "probes skipped",
+                        "spread the targets over more nodes (--from), or probe them less often (--every)",
+                        () -> scheduler.tally().value("probes_skipped", "in_flight"));
         evaluations.subscribe(scheduler::onLook);
     }
 

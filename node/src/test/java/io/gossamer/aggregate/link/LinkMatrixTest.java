@@ -210,7 +210,7 @@ final class LinkMatrixTest {
             matrix.accept(A, 7, List.of(summary(new LinkId(A, new NodeId(0, to)), 7, START, 10, 0, false)), false, now);
         }
         assertThat(matrix.links()).isEqualTo(LinkMatrix.LINKS_PER_ORIGIN_MAX);
-        for (int from = 1_000; from < 3_000; from++) {
+        for (int from = 1_000; from < 2_000 + LinkMatrix.ORIGINS_MAX; from++) {
             NodeId origin = new NodeId(0, from);
             matrix.accept(origin, 7, List.of(summary(new LinkId(origin, B), 7, START, 10, 0, false)), false, now);
         }

@@ -2,6 +2,7 @@ package io.gossamer.network.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -30,20 +31,37 @@ class ProbePlanTest {
     private static final int FULL_MESH_MAX = 64;
     private static final int DEGREE_MAX = 32;
 
+    /** With an even seed the members support the sampled plan. */
     static List<Member> mesh(long seed, int count, int zones) {
         Random random = new Random(seed);
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Zone zone = zones == 0 ? Zone.NONE : new Zone("r/z" + i % zones);
-            members.add(member(new NodeId(random.nextLong(), random.nextLong()), zone, MemberState.ALIVE));
+            members.add(member(
+                    new NodeId(random.nextLong(), random.nextLong()),
+                    zone,
+                    MemberState.ALIVE,
+                    seed % 2 == 0 ? Capability.all() : 0));
         }
         members.sort(Comparator.comparing(Member::id));
         return members;
     }
 
     private static Member member(NodeId id, Zone zone, MemberState state) {
+        return member(id, zone, state, 0);
+    }
+
+    private static Member member(NodeId id, Zone zone, MemberState state, long capabilities) {
         NodeProfile profile = new NodeProfile(
-                "n", zone, "10.0.0.1", new NodePorts(1, 2, 3, 4, 5), Map.of(), "0.1", 0, Optional.empty());
+                "n",
+                zone,
+                "10.0.0.1",
+                new NodePorts(1, 2, 3, 4, 5),
+                Map.of(),
+                "0.1",
+                0,
+                Optional.empty(),
+                capabilities);
         return new Member(id, profile, state, 1, 0, List.of(), 1);
     }
 

@@ -24,6 +24,7 @@ import io.gossamer.control.raft.voter.RaftHome;
 import io.gossamer.control.raft.voter.Resignation;
 import io.gossamer.control.raft.voter.Succession;
 import io.gossamer.control.raft.voter.VoterSeat;
+import io.gossamer.core.rpc.RelayPlan;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeProfile.RaftSeat;
 import io.gossamer.model.NodeTrait;
@@ -42,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,6 +82,7 @@ public final class ConsensusNode implements CommandLog {
 
     private final ControlFollower follower;
     private final ControlFeed feed;
+    private final ControlFeed relayFeed;
     private final Proposals proposals;
     private final ConsensusService service;
     private final RaftHome home;
@@ -119,6 +122,7 @@ public final class ConsensusNode implements CommandLog {
         this.seat = new VoterSeat(setup, limits, port, home, applied, tally, this::changed);
         this.follower = new ControlFollower(setup, peers, applied, tally, this::changed);
         this.feed = new ControlFeed(applied, seat::header, tally);
+        this.relayFeed = new ControlFeed(applied, follower::relayHeader, tally);
         this.founding = new Founding(setup, home, seat, peers, follower::epochSeen, control::run);
         this.autopilot = new Autopilot(setup, peers, tally, this::changed);
         this.orphan = new Orphan(setup, seat, peers, control::run);
@@ -133,7 +137,7 @@ public final class ConsensusNode implements CommandLog {
         this.resignation = new Resignation(setup, seat, peers, work);
         this.views = new ConsensusView(setup, seat, follower, founding, applied, orphan::isVouchedFor);
         this.proposals = new Proposals(setup.self(), peers, seat::division, views::leader, work, tally);
-        this.service = new ConsensusService(feed, proposals, new ControlSeats(control, candidacy, founding));
+        this.service = new ConsensusService(feed, relayFeed, proposals, new ControlSeats(control, candidacy, founding));
         applied.onApplied(this::pushSoon);
     }
 
@@ -160,6 +164,7 @@ public final class ConsensusNode implements CommandLog {
 
     private void beat() {
         feed.beatAll();
+        relayFeed.beatAll();
         if (controlWatch.look(control.busyNanos())) {
             tellView();
         }
@@ -285,11 +290,12 @@ public final class ConsensusNode implements CommandLog {
     }
 
     private void pushSoon() {
-        if (feed.readers() > 0 && pushing.compareAndSet(false, true)) {
+        if (feed.readers() + relayFeed.readers() > 0 && pushing.compareAndSet(false, true)) {
             try {
                 work.execute(() -> {
                     pushing.set(false);
                     feed.pushAll();
+                    relayFeed.pushAll();
                 });
             } catch (RejectedExecutionException stopping) {
                 tally.count("pushes_dropped", "stopping");
@@ -302,6 +308,11 @@ public final class ConsensusNode implements CommandLog {
     /** The Raft port that is listened on once this node is a voter. */
     public int raftPort() {
         return port;
+    }
+
+    /** In a large mesh, makes this node follow the replicated state through a relay. */
+    public void useRelays(Supplier<RelayPlan> plans) {
+        follower.useRelays(plans);
     }
 
     /** The gRPC service gossamer.v1.Consensus, for the server on 7404. */
@@ -423,6 +434,7 @@ public final class ConsensusNode implements CommandLog {
         control.end(false);
         follower.stop();
         feed.closeAll();
+        relayFeed.closeAll();
         work.shutdown();
         seat.stop();
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 /** Answers other members' calls of {@code gossamer.v1.Consensus}. No call blocks the server's thread. */
 final class ConsensusService extends ConsensusGrpc.ConsensusImplBase {
     private final ControlFeed feed;
+    private final ControlFeed relayFeed;
     private final Proposals proposals;
     private final Seats seats;
 
@@ -31,15 +32,16 @@ final class ConsensusService extends ConsensusGrpc.ConsensusImplBase {
         CompletableFuture<VoteFoundersReply> vote(VoteFoundersRequest request);
     }
 
-    ConsensusService(ControlFeed feed, Proposals proposals, Seats seats) {
+    ConsensusService(ControlFeed feed, ControlFeed relayFeed, Proposals proposals, Seats seats) {
         this.feed = feed;
+        this.relayFeed = relayFeed;
         this.proposals = proposals;
         this.seats = seats;
     }
 
     @Override
     public void watchControl(WatchControlRequest request, StreamObserver<ControlUpdate> out) {
-        feed.watch(request, (ServerCallStreamObserver<ControlUpdate>) out);
+        (request.getFromRelay() ? relayFeed : feed).watch(request, (ServerCallStreamObserver<ControlUpdate>) out);
     }
 
     @Override

@@ -20,11 +20,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the replicated state to nodes without a vote: what each lacks, then each applied command, and a heartbeat a
- * second. Nothing is queued for a slow reader: it is given what it lacks when it can take more.
+ * second. Nothing is queued for a slow reader: it is given what it lacks when it can take more. Each reader is one gRPC call, so
+ * {@code scale.connections_max} bounds them.
  */
 public final class ControlFeed {
     private static final Logger LOG = LoggerFactory.getLogger(ControlFeed.class);
-    private static final int READERS_MAX = 1024;
+
     private static final int BATCH_MAX = 64;
 
     /** Each reader's snapshot is a copy in memory until it is sent. Above this total, further readers wait for a later beat. */
@@ -54,13 +55,7 @@ public final class ControlFeed {
                     .asRuntimeException());
             return;
         }
-        if (readers.size() >= READERS_MAX) {
-            tally.count("readers_refused");
-            out.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("too many subscribers: use another voter")
-                    .asRuntimeException());
-            return;
-        }
+
         Reader reader = new Reader(out, now.get().groupId(), firstIndex(request, now.get()));
         out.setOnCancelHandler(() -> readers.remove(reader));
         out.setOnReadyHandler(() -> push(reader, header.get()));

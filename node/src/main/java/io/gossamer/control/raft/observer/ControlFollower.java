@@ -6,6 +6,7 @@ import io.gossamer.control.raft.ConsensusSetup;
 import io.gossamer.control.raft.GroupHeader;
 import io.gossamer.control.raft.GroupKey;
 import io.gossamer.control.raft.PeerCalls;
+import io.gossamer.core.rpc.RelayPlan;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,15 @@ public final class ControlFollower {
     private static final long RETRY_NANOS_MIN = 250_000_000L;
     private static final long RETRY_NANOS_MAX = 5_000_000_000L;
 
+    /** A relay serves its group for so long after its own stream broke, which is enough to change voters. */
+    private static final long RELAY_GRACE_NANOS = 6_000_000_000L;
+
+    /** A member that had to fall back on a voter returns to a relay after this long. */
+    private static final long FALLBACK_NANOS = 30_000_000_000L;
+
+    private final StreamSources relaySources;
+    private volatile Supplier<RelayPlan> plans = () -> RelayPlan.DIRECT;
+    private volatile boolean heardFromVoter;
     private final ConsensusSetup setup;
     private final PeerCalls peers;
     private final AppliedState applied;
@@ -53,10 +64,33 @@ public final class ControlFollower {
 
     public ControlFollower(ConsensusSetup setup, PeerCalls peers, AppliedState applied, Tally tally, Runnable changed) {
         this.setup = setup;
+        this.relaySources = new StreamSources(setup.self());
         this.peers = peers;
         this.applied = applied;
         this.tally = tally;
         this.changed = changed;
+    }
+
+    public void useRelays(Supplier<RelayPlan> current) {
+        plans = current;
+    }
+
+    /** What this node passes on as a relay: the header that it heard from a voter just now, with its own index. */
+    public Optional<GroupHeader> relayHeader() {
+        long now = setup.clock().monotonicNanos();
+        return last.filter(heard -> heardFromVoter && now - heard.nanos() < RELAY_GRACE_NANOS)
+                .map(heard -> {
+                    GroupHeader header = heard.header();
+                    return new GroupHeader(
+                            header.groupId(),
+                            header.epoch(),
+                            applied.index(),
+                            header.term(),
+                            header.leader(),
+                            header.voters(),
+                            header.quorum() && now - heard.nanos() < SILENCE_NANOS_MAX,
+                            header.logIndex());
+                });
     }
 
     /** The newest header, however old; of a group that was given up, none. */
@@ -108,7 +142,16 @@ public final class ControlFollower {
     /** On the control thread, a few times a second, while this node has no vote. */
     public void tick(Optional<NodeId> meshId) {
         long now = setup.clock().monotonicNanos();
+        RelayPlan plan = plans.get();
+        if (stream.isPresent() && stream.get().isMisplaced(relaySources.followsVoter(plan), now)) {
+            relaySources.answered(true);
+            stop();
+        }
         if (stream.isPresent() && stream.get().isUseless(now)) {
+            if (stream.get().answered) {
+                // A relay that fell silent is not the first one to try again.
+                relaySources.answered(stream.get().over);
+            }
             stop();
             retryAtNanos = now + retryNanos;
             retryNanos = Math.min(RETRY_NANOS_MAX, 2 * retryNanos);
@@ -116,9 +159,14 @@ public final class ControlFollower {
         if (stream.isPresent() || meshId.isEmpty() || now - retryAtNanos < 0) {
             return;
         }
+        Optional<NodeId> relay = relaySources.next(plan);
+        if (relay.isPresent()) {
+            open(meshId.get(), relay.get(), true, now);
+            return;
+        }
         List<NodeId> sources = sources(meshId.get());
         if (!sources.isEmpty()) {
-            open(meshId.get(), sources.get(Math.floorMod(attempts++, sources.size())), now);
+            open(meshId.get(), sources.get(Math.floorMod(attempts++, sources.size())), false, now);
         }
     }
 
@@ -159,17 +207,18 @@ public final class ControlFollower {
         return newest;
     }
 
-    private void open(NodeId meshId, NodeId source, long now) {
+    private void open(NodeId meshId, NodeId source, boolean fromRelay, long now) {
         Optional<ConsensusGrpc.ConsensusStub> stub = peers.stub(source);
         if (stub.isEmpty()) {
             return;
         }
         tally.count("streams_opened");
-        Stream opened = new Stream(meshId, source, now);
+        Stream opened = new Stream(meshId, source, fromRelay, now);
         stream = Optional.of(opened);
         Optional<NodeId> group = applied.group();
         WatchControlRequest.Builder request = WatchControlRequest.newBuilder()
                 .setNodeId(ByteString.copyFrom(setup.self().bytes()))
+                .setFromRelay(fromRelay)
                 .setFromIndex(group.isPresent() ? applied.index() + 1 : 0);
         group.ifPresent(id -> request.setGroupId(ByteString.copyFrom(id.bytes())));
         opened.context.run(
@@ -182,15 +231,24 @@ public final class ControlFollower {
         private final NodeId meshId;
         private final NodeId source;
         private final Context.CancellableContext context = Context.ROOT.withCancellation();
+        private final boolean fromRelay;
+        private final long openedNanos;
+        private volatile boolean answered;
         private volatile boolean over;
         private volatile long heardNanos;
         private volatile long quorumNanos;
 
-        Stream(NodeId meshId, NodeId source, long now) {
+        Stream(NodeId meshId, NodeId source, boolean fromRelay, long now) {
+            this.fromRelay = fromRelay;
+            this.openedNanos = now;
             this.meshId = meshId;
             this.source = source;
             this.heardNanos = now;
             this.quorumNanos = now;
+        }
+
+        boolean isMisplaced(boolean followsVoter, long now) {
+            return fromRelay ? followsVoter : !followsVoter && now - openedNanos > FALLBACK_NANOS;
         }
 
         boolean isUseless(long now) {
@@ -259,6 +317,8 @@ public final class ControlFollower {
         private void note(GroupHeader header) {
             long now = setup.clock().monotonicNanos();
             heardNanos = now;
+            answered = true;
+            heardFromVoter = !fromRelay;
             Optional<Long> leaderNanos = last.flatMap(Heard::leaderNanos);
             if (header.quorum()) {
                 quorumNanos = now;

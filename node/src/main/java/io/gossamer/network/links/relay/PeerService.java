@@ -2,6 +2,8 @@ package io.gossamer.network.links.relay;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.gossamer.aggregate.link.HealthyLinks;
+import io.gossamer.control.TargetLimits;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.PeerChannels;
 import io.gossamer.model.Arrivals;
@@ -16,6 +18,8 @@ import io.gossamer.proto.PeerGrpc;
 import io.gossamer.proto.SignedChange;
 import io.gossamer.proto.SummaryAck;
 import io.gossamer.proto.SummaryBatch;
+import io.gossamer.proto.SummaryBundle;
+import io.gossamer.proto.SummaryBundleAck;
 import io.gossamer.proto.SummaryContent;
 import io.gossamer.time.Clock;
 import io.gossamer.wire.MalformedPacketException;
@@ -39,8 +43,8 @@ import java.util.function.Predicate;
  */
 public final class PeerService extends PeerGrpc.PeerImplBase {
     static final int SUMMARIES_MAX = 2048;
-    static final int FINDINGS_MAX = 1024;
-    static final int TARGETS_MAX = 1024;
+    static final int FINDINGS_MAX = TargetLimits.MANY_TARGETS_MAX;
+    static final int TARGETS_MAX = TargetLimits.MANY_TARGETS_MAX;
     static final int CHECKS_MAX = 256;
     static final int CARRIED_AT_ONCE_MAX = 64;
 
@@ -49,6 +53,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private final Verifier verifier;
     private final SummaryIntake intake;
     private final SummaryPush push;
+    private final SummaryBundler bundler;
     private final Function<SignedChange, CompletableFuture<ChangeReply>> orders;
     private final Clock clock;
     private final Tally tally;
@@ -73,6 +78,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         this.verifier = verifier;
         this.intake = intake;
         this.push = new SummaryPush(self, peers, List::of, clock, tally);
+        this.bundler = new SummaryBundler(peers, tally);
         this.orders = orders;
         this.clock = clock;
         this.tally = tally;
@@ -91,6 +97,25 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         } catch (RuntimeException refused) {
             fail(answer, refused);
         }
+    }
+
+    @Override
+    public void pushSummaryBundle(SummaryBundle bundle, StreamObserver<SummaryBundleAck> answer) {
+        if (bundle.getBatchesCount() > SummaryBundler.BATCHES_MAX) {
+            fail(answer, malformed("too_many"));
+            return;
+        }
+        SummaryBundleAck.Builder acks = SummaryBundleAck.newBuilder();
+        for (SummaryBatch batch : bundle.getBatchesList()) {
+            try {
+                acks.addAcks(take(batch, clock.monotonicNanos()));
+            } catch (RuntimeException refused) {
+                tally.count("bundled_batches_refused");
+                acks.addAcks(SummaryBundler.UNDELIVERED);
+            }
+        }
+        answer.onNext(acks.build());
+        answer.onCompleted();
     }
 
     /** A signature is checked once a batch: what was taken before is known by its name, and changes nothing. */
@@ -156,7 +181,18 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
                 content.getTargetsList(),
                 content.getChecksList(),
                 arrivals(content),
-                storage(content));
+                storage(content),
+                healthy(origin, content));
+    }
+
+    private Optional<HealthyLinks> healthy(NodeId origin, SummaryContent content) {
+        try {
+            return content.hasHealthy()
+                    ? Optional.of(HealthyLinks.decode(origin, content.getHealthy()))
+                    : Optional.empty();
+        } catch (IllegalArgumentException unreadable) {
+            throw malformed("healthy");
+        }
     }
 
     private Optional<Arrivals> arrivals(SummaryContent content) {
@@ -196,6 +232,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private void carry(SummaryBatch batch, StreamObserver<SummaryAck> answer) {
         if (batch.getRelayTo().size() != NodeId.BYTES || batch.getHops() != 0) {
             throw malformed("hops");
+        }
+        if (batch.getBundle()) {
+            bundler.add(NodeId.of(batch.getRelayTo().toByteArray()), batch).thenAccept(ack -> {
+                answer.onNext(ack);
+                answer.onCompleted();
+            });
+            return;
         }
         if (carried.incrementAndGet() > CARRIED_AT_ONCE_MAX) {
             carried.decrementAndGet();

@@ -1,5 +1,6 @@
 package io.gossamer.network.links.relay;
 
+import io.gossamer.aggregate.link.LinkMatrix;
 import io.gossamer.model.NodeId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,7 +13,7 @@ import java.util.Set;
  * origins and by batches an origin; what is forgotten and comes again is caught by the reader's own window check.
  */
 final class SeenBatches {
-    static final int ORIGINS_MAX = 1024;
+    static final int ORIGINS_MAX = LinkMatrix.ORIGINS_MAX;
     static final int BATCHES_MAX = 64;
 
     /** Batches are pushed side by side and may overtake each other by so many. */

@@ -1,5 +1,6 @@
 package io.gossamer.network.links.relay;
 
+import io.gossamer.aggregate.link.HealthyLinks;
 import io.gossamer.model.Arrivals;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
@@ -30,6 +31,7 @@ public interface SummaryIntake {
      * @param checks of members that it suspects
      * @param arrivals of others' probes at it, in the same window
      * @param storage how its own data directory is
+     * @param healthy its other links in the same window, in a large mesh
      */
     record Delivery(
             NodeId origin,
@@ -40,7 +42,22 @@ public interface SummaryIntake {
             List<TargetSummaryRecord> targets,
             List<PeerCheckRecord> checks,
             Optional<Arrivals> arrivals,
-            Optional<StorageHealth> storage) {
+            Optional<StorageHealth> storage,
+            Optional<HealthyLinks> healthy) {
+        /** With all links in full. */
+        public Delivery(
+                NodeId origin,
+                long epoch,
+                long sequence,
+                List<LinkSummary> summaries,
+                List<FindingRecord> findings,
+                List<TargetSummaryRecord> targets,
+                List<PeerCheckRecord> checks,
+                Optional<Arrivals> arrivals,
+                Optional<StorageHealth> storage) {
+            this(origin, epoch, sequence, summaries, findings, targets, checks, arrivals, storage, Optional.empty());
+        }
+
         public Delivery {
             summaries = List.copyOf(summaries);
             findings = List.copyOf(findings);

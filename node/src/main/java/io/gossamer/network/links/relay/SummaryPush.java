@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Brings one batch to one voter: directly, or carried by another member where the direct path fails. */
@@ -34,6 +35,14 @@ final class SummaryPush {
     /** Then only direct ways are tried for so long. */
     static final long IN_VAIN_NANOS = 60_000_000_000L;
 
+    /** The relay holds a batch, and then waits for the voter. */
+    private static final long RELAYED_MILLIS_MAX = SummaryBundler.HOLD_MILLIS + SummaryBundler.VOTER_MILLIS_MAX + 1_000;
+
+    /** A relay that did not answer is left out for so long. */
+    private static final long BYPASS_NANOS = 30_000_000_000L;
+
+    private final Map<NodeId, Long> bypassedNanos = new ConcurrentHashMap<>();
+    private volatile Function<NodeId, List<NodeId>> relays = voter -> List.of();
     private final NodeId self;
     private final PeerChannels peers;
     private final Supplier<List<NodeId>> carriers;
@@ -78,7 +87,44 @@ final class SummaryPush {
             tally.count("push_failed", "busy");
             return CompletableFuture.completedFuture(false);
         }
-        return directlyOrCarried(voter, batch).whenComplete((taken, never) -> answered(voter));
+        long nowNanos = clock.monotonicNanos();
+        bypassedNanos.values().removeIf(since -> nowNanos - since > BYPASS_NANOS);
+        List<NodeId> route = relays.apply(voter).stream()
+                .filter(relay -> !bypassedNanos.containsKey(relay))
+                .toList();
+        return relayed(route, voter, batch).whenComplete((taken, never) -> answered(voter));
+    }
+
+    void useRelays(Function<NodeId, List<NodeId>> toVoter) {
+        relays = toVoter;
+    }
+
+    /**
+     * A relay that fails is bypassed, and without one the path is direct. If a relay works but cannot reach the voter, only the last
+     * one, of another group, is tried as well: a whole mesh that called an overloaded voter directly would keep it down.
+     */
+    private CompletableFuture<Boolean> relayed(List<NodeId> route, NodeId voter, SummaryBatch batch) {
+        if (route.isEmpty()) {
+            return directlyOrCarried(voter, batch);
+        }
+        SummaryBatch addressed = batch.toBuilder()
+                .setRelayTo(ByteString.copyFrom(voter.bytes()))
+                .setBundle(true)
+                .build();
+        return acknowledged(route.get(0), addressed, RELAYED_MILLIS_MAX)
+                .handle((ack, failure) -> {
+                    if (failure != null) {
+                        tally.count("relays_bypassed", "summaries");
+                        bypassedNanos.put(route.get(0), clock.monotonicNanos());
+                        return relayed(route.subList(1, route.size()), voter, batch);
+                    }
+                    if (ack.getUndelivered() && route.size() > 1) {
+                        return relayed(route.subList(route.size() - 1, route.size()), voter, batch);
+                    }
+                    tally.count(ack.getUndelivered() ? "push_failed" : "pushed", "relayed");
+                    return CompletableFuture.completedFuture(!ack.getUndelivered());
+                })
+                .thenCompose(taken -> taken);
     }
 
     private void answered(NodeId voter) {

@@ -1,6 +1,7 @@
 package io.gossamer.network.links.relay;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.aggregate.link.HealthyLinks;
 import io.gossamer.core.rpc.PeerChannels;
 import io.gossamer.model.Arrivals;
 import io.gossamer.model.LinkSummary;
@@ -8,6 +9,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.StorageHealth;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.FindingRecord;
+import io.gossamer.proto.HealthyLinksRecord;
 import io.gossamer.proto.PeerCheckRecord;
 import io.gossamer.proto.SummaryBatch;
 import io.gossamer.proto.SummaryContent;
@@ -29,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +53,7 @@ public final class SummaryShipper implements AutoCloseable {
     /** The disk's queue may have dropped the order, so another one is given after this. */
     private static final long REPLAY_ORDER_NANOS = 60_000_000_000L;
     /** A day of windows; the spool's own limits are narrower. */
-    static final int SPOOLED_MAX = 8640;
+    public static final int SPOOLED_MAX = 8640;
 
     private final NodeId self;
     private final Signer signer;
@@ -159,19 +162,36 @@ public final class SummaryShipper implements AutoCloseable {
             List<PeerCheckRecord> checks,
             Optional<Arrivals> arrivals,
             Optional<StorageHealth> storage) {
+        ship(window, Optional.empty(), findings, checks, arrivals, storage);
+    }
+
+    /** The same, where the window's other links are in a table of healthy ones. */
+    public void ship(
+            List<LinkSummary> window,
+            Optional<HealthyLinksRecord> healthy,
+            List<FindingRecord> findings,
+            List<PeerCheckRecord> checks,
+            Optional<Arrivals> arrivals,
+            Optional<StorageHealth> storage) {
         if (closed || window.isEmpty()) {
             return;
         }
         ship(new Content(
-                List.copyOf(window), List.copyOf(findings), List.of(), List.copyOf(checks), arrivals, storage));
+                List.copyOf(window),
+                List.copyOf(findings),
+                List.of(),
+                List.copyOf(checks),
+                arrivals,
+                storage,
+                healthy));
     }
 
-    /** What this node's probes of targets outside the mesh came to: at most {@value PeerService#TARGETS_MAX} at once. */
+    /** What this node's probes of targets outside the mesh came to. */
     public void shipTargets(List<TargetSummaryRecord> targets) {
         if (closed || targets.isEmpty()) {
             return;
         }
-        ship(new Content(List.of(), List.of(), List.copyOf(targets), List.of(), Optional.empty(), Optional.empty()));
+        ship(new Content(List.of(), targets, List.of()));
     }
 
     /** What was found out about suspected members, before the next window tells it again. */
@@ -179,14 +199,13 @@ public final class SummaryShipper implements AutoCloseable {
         if (closed || checks.isEmpty()) {
             return;
         }
-        ship(new Content(List.of(), List.of(), List.of(), List.copyOf(checks), Optional.empty(), Optional.empty()));
+        ship(new Content(List.of(), List.of(), checks));
     }
 
-    /** Sends findings without a window: at most {@value PeerService#FINDINGS_MAX} at once. They are not spooled. */
+    /** Sends findings without a window. They are not spooled. */
     public void shipFindings(List<FindingRecord> findings) {
         if (!closed && !findings.isEmpty()) {
-            ship(new Content(
-                    List.of(), List.copyOf(findings), List.of(), List.of(), Optional.empty(), Optional.empty()));
+            ship(new Content(findings, List.of(), List.of()));
         }
     }
 
@@ -202,7 +221,24 @@ public final class SummaryShipper implements AutoCloseable {
             List<TargetSummaryRecord> targets,
             List<PeerCheckRecord> checks,
             Optional<Arrivals> arrivals,
-            Optional<StorageHealth> storage) {}
+            Optional<StorageHealth> storage,
+            Optional<HealthyLinksRecord> healthy) {
+        Content(List<FindingRecord> findings, List<TargetSummaryRecord> targets, List<PeerCheckRecord> checks) {
+            this(
+                    List.of(),
+                    List.copyOf(findings),
+                    List.copyOf(targets),
+                    List.copyOf(checks),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /** Sets the relays through which batches go to a voter; none means directly. */
+    public void useRelays(Function<NodeId, List<NodeId>> toVoter) {
+        push.useRelays(toVoter);
+    }
 
     /** Sends some of the spool again; to be called about once a second. */
     public void tick() {
@@ -234,7 +270,8 @@ public final class SummaryShipper implements AutoCloseable {
                             told.targets(),
                             told.checks(),
                             told.arrivals(),
-                            told.storage()),
+                            told.storage(),
+                            told.healthy().map(table -> HealthyLinks.decode(self, table))),
                     closedNanos);
         }
         List<NodeId> others =
@@ -250,6 +287,7 @@ public final class SummaryShipper implements AutoCloseable {
                 .addAllTargets(told.targets())
                 .addAllChecks(told.checks());
         told.window().forEach(summary -> content.addSummaries(SummaryCodec.encode(summary)));
+        told.healthy().ifPresent(content::setHealthy);
         told.arrivals().ifPresent(arrivals -> content.setArrivals(ArrivalCodec.encode(arrivals)));
         told.storage().ifPresent(health -> content.setStorage(StorageCodec.encode(health)));
         send(new Outgoing(SignedSummaries.sign(content, signer), !told.window().isEmpty()), others);

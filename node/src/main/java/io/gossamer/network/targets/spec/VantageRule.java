@@ -1,7 +1,6 @@
 package io.gossamer.network.targets.spec;
 
 import io.gossamer.model.Member;
-import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -93,21 +92,43 @@ public record VantageRule(Kind kind, String operand, int count) {
      * @param target the target's name
      */
     public SortedSet<NodeId> choose(Collection<Member> members, String target) {
-        List<Member> fit = members.stream()
-                .filter(member -> member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT)
-                .filter(this::fits)
-                .toList();
-        if (kind == Kind.ANY && fit.size() > count) {
-            fit = fit.stream()
-                    .sorted(Comparator.comparingLong((Member member) -> weight(target, member.id()))
-                            .reversed()
-                            .thenComparing(Member::id))
-                    .limit(count)
-                    .toList();
+        long name = hash(target);
+        Comparator<NodeId> lightestFirst = (a, b) -> a.equals(b) ? 0 : outweighs(name, a, b) ? 1 : -1;
+        TreeSet<NodeId> chosen = new TreeSet<>(lightestFirst);
+        for (Member member : members) {
+            boolean full = kind == Kind.ANY && chosen.size() == count;
+            if (isAvailable(member)
+                    && (!full || outweighs(name, member.id(), chosen.first()))
+                    && chosen.add(member.id())
+                    && full) {
+                chosen.pollFirst();
+            }
         }
-        TreeSet<NodeId> chosen = new TreeSet<>();
-        fit.forEach(member -> chosen.add(member.id()));
-        return chosen;
+        return new TreeSet<>(List.copyOf(chosen));
+    }
+
+    /** Whether {@link #choose} would name this member. For most members of a large mesh that is clear after a few comparisons. */
+    public boolean chooses(Member candidate, Collection<Member> members, String target) {
+        if (!isAvailable(candidate) || kind != Kind.ANY) {
+            return isAvailable(candidate);
+        }
+        long name = hash(target);
+        int heavier = 0;
+        for (Member member : members) {
+            if (isAvailable(member) && outweighs(name, member.id(), candidate.id()) && ++heavier == count) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isAvailable(Member member) {
+        return member.state().isCounted() && fits(member);
+    }
+
+    private static boolean outweighs(long name, NodeId node, NodeId other) {
+        int byWeight = Long.compare(weight(name, node), weight(name, other));
+        return byWeight > 0 || (byWeight == 0 && node.compareTo(other) < 0);
     }
 
     private boolean fits(Member member) {
@@ -123,13 +144,18 @@ public record VantageRule(Kind kind, String operand, int count) {
         };
     }
 
-    /** Of FNV-1a over the name and SplitMix64's finish over both: no secret, only spread. */
-    private static long weight(String target, NodeId node) {
+    /** FNV-1a. */
+    private static long hash(String target) {
         long hash = 0xcbf29ce484222325L;
         for (int i = 0; i < target.length(); i++) {
             hash = (hash ^ target.charAt(i)) * 0x100000001b3L;
         }
-        return mixed(mixed(hash ^ node.high()) ^ node.low());
+        return hash;
+    }
+
+    /** SplitMix64's finish over the name's hash and the node: no secret, only spread. */
+    private static long weight(long name, NodeId node) {
+        return mixed(mixed(name ^ node.high()) ^ node.low());
     }
 
     private static long mixed(long value) {
