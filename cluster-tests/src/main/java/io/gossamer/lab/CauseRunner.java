@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /** Runs {@link CauseScenario}s one after another in one lab, whose daemons have their default settings. Needs root. */
 @NullMarked
 final class CauseRunner implements AutoCloseable {
-    private static final Duration FAULT_MAX = Duration.ofSeconds(150);
+    private static final Duration FAULT_MAX = Duration.ofSeconds(120);
     private static final Duration RECOVERY_MAX = Duration.ofMinutes(6);
     private static final long STATUS_NANOS = 30_000_000_000L;
 

@@ -9,6 +9,7 @@ import io.gossamer.proto.TraceSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -44,6 +45,8 @@ public final class BlameBench {
         int unknown;
         int rightWay;
         int wrongWay;
+        /** The first mistake of each kind. */
+        final Map<String, String> examples = new TreeMap<>();
 
         void add(Phase phase, TraceSpan span) {
             CallAttribution call = span.getCall();
@@ -62,6 +65,10 @@ public final class BlameBench {
             } else if (call.getVerdict().equals("network")
                     && (!named || call.getCause().equals("loss"))) {
                 wrong++;
+                examples.putIfAbsent("false " + call.getCause() + " to " + call.getTo(), call.getEvidence());
+            }
+            if (truth && !named) {
+                examples.putIfAbsent("missed as " + call.getCause(), call.getEvidence());
             }
         }
     }
@@ -156,6 +163,7 @@ public final class BlameBench {
                     score.unknown,
                     score.rightWay,
                     score.wrongWay);
+            score.examples.forEach((mistake, evidence) -> SimReport.say("    %s: %s", mistake, evidence));
         }
         ToDoubleFunction<TraceClock> error =
                 clock -> Math.abs(clock.getOffsetSeconds() - ServiceLab.SKEW.toMillis() / 1e3);

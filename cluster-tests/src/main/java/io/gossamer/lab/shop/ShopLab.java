@@ -117,7 +117,7 @@ public final class ShopLab implements AutoCloseable {
 
     /** To about the CPU time that it needs on average. */
     void throttleCheckout() throws IOException {
-        groups.limit(CHECKOUT, 0.03);
+        groups.limit(CHECKOUT, 0.08);
     }
 
     /** Makes n3 a small host, and fills it with a batch job. */

@@ -104,7 +104,8 @@ public final class Attribution {
         if (loss.isPresent()) {
             return loss.get();
         }
-        boolean crossed = transit >= link.rttNanos / 2 || (!call.served() && !opaque);
+        // A call that was quicker than a round trip came before or after the delay that the window shows.
+        boolean crossed = transit >= link.rttNanos * 3 / 4 || (!call.served() && !opaque);
         if (flight >= significant && crossed && (flight >= transit / 2 || link.isDelayed())) {
             return inFlight();
         }

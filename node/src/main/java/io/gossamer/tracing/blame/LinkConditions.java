@@ -23,6 +23,9 @@ final class LinkConditions {
     /** TCP's share of retransmitted segments from which a link may be lossy. */
     private static final double RETRANSMITTED_MIN = 0.005;
 
+    /** The direction of a smaller rise is lost in the noise of a busy link. */
+    private static final long DIRECTED_NANOS = 10_000_000;
+
     int sent;
     int lost;
     boolean down;
@@ -158,7 +161,9 @@ final class LinkConditions {
     }
 
     String delayDirection() {
-        return rise == DelayRise.UNKNOWN ? "" : rise.name().toLowerCase(Locale.ROOT);
+        return rise == DelayRise.UNKNOWN || rttNanos - baselineNanos < DIRECTED_NANOS
+                ? ""
+                : rise.name().toLowerCase(Locale.ROOT);
     }
 
     String lossDirection() {

@@ -120,7 +120,7 @@ public final class TraceAttribution {
             if (crossing != null
                     && call != null
                     && call.getRttSeconds() >= ROUND_TRIP_SECONDS_MIN
-                    && call.getNetworkSeconds() >= call.getRttSeconds() / 2) {
+                    && call.getNetworkSeconds() >= call.getRttSeconds() * 3 / 4) {
                 blamed.put(
                         client,
                         call.getVerdict().equals(NETWORK) ? call : Attribution.blameRoundTrips(crossing, probes));
