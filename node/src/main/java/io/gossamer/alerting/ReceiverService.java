@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -265,20 +266,23 @@ final class ReceiverService {
                         node + " has no receiver named '" + name + "'"
                                 + Nearest.hint(name, receivers.entries().keySet()),
                         "`gossamer receivers` lists them"));
-        return Delivery.guarded(() -> notifier.sendGroup(testMessage(name))).thenApply(delivery -> {
-            boolean delivered = delivery instanceof Delivery.Delivered;
-            if (delivered) {
-                deliveries.health().record(name, delivery);
-                reportPassedTest(name);
-            } else {
-                LOG.warn("Test message to receiver {} failed: {}", name, delivery.cause());
-            }
-            return TestReceiverReply.newBuilder()
-                    .setDelivered(delivered)
-                    .setError(delivery.cause())
-                    .setSender(node)
-                    .build();
-        });
+        return Delivery.guarded(() -> notifier.sendGroup(testMessage(name)))
+                .completeOnTimeout(
+                        Delivery.failed("no answer within 2 minutes; the attempt continues"), 2, TimeUnit.MINUTES)
+                .thenApply(delivery -> {
+                    boolean delivered = delivery instanceof Delivery.Delivered;
+                    if (delivered) {
+                        deliveries.health().record(name, delivery);
+                        reportPassedTest(name);
+                    } else {
+                        LOG.warn("Test message to receiver {} failed: {}", name, delivery.cause());
+                    }
+                    return TestReceiverReply.newBuilder()
+                            .setDelivered(delivered)
+                            .setError(delivery.cause())
+                            .setSender(node)
+                            .build();
+                });
     }
 
     private Message testMessage(String receiver) {

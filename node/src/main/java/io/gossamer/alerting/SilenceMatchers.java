@@ -46,7 +46,8 @@ final class SilenceMatchers {
             "rule_source",
             "service",
             "operation",
-            "kind");
+            "cause_kind",
+            "symptom");
 
     private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
 

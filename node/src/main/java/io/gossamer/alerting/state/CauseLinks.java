@@ -117,7 +117,7 @@ final class CauseLinks {
                         < plan.waitMax().toNanos();
     }
 
-    private static boolean covers(AlertRecord cause, AlertRecord.Builder alert, String receiver, StateMoment now) {
+    static boolean covers(AlertRecord cause, AlertRecord.Builder alert, String receiver, StateMoment now) {
         if (rank(cause.getSeverity()) < rank(alert.getSeverity())) {
             return false;
         }

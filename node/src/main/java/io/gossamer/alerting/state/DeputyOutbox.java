@@ -4,6 +4,7 @@ import io.gossamer.alerting.route.Routing;
 import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.StateMoment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,15 @@ public final class DeputyOutbox {
                     && alert.getSilencedBy().isEmpty()) {
                 AlertRecord.Builder after = alert.toBuilder();
                 outbox.oweFiring(after, now);
+                AlertRecord cause = view.open().get(alert.getCauseId());
+                for (int i = after.getNotificationsCount() - 1;
+                        cause != null && i >= alert.getNotificationsCount();
+                        i--) {
+                    NotificationRecord added = after.getNotifications(i);
+                    if (added.getSequence() == 1 && CauseLinks.covers(cause, after, added.getReceiver(), now)) {
+                        after.removeNotifications(i);
+                    }
+                }
                 if (after.getNotificationsCount() > alert.getNotificationsCount()) {
                     changes.add(AlertChange.newBuilder()
                             .setExpectedRevision(alert.getRevision())
