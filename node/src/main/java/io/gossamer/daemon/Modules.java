@@ -29,6 +29,7 @@ import io.gossamer.daemon.config.MeshConfigReplica;
 import io.gossamer.daemon.exporters.MonitoringModule;
 import io.gossamer.daemon.exporters.SpanSeriesModule;
 import io.gossamer.daemon.status.EventsModule;
+import io.gossamer.daemon.status.QuarantineModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
 import io.gossamer.diagnosis.DiagnosisModule;
@@ -149,6 +150,7 @@ final class Modules implements AutoCloseable {
         add(new DiagnosisModule(
                 context, membership, replication, alerting, analysis, tracing, traceQuery, hosts.evidence()));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
+        add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));
         add(new StatusModule(context, membership, replication, links, alerting));
@@ -165,7 +167,8 @@ final class Modules implements AutoCloseable {
     private void run() throws StartupException {
         MembershipModule membership = get(MembershipModule.class);
         ReplicationModule replication = get(ReplicationModule.class);
-        AccessPolicy policy = get(SecurityModule.class).policy();
+        AccessPolicy policy = get(TracingModule.class)
+                .recordingRefusals(get(SecurityModule.class).policy());
         ApiServers servers = open(new ApiServers(context, registry, policy));
         Listeners.Open bound = new Listeners(config)
                 .open(

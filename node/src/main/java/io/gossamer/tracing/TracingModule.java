@@ -6,6 +6,7 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.AccessPolicy;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.TraceIngestGrpc;
@@ -18,10 +19,12 @@ import io.gossamer.tracing.clean.SpanProcessor;
 import io.gossamer.tracing.config.TracingConfig;
 import io.gossamer.tracing.ingest.GrpcReceiver;
 import io.gossamer.tracing.ingest.HttpReceiver;
+import io.gossamer.tracing.ingest.IngestAccess;
 import io.gossamer.tracing.ingest.IngestCounters;
 import io.gossamer.tracing.ingest.IngestGate;
 import io.gossamer.tracing.ingest.IngestPipeline;
 import io.gossamer.tracing.ingest.IngestQueue;
+import io.gossamer.tracing.ingest.StorageReport;
 import io.gossamer.tracing.ingest.StoreHolder;
 import io.gossamer.tracing.keep.CopyService;
 import io.gossamer.tracing.keep.DirectoryService;
@@ -31,6 +34,7 @@ import io.gossamer.tracing.keep.PinService;
 import io.gossamer.tracing.keep.Sampler;
 import io.gossamer.tracing.keep.TracePeers;
 import io.gossamer.tracing.keep.TraceRouter;
+import io.gossamer.tracing.keep.TransferService;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,6 +52,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +89,10 @@ public final class TracingModule implements NodeModule {
     private final Sampler sampler;
     private final CopyService copies;
     private final Forwarder forwarder;
+    private volatile Optional<String> damage = Optional.empty();
+
+    /** The store whose rebuild was last announced. */
+    private volatile @Nullable TraceStore announced;
 
     public TracingModule(NodeContext context, MembershipModule membership, MeterRegistry meters) {
         this.meters = meters;
@@ -100,7 +109,7 @@ public final class TracingModule implements NodeModule {
                 config,
                 stores,
                 new IngestQueue(QUEUE_BYTES, ingestThread, context.clock()::monotonicNanos),
-                new IngestCounters(meters));
+                new IngestCounters(meters, context.clock()));
         peers = new TracePeers(membership);
         router = new TraceRouter(context.self().toString(), decisions::add);
         directory = new DirectoryService(context.self().toString(), router, peers, config, context.clock());
@@ -120,6 +129,11 @@ public final class TracingModule implements NodeModule {
     /** The spans of each request once they are stored, without duplicates. Published on the ingest thread. */
     public Topic<List<SpanRecord>> spans() {
         return spans;
+    }
+
+    /** Wraps the servers' policy, so that telemetry which it refuses shows in the ingest status. */
+    public AccessPolicy recordingRefusals(AccessPolicy policy) {
+        return new IngestAccess(policy, gate.counters());
     }
 
     /** Whether this node has ever received telemetry. Does not block. */
@@ -152,6 +166,7 @@ public final class TracingModule implements NodeModule {
         new PinService(peers, stores, context.scheduler().readers()).register(registry.rpcs());
         directory.register(registry.rpcs());
         copies.register(registry.rpcs());
+        new TransferService(copies, gate, context.scheduler().readers()).register(registry.rpcs());
         registry.rpcs()
                 .async(
                         TraceIngestGrpc.getIngestStatusMethod(),
@@ -202,10 +217,19 @@ public final class TracingModule implements NodeModule {
         repeat(SECOND, "Copying kept traces", copies::run);
         repeat(SECOND, "Span summaries", store -> store.summaries().update());
         repeat(SECOND, "Span forwarding", forwarder::run);
+        repeat(SECOND, "Trace damage report", this::reportDamage);
         repeat(Duration.ofSeconds(3), "Trace retention", store -> {
             store.maintain(limits());
             diskBytes.set(store.usage().diskBytes());
         });
+    }
+
+    private void reportDamage(TraceStore store) throws StorageException {
+        damage = store.damage();
+        if (store.wasSalvaged() && store != announced) {
+            announced = store;
+            damage.ifPresent(text -> context.events().add("storage.damaged", "traces", text));
+        }
     }
 
     private void repeat(Duration period, String name, StoreTask task) {
@@ -228,6 +252,9 @@ public final class TracingModule implements NodeModule {
                 .setDiskBudgetBytes(diskBudgetBytes)
                 .addAllProblems(problems());
         gate.counters().addTo(status);
+        stores.query(StorageReport::of).ifPresent(status::mergeFrom);
+        status.setRetentionSeconds((double) limits().retention().toSeconds())
+                .setKeptRetentionSeconds((double) limits().keptRetention().toSeconds());
         stores.query(TraceStore::usage).ifPresent(usage -> {
             status.setDiskBytes(usage.diskBytes())
                     .setSpans(usage.spans())
@@ -244,7 +271,7 @@ public final class TracingModule implements NodeModule {
     }
 
     private List<String> problems() {
-        return Stream.of(stores.problem(), copies.problem(), forwarder.problem())
+        return Stream.of(stores.problem(), damage, copies.problem(), forwarder.problem())
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -16,19 +16,37 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.rpc.RetryInfo;
+import io.airlift.compress.snappy.SnappyCompressor;
+import io.airlift.compress.zstd.ZstdOutputStream;
 import io.gossamer.daemon.EmbeddedNode;
+import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.tracing.codec.OtlpJson;
+import io.grpc.Compressor;
+import io.grpc.CompressorRegistry;
 import io.grpc.protobuf.StatusProto;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.compression.SnappyFrameEncoder;
+import io.opentelemetry.proto.collector.trace.v1.TraceServiceGrpc;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,9 +141,9 @@ class ReceiversTest {
         assertThat(malformed.body()).contains("\"code\":3", "expected an array at /resourceSpans");
         assertThat(send(post(node, "/v1/traces", "text/plain", new byte[1])).statusCode())
                 .isEqualTo(415);
-        var zstd = send(post(node, "/v1/traces", JSON, new byte[1]).header("Content-Encoding", "zstd"));
-        assertThat(zstd.statusCode()).isEqualTo(415);
-        assertThat(zstd.body()).contains("gzip");
+        var brotli = send(post(node, "/v1/traces", JSON, new byte[1]).header("Content-Encoding", "br"));
+        assertThat(brotli.statusCode()).isEqualTo(415);
+        assertThat(brotli.body()).contains("gzip");
         assertThat(send(post(node, "/v1/traces", PROTOBUF, gzip(new byte[7 << 20]))
                                 .header("Content-Encoding", "gzip"))
                         .statusCode())
@@ -180,5 +198,95 @@ class ReceiversTest {
                             StatusProto.fromThrowable(error).getDetails(0).is(RetryInfo.class));
             assertThat(broken.registry().problems()).anyMatch(problem -> problem.contains("trace store"));
         }
+    }
+
+    private static byte[] compress(String format, byte[] plain) throws IOException {
+        if (format.equals("snappy")) {
+            SnappyCompressor snappy = new SnappyCompressor();
+            byte[] block = new byte[snappy.maxCompressedLength(plain.length)];
+            return Arrays.copyOf(block, snappy.compress(plain, 0, plain.length, block, 0, block.length));
+        }
+        if (format.equals("snappy framed")) {
+            EmbeddedChannel channel = new EmbeddedChannel(new SnappyFrameEncoder());
+            channel.writeOutbound(Unpooled.wrappedBuffer(plain));
+            ByteBuf frames = channel.readOutbound();
+            try {
+                return ByteBufUtil.getBytes(frames);
+            } finally {
+                frames.release();
+            }
+        }
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = format.equals("zstd")
+                ? new ZstdOutputStream(packed)
+                : new DeflaterOutputStream(packed, new Deflater(1, format.endsWith("raw")))) {
+            out.write(plain);
+        }
+        return packed.toByteArray();
+    }
+
+    @Test
+    void everyCompressionIsAcceptedWithinTheSameLimit() throws Exception {
+        long trace = 900;
+        for (String format : List.of("zstd", "snappy", "snappy framed", "deflate", "deflate raw")) {
+            SpanRecord span = Fixtures.span(++trace, 1, false);
+            byte[] good = compress(format, Fixtures.request(span).toByteArray());
+            Map<Integer, byte[]> bodies = Map.of(
+                    200, good, 400, Arrays.copyOf(good, good.length / 2), 413, compress(format, new byte[7 << 20]));
+            for (Map.Entry<Integer, byte[]> body : bodies.entrySet()) {
+                assertThat(send(post(node, "/v1/traces", PROTOBUF, body.getValue())
+                                        .header("Content-Encoding", format.replaceAll(" .*", "")))
+                                .statusCode())
+                        .as(format)
+                        .isEqualTo(body.getKey());
+            }
+            assertThat(Fixtures.stored(node, Tier.RECENT, trace)).containsExactly(span);
+        }
+    }
+
+    @Test
+    void grpcAcceptsZstd() throws Exception {
+        CompressorRegistry.getDefaultInstance().register(new Compressor() {
+            @Override
+            public String getMessageEncoding() {
+                return "zstd";
+            }
+
+            @Override
+            public OutputStream compress(OutputStream out) throws IOException {
+                return new ZstdOutputStream(out);
+            }
+        });
+        SpanRecord span = Fixtures.span(950, 1, false);
+        assertThat(TraceServiceGrpc.newBlockingStub(node.channel())
+                        .withCompression("zstd")
+                        .export(Fixtures.request(span))
+                        .hasPartialSuccess())
+                .isFalse();
+        assertThat(Fixtures.stored(node, Tier.RECENT, 950)).containsExactly(span);
+    }
+
+    @Test
+    void aResourceThatZipkinRepeatsInEverySpanIsNotExpandedBeyondTheBudget() throws Exception {
+        Origin origin = new Origin(
+                Origin.of("heavy").resource().toBuilder()
+                        .addAttributes(Attributes.of("class.path", "x".repeat(25_000)))
+                        .build(),
+                "",
+                Origin.of("heavy").scope(),
+                "");
+        Fixtures.export(
+                node,
+                IntStream.rangeClosed(1, 30_000)
+                        .mapToObj(id -> new SpanRecord(
+                                origin, Fixtures.span(960, id, false).span()))
+                        .toArray(SpanRecord[]::new));
+
+        var search = send(Fixtures.to(node, "/api/v2/traces?limit=10&serviceName=heavy"));
+        assertThat(search.statusCode()).isEqualTo(200);
+        assertThat(search.body().length()).isLessThan(2 << 20);
+        assertThat(search.headers().firstValue("gossamer-warning").orElseThrow())
+                .contains("of 30000 spans");
+        assertThat(send(Fixtures.to(node, "/api/v2/trace/3c0")).body()).contains("exceeds 15 MiB");
     }
 }

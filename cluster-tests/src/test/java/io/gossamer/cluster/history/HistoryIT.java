@@ -257,6 +257,8 @@ class HistoryIT {
                                 "service = 'cart'"))
                         .isEqualTo("9000|9000|900|180|n2");
             }
+            assertThat(exported(sql, "spans", "parquet", "min(typeof(time))", "true"))
+                    .isEqualTo("TIMESTAMP WITH TIME ZONE");
             assertThat(exported(sql, "links --from nobody", "parquet", "count(*)", "true"))
                     .isEqualTo("0");
 

@@ -3,9 +3,20 @@ package io.gossamer.cli.change;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.TopLevel;
+import io.gossamer.cli.exit.CommandException;
 import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.HandOverTracesReply;
+import io.gossamer.proto.HandOverTracesRequest;
+import io.gossamer.proto.IngestStatusReply;
+import io.gossamer.proto.IngestStatusRequest;
 import io.gossamer.proto.LeaveRequest;
+import io.gossamer.proto.TraceIngestGrpc;
+import io.gossamer.text.Escape;
+import java.io.Console;
+import java.time.Duration;
+import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code leave}: a node goes for good. */
 @TopLevel(TopLevel.Group.ADMIN)
@@ -17,13 +28,53 @@ import picocli.CommandLine.Command;
             "Example: gossamer leave"
         })
 public final class LeaveVerb extends ChangeVerb<ChangeReply> {
+    @Option(names = "--hand-over", description = "First copy this node's spans, logs and pins to another node.")
+    boolean handOver;
+
     @Override
     protected ChangeReply change(MeshClient mesh) {
+        if (handOver || offerHandOver(mesh)) {
+            handOver(mesh);
+        }
         return mesh.ask(stub -> stub.leave(LeaveRequest.getDefaultInstance()));
     }
 
     @Override
     protected String sentence(ChangeReply reply) {
         return reply.getText();
+    }
+
+    /** Warns if traces would leave with the node, and asks if there is a person to ask. */
+    private boolean offerHandOver(MeshClient mesh) {
+        IngestStatusReply stored;
+        try {
+            stored = mesh.call(TraceIngestGrpc.getIngestStatusMethod(), IngestStatusRequest.getDefaultInstance());
+        } catch (CommandException unknown) {
+            return false; // An old daemon or a broken store must not prevent leaving.
+        }
+        if (stored.getSpans() + stored.getLogs() == 0) {
+            return false;
+        }
+        terminal()
+                .err()
+                .println(
+                        "gossamer: warning: " + Escape.line(stored.getNode()) + " stores " + stored.getSpans()
+                                + " spans and " + stored.getLogs()
+                                + " log records. Except for kept traces, the mesh loses them unless you leave with --hand-over; they remain in the data directory.");
+        Console console = terminal().interactive() ? System.console() : null;
+        String answer = console == null ? null : console.readLine("Hand them over to another node first? [Y/n] ");
+        return answer != null && !answer.strip().toLowerCase(Locale.ROOT).startsWith("n");
+    }
+
+    private void handOver(MeshClient mesh) {
+        long records = 0;
+        HandOverTracesRequest.Builder next = HandOverTracesRequest.newBuilder();
+        do {
+            HandOverTracesReply step =
+                    mesh.call(TraceIngestGrpc.getHandOverTracesMethod(), next.build(), Duration.ofMinutes(1));
+            records += step.getRecords();
+            next.setCursor(step.getNextCursor());
+        } while (!next.getCursor().isEmpty());
+        terminal().err().println("Handed over " + records + " spans and log records");
     }
 }

@@ -1,5 +1,6 @@
 package io.gossamer.cli.history;
 
+import com.google.protobuf.ByteString;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.TopLevel;
@@ -8,9 +9,13 @@ import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.BackupRequest;
+import io.gossamer.proto.HandOverTracesRequest;
+import io.gossamer.proto.TraceBackupPage;
+import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.archive.BackupFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code gossamer backup}. */
 @TopLevel(TopLevel.Group.HISTORY)
@@ -18,7 +23,7 @@ import picocli.CommandLine.Mixin;
         name = "backup",
         description = {
             "Save a running node's history to a file.",
-            "Includes measurements, events and incidents, but no keys, Raft state or traces.",
+            "Includes measurements, events and incidents, but no keys or Raft state.",
             "",
             "Example: gossamer backup --out n1.backup"
         })
@@ -29,6 +34,40 @@ public final class BackupCommand extends Verb {
     @Mixin
     OutputFile file = new OutputFile();
 
+    @Option(names = "--traces", description = "Also save spans, logs and pins.")
+    boolean traces;
+
+    private long telemetryRecords;
+
+    /** Spans and logs follow the history, as pages of this table with one row each. Their cursors begin with its name. */
+    static final String TRACES_TABLE = "traces";
+
+    private static final ByteString TRACES_CURSOR = ByteString.copyFromUtf8(TRACES_TABLE);
+
+    private BackupPage page(MeshClient mesh, ByteString cursor) {
+        if (!cursor.startsWith(TRACES_CURSOR)) {
+            BackupPage page = mesh.call(
+                    ArchiveGrpc.getBackupMethod(),
+                    BackupRequest.newBuilder().setCursor(cursor).build());
+            return traces && page.getNextCursor().isEmpty()
+                    ? page.toBuilder().setNextCursor(TRACES_CURSOR).build()
+                    : page;
+        }
+        TraceBackupPage read = mesh.call(
+                TraceIngestGrpc.getBackupTracesMethod(),
+                HandOverTracesRequest.newBuilder()
+                        .setCursor(cursor.substring(TRACES_CURSOR.size()))
+                        .build());
+        BackupPage.Builder page = BackupPage.newBuilder().setTable(TRACES_TABLE);
+        if (read.getRecords() > 0) {
+            page.addRowsBuilder().setValue(read.toByteString());
+            telemetryRecords += read.getRecords();
+        }
+        return page.setNextCursor(
+                        read.getNextCursor().isEmpty() ? ByteString.EMPTY : TRACES_CURSOR.concat(read.getNextCursor()))
+                .build();
+    }
+
     @Override
     protected ExitCode run() {
         TransferProgress progress = new TransferProgress(terminal());
@@ -36,14 +75,15 @@ public final class BackupCommand extends Verb {
             file.write(
                     terminal(),
                     out -> BackupFile.write(out, cursor -> {
-                        BackupPage page = mesh.call(
-                                ArchiveGrpc.getBackupMethod(),
-                                BackupRequest.newBuilder().setCursor(cursor).build());
+                        BackupPage page = page(mesh, cursor);
                         progress.add(page.getRowsCount());
                         return page;
                     }));
         }
-        terminal().err().println("Saved " + progress + " to " + file.shownName());
+        terminal()
+                .err()
+                .println("Saved " + progress + (traces ? ", with " + telemetryRecords + " spans and logs," : "")
+                        + " to " + file.shownName());
         return ExitCode.OK;
     }
 }

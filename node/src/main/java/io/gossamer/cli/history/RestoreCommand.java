@@ -7,6 +7,10 @@ import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.proto.ArchiveGrpc;
+import io.gossamer.proto.BackupPage;
+import io.gossamer.proto.BackupRow;
+import io.gossamer.proto.TraceBackupPage;
+import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.archive.BackupFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,10 +57,7 @@ public final class RestoreCommand extends Verb {
         }
         TransferProgress progress = new TransferProgress(terminal());
         try (MeshClient mesh = connection.connect(terminal())) {
-            BackupFile.read(
-                    Path.of(file),
-                    page -> progress.add(
-                            mesh.call(ArchiveGrpc.getRestoreMethod(), page).getRows()));
+            BackupFile.read(Path.of(file), page -> progress.add(restore(mesh, page)));
         }
         terminal().out().println("Restored " + progress);
         if (progress.rows() < rows) {
@@ -65,5 +66,15 @@ public final class RestoreCommand extends Verb {
                     (rows - progress.rows()) + " rows were skipped because this version cannot read them");
         }
         return ExitCode.OK;
+    }
+
+    private static long restore(MeshClient mesh, BackupPage page) throws IOException {
+        if (!page.getTable().equals(BackupCommand.TRACES_TABLE)) {
+            return mesh.call(ArchiveGrpc.getRestoreMethod(), page).getRows();
+        }
+        for (BackupRow row : page.getRowsList()) {
+            mesh.call(TraceIngestGrpc.getRestoreTracesMethod(), TraceBackupPage.parseFrom(row.getValue()));
+        }
+        return page.getRowsCount();
     }
 }

@@ -150,7 +150,7 @@ public final class ExportCommand extends Verb {
         SearchTracesRequest.Builder search = SearchTracesRequest.newBuilder()
                 .setService(service)
                 .setErrors(errors)
-                .setLimit(200);
+                .setLimit(1_000);
         range.apply(terminal(), search::setStart, search::setEnd);
         do {
             SearchTracesReply page = mesh.call(TraceQueryGrpc.getSearchTracesMethod(), search.build(), TIMEOUT);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import OTLP JSON or Zipkin v2 JSON files, plain or gzipped.",
+            "Import OTLP, Zipkin v2 or Jaeger JSON files, plain or compressed with gzip or zstd.",
             "Timestamps are preserved, and retention counts from the import.",
             "Example: gossamer traces import incident.json"
         })

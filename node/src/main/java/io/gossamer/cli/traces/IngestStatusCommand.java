@@ -9,6 +9,8 @@ import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.IngestStatusRequest;
+import io.gossamer.proto.RefusedSender;
+import io.gossamer.proto.ServiceStorage;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.text.Escape;
 import java.util.Map;
@@ -44,8 +46,19 @@ public final class IngestStatusCommand extends ReadVerb<IngestStatusReply> {
         if (reply.getRefusedRequestsCount() > 0) {
             page.line(Tone.WARN, "Refused requests: " + reasons(reply.getRefusedRequestsMap()));
         }
+        for (RefusedSender sender : reply.getRefusedSendersList()) {
+            page.line(
+                    Tone.WARN,
+                    "  " + sender.getSender() + ": " + sender.getRequests() + " " + sender.getReason() + ", last at "
+                            + Units.time(Units.instant(sender.getLast()), page.now()) + ": " + sender.getMessage());
+        }
+        reply.getWarningsList().forEach(warning -> page.line(Tone.WARN, warning));
         reply.getProblemsList().forEach(problem -> page.line(Tone.BAD, problem));
         page.blank();
+        if (reply.getStorageCount() > 0) {
+            QueryCommand.print(page, storage(reply, page), "", "");
+            page.blank();
+        }
         Table table = new Table()
                 .left("SERVICE", "SIGNAL")
                 .right("RECEIVED", "STORED")
@@ -62,8 +75,24 @@ public final class IngestStatusCommand extends ReadVerb<IngestStatusReply> {
         QueryCommand.print(
                 page,
                 table,
-                "Nothing received since the daemon started. Point OTEL_EXPORTER_OTLP_ENDPOINT at its HTTP port.",
+                "Nothing received since the daemon started. `gossamer connect SERVICE` prints an application's OTEL_EXPORTER_OTLP_ENDPOINT and other settings.",
                 "");
+    }
+
+    private static Table storage(IngestStatusReply reply, Page page) {
+        Table table = new Table().left("SERVICE", "TIER").right("ON DISK", "OLDEST", "RETENTION");
+        for (ServiceStorage row : reply.getStorageList()) {
+            table.row(
+                    Cell.of(row.getService().isEmpty() ? "(none)" : Escape.truncate(row.getService(), 60)),
+                    Cell.of(row.getKept() ? "kept" : "recent"),
+                    Cell.of(Units.bytes(row.getDiskBytes())),
+                    Cell.of(
+                            row.hasOldestReceived()
+                                    ? Units.age(Units.instant(row.getOldestReceived()), page.now())
+                                    : ""),
+                    Cell.of(Units.age(row.getKept() ? reply.getKeptRetentionSeconds() : reply.getRetentionSeconds())));
+        }
+        return table;
     }
 
     private static String reasons(Map<String, Long> counts) {

@@ -25,22 +25,29 @@ final class Authenticator {
     private final NodeContext context;
     private final MembershipModule membership;
     private final NodeSecurity security;
+    final Sessions sessions;
 
     Authenticator(NodeContext context, MembershipModule membership, NodeSecurity security) {
         this.context = context;
         this.membership = membership;
         this.security = security;
+        this.sessions = new Sessions(context.dataDirectory(), context.clock()::wallMillis);
     }
 
-    /** A bearer token, the password of basic authentication, or the web UI's cookie. Credentials meant for a proxy are ignored. */
+    /** A bearer token, the password of basic authentication, or the id of a web UI session. Credentials meant for a proxy are ignored. */
     static Optional<String> token(Caller caller) {
         return caller.header("authorization")
                 .map(Authenticator::fromAuthorization)
                 .filter(token -> token.startsWith(TOKEN_PREFIX) || token.startsWith(LocalCredential.TOKEN_PREFIX))
-                .or(() -> caller.header("cookie").flatMap(cookies -> ServerCookieDecoder.LAX.decodeAll(cookies).stream()
-                        .filter(cookie -> cookie.name().equals(COOKIE))
-                        .map(Cookie::value)
-                        .findFirst()));
+                .or(() -> session(caller));
+    }
+
+    static Optional<String> session(Caller caller) {
+        return caller.header("cookie").flatMap(cookies -> ServerCookieDecoder.LAX.decodeAll(cookies).stream()
+                .filter(cookie -> cookie.name().equals(COOKIE))
+                .map(Cookie::value)
+                .filter(value -> value.startsWith(Sessions.PREFIX))
+                .findFirst());
     }
 
     private static String fromAuthorization(String header) {
@@ -73,6 +80,9 @@ final class Authenticator {
     }
 
     Optional<Identity> verify(String token) {
+        if (token.startsWith(Sessions.PREFIX)) {
+            return sessions.token(token).flatMap(this::verify);
+        }
         if (token.startsWith(LocalCredential.TOKEN_PREFIX)) {
             String proof = token.substring(LocalCredential.TOKEN_PREFIX.length());
             return security.fingerprints().stream()

@@ -12,13 +12,14 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.proto.SecurityGrpc;
 import io.gossamer.proto.SessionReply;
 import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells clients how to authenticate, and signs browsers in by putting their token in a cookie that scripts cannot read. */
+/** Tells clients how to authenticate, and signs browsers in by putting a session id in a cookie that scripts cannot read. */
 final class SessionService {
-    private static final Duration COOKIE_LIFETIME = Duration.ofDays(7);
 
     private final NodeContext context;
     private final NodeSecurity security;
@@ -33,7 +34,7 @@ final class SessionService {
     void register(Registry registry) {
         registry.rpcs().unary(SecurityGrpc.getSessionMethod(), Permission.PUBLIC, (request, caller) -> session(caller));
         registry.http().add(HttpMethod.POST, "/auth/login", Permission.READ, this::login);
-        registry.http().add(HttpMethod.POST, "/auth/logout", Permission.PUBLIC, call -> cookie("", Duration.ZERO));
+        registry.http().add(HttpMethod.POST, "/auth/logout", Permission.PUBLIC, this::logout);
     }
 
     private SessionReply session(Caller caller) {
@@ -52,9 +53,31 @@ final class SessionService {
         String token = call.caller()
                 .principal()
                 .flatMap(verified -> Authenticator.token(call.caller()))
+                .filter(sent -> !sent.startsWith(Sessions.PREFIX))
                 .orElseThrow(
                         () -> CallFailure.invalid("no valid token was sent", "send it as a bearer token over HTTPS"));
-        return cookie(token, COOKIE_LIFETIME);
+        endSession(call);
+        return cookie(authenticator.sessions.open(call.caller().principal().orElseThrow(), token), Sessions.LIFETIME);
+    }
+
+    private CompletableFuture<HttpReply> logout(HttpCall call) {
+        endSession(call);
+        return cookie("", Duration.ZERO);
+    }
+
+    private void endSession(HttpCall call) {
+        try {
+            Optional<String> id = Authenticator.session(call.caller());
+            if (id.isPresent()) {
+                authenticator.sessions.close(id.get());
+            }
+        } catch (IOException e) {
+            throw new CallFailure(
+                    CallFailure.Kind.UNAVAILABLE,
+                    "the session has ended, but a restart could revive it: " + e.getMessage(),
+                    "revoke its token",
+                    e);
+        }
     }
 
     private static CompletableFuture<HttpReply> cookie(String value, Duration lifetime) {

@@ -32,10 +32,12 @@ public final class EventLog {
     private final Deque<Event> kept = new ArrayDeque<>();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
     private final Tally tally = new Tally("events");
+    private final long startedMillis;
     private long sequence;
 
     public EventLog(Clock clock) {
         this.clock = clock;
+        this.startedMillis = clock.wallMillis();
     }
 
     /** Events of earlier runs, oldest first; new ones are numbered on from there. To be called before anything is added. */
@@ -72,6 +74,11 @@ public final class EventLog {
                 LOG.warn("an event listener failed", bug);
             }
         }
+    }
+
+    /** Whether a time lies before this run began. A clock that has since stepped back says no. */
+    public boolean isBeforeStart(long wallUnixMillis) {
+        return wallUnixMillis < startedMillis && clock.wallMillis() >= startedMillis;
     }
 
     /** Was that more than two minutes ago, by this host's clock? */

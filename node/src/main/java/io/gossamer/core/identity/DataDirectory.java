@@ -1,11 +1,13 @@
 package io.gossamer.core.identity;
 
+import io.gossamer.storage.database.PrivateDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /**
  * One node's data directory, held by one process at a time.
@@ -32,6 +35,11 @@ import java.util.Set;
 public final class DataDirectory implements AutoCloseable {
     static final String LOCK = "lock";
     static final String IDENTITY = "identity";
+
+    /** The directory itself and {@code security/} keep their modes, because operators share the CA and the CLI's credential. */
+    private static final String PRIVATE_ENTRIES =
+            "{raft,raft-*,history,history.*,archive,archive.*,traces,traces.*,hosts,audit,debug,identity.*,analysis.*,mesh,peers,members,local-alerts}";
+
     private final Path path;
     private final FileChannel channel;
     private final FileLock lock;
@@ -49,6 +57,7 @@ public final class DataDirectory implements AutoCloseable {
         DataDirectory held = lock(directory);
         try {
             held.makeOwnersOnly(directory.resolve(IDENTITY));
+            held.restrictContents();
             held.note();
             return held;
         } catch (DataDirectoryException wrong) {
@@ -97,6 +106,25 @@ public final class DataDirectory implements AutoCloseable {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException wrong) {
             throw AtomicFile.failure("protect", directory, wrong);
+        }
+    }
+
+    /** Earlier releases created these by the umask. An entry of another owner cannot be changed, which must not stop the node. */
+    private void restrictContents() throws DataDirectoryException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(path, PRIVATE_ENTRIES)) {
+            for (Path entry : entries) {
+                try {
+                    PrivateDirectory.restrict(entry);
+                } catch (IOException e) {
+                    LoggerFactory.getLogger(DataDirectory.class)
+                            .warn(
+                                    "Failed to make {} private; other users may be able to read it: {}",
+                                    entry,
+                                    e.toString());
+                }
+            }
+        } catch (IOException e) {
+            throw AtomicFile.failure("protect", path, e);
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -54,6 +55,14 @@ final class MeshShards implements Shards {
                         member.state() != MemberState.LEFT && member.profile().supports(Capability.TRACE_QUERY))
                 .collect(Collectors.toMap(
                         Member::name, member -> member, (a, b) -> a.state().isCounted() ? a : b));
+    }
+
+    @Override
+    public Set<String> departed() {
+        return membership.view().members().stream()
+                .filter(member -> member.state() == MemberState.LEFT)
+                .map(Member::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override

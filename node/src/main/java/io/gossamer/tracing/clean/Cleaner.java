@@ -4,9 +4,12 @@ import io.gossamer.storage.trace.FlatSpan;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Telemetry;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,6 +25,9 @@ public final class Cleaner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
     private static final int RECORD_BYTES_MAX = 3 << 20;
+    /** Each element becomes an object whenever its record is read. It takes at least two bytes, so small records need no count. */
+    private static final int ELEMENTS_MAX = 100_000;
+
     /** Series are listed from memory, so their descriptions must be small. */
     private static final int SERIES_BYTES_MAX = 8 << 10;
 
@@ -53,7 +59,8 @@ public final class Cleaner {
                     && plugins.isEmpty()
                     && validator.accepts(flat)
                     && scrubber.accepts(flat)
-                    && flat.sizeBound() <= RECORD_BYTES_MAX) {
+                    && flat.sizeBound() <= 2 * ELEMENTS_MAX
+                    && !batch.originTooLarge) {
                 cleaned.add(new SpanRecord(origin, flat));
                 continue;
             }
@@ -67,7 +74,7 @@ public final class Cleaner {
                 continue;
             }
             span = scrubber.process(new SpanRecord(batch.select(span.origin()), span.span()), batch);
-            if (batch.fits(span.span().getSerializedSize(), RECORD_BYTES_MAX)) {
+            if (batch.fits(span, span.span().getSerializedSize())) {
                 cleaned.add(span);
             }
         }
@@ -81,7 +88,7 @@ public final class Cleaner {
         for (LogEntry received : logs) {
             LogEntry entry = new LogEntry(
                     batch.select(received.origin()), scrubber.scrub(validator.repair(received.log(), batch), batch));
-            if (batch.fits(entry.log().getSerializedSize(), RECORD_BYTES_MAX)) {
+            if (batch.fits(entry, entry.log().getSerializedSize())) {
                 cleaned.add(entry);
             }
         }
@@ -127,6 +134,8 @@ public final class Cleaner {
         private final Listener listener;
         String service = "";
         String rejection = FILTERED;
+        boolean originTooLarge;
+        private final Set<Origin> tooLarge = Collections.newSetFromMap(new IdentityHashMap<>());
 
         Batch(Listener listener) {
             this.listener = listener;
@@ -139,20 +148,33 @@ public final class Cleaner {
                 List<String> repairs = new ArrayList<>();
                 origin = scrubber.scrub(raw, repairs::add);
                 origins.put(raw, origin);
+                if (RecordBudget.elements(origin) > ELEMENTS_MAX
+                        || origin.resource().getSerializedSize()
+                                        + origin.scope().getSerializedSize()
+                                > RECORD_BYTES_MAX) {
+                    tooLarge.add(origin);
+                }
                 for (String reason : repairs) {
                     listener.repaired(origin.service(), reason);
                 }
             }
             service = origin.service();
+            originTooLarge = !tooLarge.isEmpty() && tooLarge.contains(origin);
             rejection = FILTERED;
             return origin;
         }
 
-        boolean fits(int bytes, int bytesMax) {
-            if (bytes > bytesMax) {
+        boolean fits(Telemetry record, int bytes) {
+            return fits(bytes, RECORD_BYTES_MAX)
+                    && (bytes <= 2 * ELEMENTS_MAX || fits(RecordBudget.elements(record), ELEMENTS_MAX));
+        }
+
+        boolean fits(long size, int sizeMax) {
+            boolean fits = size <= sizeMax && !originTooLarge;
+            if (!fits) {
                 listener.rejected(service, "too_large");
             }
-            return bytes <= bytesMax;
+            return fits;
         }
 
         @Override

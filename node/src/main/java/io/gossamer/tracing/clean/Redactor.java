@@ -20,7 +20,9 @@ final class Redactor {
         /** Masks all but numbers and booleans, which under a key such as {@code time_to_first_token} are no secrets. */
         MASK_TEXT,
         MASK,
-        DROP
+        DROP,
+        /** A database command, which may be a Redis AUTH in lower case. */
+        COMMAND
     }
 
     private static final int CACHED_KEYS_MAX = 4096;
@@ -29,11 +31,36 @@ final class Redactor {
     private static final String ANY_SECRET = SECRET + "|token|credentials?|authorization|cookie";
     private static final Pattern PASSWORD_KEY = Pattern.compile("(?i)(?:" + PASSWORD + ")$");
     private static final Pattern SECRET_KEY = Pattern.compile("(?i)(?:" + ANY_SECRET + ")$");
-    /** Not a placeholder of a prepared statement. */
-    private static final String VALUE =
-            "(?!(?:\\?|\\$\\d++)(?![^\\s,;)]))(?:(?<=\")(?:[^\"\\\\]++|\\\\.)++|(?<=')[^']++|[^\\s&;\"']++)";
+    /** Not a placeholder of a prepared statement or a template. */
+    private static final String VALUE = "(?!(?:\\?|\\$\\d++|%[sdv]|%\\(\\w++\\)s|[$#]?\\{[\\w.]*+})(?![^\\s,;)\"']))"
+            + "(?:(?<=\")(?:[^\"\\\\]++|\\\\.)++|(?<=')[^']++|[^\\s&;\"']++)";
+
+    private static final Pattern SQL = Pattern.compile("(?i)\\b(?:where|set|join|exec|call)\\s");
+
+    /** Unquoted in SQL, these are a named parameter, another table's column, or NULL. */
+    private static final Pattern SQL_REFERENCE =
+            Pattern.compile("(?i)(?:[:@$][a-z_]\\w*+|:\\d++|\\w++\\.\\w*(?:" + ANY_SECRET + "|hash)|null)[,)]*+");
+
+    /** How the cause begins in an error message such as "failed to read secret: connection refused". */
+    private static final Pattern CAUSE = Pattern.compile(
+            "(?i)(?:access|bad|cannot|connection|context|denied|dial|empty|eof|error|expired|failed|failure|forbidden"
+                    + "|i/o|incorrect|invalid|malformed|missing|must|no|not|permission|required|rpc|timed|timeout|too|unable|unauthorized|unexpected|unknown)[.,:]?(?:\\s|$)");
+
+    private static final Pattern FAILED_TO = Pattern.compile(
+            "(?i)\\b(?:(?:failed|unable) to|cannot|can't|could ?n[o']t|error) (?:[\\w-]++ ){1,3}[\\w-]++: $");
+    private static final Pattern WORDS = Pattern.compile("[A-Za-z][a-z]*+ [a-z\"/]");
+    private static final String AUTH_ARGUMENTS = " (?:[^\\s]++ )?(?!\\?\\s*+$)(\"[^\"\\r\\n]++\"|\\S++) *+$";
+    private static final Pattern AUTH_IN_ANY_CASE = Pattern.compile("(?im)^auth" + AUTH_ARGUMENTS);
+
     /** In each, group 1 is the secret. Quantifiers are possessive or bounded, so matching is linear. */
     private static final List<Pattern> CREDENTIALS = Stream.of(
+                    "(?m)(?:^|: )AUTH" + AUTH_ARGUMENTS,
+                    "(?i)\\b(?:hello \\d auth \\S++|config set (?:requirepass|masterauth)) (" + VALUE + ")",
+                    "(?i)(?<!['\\w])(?:password(?: |\\(| \\()|identified (?:with \\w++ )?(?:by|as) )[EN]?+'((?:[^'\\\\]++|\\\\.|'')++)'(?!\\w)",
+                    "\\bIDENTIFIED BY \"?+(?!PASSWORD |RANDOM |[:@])(" + VALUE + ")",
+                    "(?i)(?<!\\S)--(?:[a-z]++-)?(?:" + SECRET + "|token) (?!-)[\"']?+(" + VALUE + ")",
+                    "(?<![\\w.-])[\\w.-]{1,64}+:(?!//)(\\S{1,256}?)@(?:tcp[46]?\\(|unix\\(|/\\w)",
+                    "jdbc:oracle:\\w++:\\w++/([^@\\s]++)@",
                     "://([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024})@",
                     "(?i)(?:authorization|cookie): ?+([^\\r\\n]++)",
                     "(?i)\\b(?:bearer|(?<=authorization=)basic) ((?!(?-i:[a-z]{1,15}+)(?![\\w~+/=-]))[\\w.~+/=-]{8,}+)",
@@ -53,7 +80,8 @@ final class Redactor {
                 "key",
                 "token",
                 "credential",
-                "authorization",
+                "auth",
+                "ified",
                 "cookie",
                 "bearer",
                 "sig",
@@ -104,6 +132,9 @@ final class Redactor {
         if (masked.test(key) || credentials && PASSWORD_KEY.matcher(key).find()) {
             return Action.MASK;
         }
+        if (credentials && (key.equals("db.statement") || key.equals("db.query.text"))) {
+            return Action.COMMAND;
+        }
         return credentials && SECRET_KEY.matcher(key).find() ? Action.MASK_TEXT : Action.KEEP;
     }
 
@@ -112,6 +143,11 @@ final class Redactor {
         return credentials
                 && argument.startsWith("-")
                 && SECRET_KEY.matcher(argument).find();
+    }
+
+    /** Returns the command itself if it holds no password. Other credentials are left to {@link #redact}. */
+    static String redactCommand(String command) {
+        return command.regionMatches(true, 0, "auth ", 0, 5) ? mask(AUTH_IN_ANY_CASE, 1, command) : command;
     }
 
     String redact(String text) {
@@ -144,12 +180,31 @@ final class Redactor {
         return (pair & 31) << 5 | next & 31;
     }
 
+    /** Whether what stands where a secret would is part of a statement or of a sentence. */
+    private static boolean isHarmless(String text, Matcher match) {
+        int start = match.start(1);
+        String before = text.substring(Math.max(0, start - 200), start);
+        if (before.endsWith("=") || before.endsWith("= ")) {
+            return match.end(1) - start < 100
+                    && SQL_REFERENCE.matcher(match.group(1)).matches()
+                    && SQL.matcher(text)
+                            .region(Math.max(0, start - 4_096), start)
+                            .find();
+        }
+        return (before.endsWith(": ") || before.endsWith("AUTH "))
+                && (CAUSE.matcher(text).region(start, text.length()).lookingAt()
+                        || (WORDS.matcher(text).region(start, text.length()).lookingAt()
+                                && !text.regionMatches(true, start, "basic ", 0, 6)
+                                && !text.regionMatches(true, start, "bearer ", 0, 7)
+                                && FAILED_TO.matcher(before).find()));
+    }
+
     private static String mask(Pattern pattern, int group, String text) {
         StringBuilder result = new StringBuilder();
         int copied = 0;
         try {
             for (Matcher match = pattern.matcher(text); match.find(); ) {
-                if (match.end(group) > match.start(group)) {
+                if (match.end(group) > match.start(group) && (group == 0 || !isHarmless(text, match))) {
                     result.append(text, copied, match.start(group)).append(MASK);
                     copied = match.end(group);
                 }

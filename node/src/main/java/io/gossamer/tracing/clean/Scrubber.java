@@ -105,7 +105,12 @@ final class Scrubber implements SpanProcessor {
 
     private void check(EncodedAttribute attribute) {
         String key = truncate(attribute.key(), NAME_CHARS_MAX);
-        if (attribute.isString() && redactor.action(key) == Redactor.Action.KEEP) {
+        Redactor.Action action = redactor.action(key);
+        if (attribute.isString() && action == Redactor.Action.COMMAND) {
+            String command = attribute.text();
+            redacted |= Redactor.redactCommand(command) != command;
+            text(command, VALUE_CHARS_MAX);
+        } else if (attribute.isString() && action == Redactor.Action.KEEP) {
             text(attribute.text(), valueCharsMax(key));
         } else {
             scrubAttribute(attribute.toMessage());
@@ -278,6 +283,13 @@ final class Scrubber implements SpanProcessor {
                         && !value.hasDoubleValue();
         redacted |= mask;
         AnyValue scrubbed = mask ? MASKED : value(value, valueCharsMax(key));
+        if (action == Redactor.Action.COMMAND) {
+            String command = Redactor.redactCommand(scrubbed.getStringValue());
+            if (!command.equals(scrubbed.getStringValue())) {
+                redacted = true;
+                scrubbed = scrubbed.toBuilder().setStringValue(command).build();
+            }
+        }
         return scrubbed == value && key.equals(attribute.getKey())
                 ? attribute
                 : attribute.toBuilder().setKey(key).setValue(scrubbed).build();

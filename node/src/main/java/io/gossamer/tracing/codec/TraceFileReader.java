@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.Message;
+import io.gossamer.core.rpc.Compression;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
@@ -17,10 +18,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.zip.GZIPInputStream;
 
 /**
- * Streams a file of OTLP JSON or Zipkin v2 JSON, optionally gzipped. Documents may follow one another, as in JSON Lines, and may be
+ * Streams a file of OTLP, Zipkin v2 or Jaeger JSON, optionally compressed with gzip or zstd. Documents may follow one another, as in JSON Lines, and may be
  * wrapped in arrays, as in a download from Zipkin's search.
  */
 public final class TraceFileReader {
@@ -38,9 +38,10 @@ public final class TraceFileReader {
     public static void read(InputStream file, Sink sink) throws IOException {
         InputStream input = new BufferedInputStream(file);
         input.mark(2);
-        boolean gzip = input.read() == 0x1f && input.read() == 0x8b;
+        int magic = input.read() << 8 | input.read();
+        String encoding = magic == 0x1f8b ? "gzip" : magic == 0x28b5 ? "zstd" : "";
         input.reset();
-        try (JsonParser in = Json.parser(gzip ? new GZIPInputStream(input) : input)) {
+        try (JsonParser in = Json.parser(Compression.open(encoding, input, Integer.MAX_VALUE))) {
             for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
                 if (token != JsonToken.START_ARRAY && token != JsonToken.END_ARRAY) {
                     readObject(in, sink);
@@ -63,6 +64,7 @@ public final class TraceFileReader {
         Json.expect(in, JsonToken.START_OBJECT);
         ZipkinJson zipkin = new ZipkinJson(in);
         ZipkinSpanBuilder span = new ZipkinSpanBuilder();
+        JaegerJson jaeger = new JaegerJson(in);
         int fields = 0;
         int otherFields = 0;
         boolean isZipkin = false;
@@ -79,6 +81,14 @@ public final class TraceFileReader {
                     readEach(in, ResourceMetrics::newBuilder, metrics -> sink.metrics(metrics.build()));
                 // The envelopes of Jaeger's v3 API and Tempo's v2 API.
                 case "result", "trace" -> readObject(in, sink);
+                case "data" -> {
+                    Json.expect(in, JsonToken.START_ARRAY);
+                    while (Json.nextElement(in)) {
+                        readObject(in, sink);
+                    }
+                }
+                case "spans" -> jaeger.readSpans();
+                case "processes" -> jaeger.readProcesses();
                 default -> {
                     otherFields++;
                     isZipkin |= name.equals("traceId") || name.equals("id");
@@ -86,9 +96,12 @@ public final class TraceFileReader {
                 }
             }
         }
+        jaeger.finish(sink::span);
         if (fields > 0 && otherFields == fields) {
             if (!isZipkin) {
-                throw Json.error(in, "expected OTLP JSON (\"resourceSpans\") or a Zipkin v2 span (\"traceId\")");
+                throw Json.error(
+                        in,
+                        "expected OTLP JSON (\"resourceSpans\") or a Zipkin v2 span (\"traceId\") or Jaeger JSON (\"data\")");
             }
             sink.span(span.build());
         }

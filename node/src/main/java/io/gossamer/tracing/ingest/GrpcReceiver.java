@@ -72,12 +72,12 @@ public final class GrpcReceiver {
             Signal signal, ServerCall<InputStream, InputStream> call) {
         Caller caller = Caller.CURRENT.get();
         try {
-            Export export = new Export(signal, call, IngestGate.sender(caller), gate.admit(caller));
+            Export export = new Export(signal, call, caller, gate.admit(caller));
             waiting.add(export);
             startReaders();
             return export;
         } catch (Refusal refusal) {
-            refuse(call, refusal);
+            refuse(call, caller, refusal);
             return new ServerCall.Listener<>() {};
         }
     }
@@ -104,8 +104,8 @@ public final class GrpcReceiver {
         return first;
     }
 
-    private void refuse(ServerCall<InputStream, InputStream> call, Throwable failure) {
-        Refusal refusal = gate.counters().refuse(failure);
+    private void refuse(ServerCall<InputStream, InputStream> call, Caller caller, Throwable failure) {
+        Refusal refusal = gate.counters().refuse(caller, failure);
         var status = refusal.toStatus();
         if (refusal.reason.isRetryable()) {
             status.addDetails(Any.pack(RetryInfo.newBuilder()
@@ -120,13 +120,15 @@ public final class GrpcReceiver {
         private final Signal signal;
         private final ServerCall<InputStream, InputStream> call;
         private final String sender;
+        private final Caller caller;
         private final IngestQueue.Ticket ticket;
         private final ScheduledFuture<?> timeout;
 
-        Export(Signal signal, ServerCall<InputStream, InputStream> call, String sender, IngestQueue.Ticket ticket) {
+        Export(Signal signal, ServerCall<InputStream, InputStream> call, Caller caller, IngestQueue.Ticket ticket) {
             this.signal = signal;
             this.call = call;
-            this.sender = sender;
+            this.caller = caller;
+            this.sender = IngestGate.sender(caller);
             this.ticket = ticket;
             this.timeout = timer.schedule(
                     () -> abort(Refusal.Reason.OVERLOADED, "The request was not received in time; retry later"),
@@ -154,7 +156,7 @@ public final class GrpcReceiver {
                         body.release();
                         ticket.release();
                         if (failure != null) {
-                            refuse(call, failure);
+                            refuse(call, caller, failure);
                         } else {
                             call.sendHeaders(new Metadata());
                             call.sendMessage(new ByteArrayInputStream(response.toByteArray()));
@@ -200,7 +202,7 @@ public final class GrpcReceiver {
         private void abort(Refusal.Reason reason, String message) {
             if (finishReading(this)) {
                 ticket.release();
-                refuse(call, new Refusal(reason, message));
+                refuse(call, caller, new Refusal(reason, message));
             }
         }
     }

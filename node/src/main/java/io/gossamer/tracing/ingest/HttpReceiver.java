@@ -7,6 +7,7 @@ import io.gossamer.core.http.BodyAdmission;
 import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.HttpReply;
+import io.gossamer.core.rpc.Compression;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.tracing.codec.OtlpJson;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.zip.GZIPInputStream;
 
 /** OTLP/HTTP and Zipkin's {@code POST /api/v2/spans}. The event loop only admits and buffers; the rest runs on the ingest thread. */
 public final class HttpReceiver {
@@ -129,21 +129,23 @@ public final class HttpReceiver {
         if (!undeclared && !isProtobuf(head) && !mediaType(head).equals(JSON)) {
             throw new Refusal(Refusal.Reason.UNSUPPORTED, "Content-Type must be " + PROTOBUF + " or " + JSON);
         }
-        if (!List.of("", "identity", "gzip", "x-gzip").contains(encoding(head))) {
-            throw new Refusal(Refusal.Reason.UNSUPPORTED, "Unsupported Content-Encoding; use gzip or no compression");
+        if (!Compression.isSupported(encoding(head))) {
+            throw new Refusal(
+                    Refusal.Reason.UNSUPPORTED,
+                    "Unsupported Content-Encoding; use gzip, zstd, snappy, deflate or no compression");
         }
     }
 
-    private static HttpReply handle(HttpCall call, Handler handler) throws IOException, StorageException {
-        boolean gzipped = encoding(call).endsWith("gzip") && call.content().isReadable();
+    private HttpReply handle(HttpCall call, Handler handler) throws IOException, StorageException {
+        String encoding = call.content().isReadable() ? encoding(call) : "";
         InputStream sent = new ByteBufInputStream(call.content());
-        try (InputStream body = gzipped ? new GZIPInputStream(sent, 8192) : sent) {
+        try (InputStream body = Compression.open(encoding, sent, gate.bodyBytesMax())) {
             return handler.handle(call, body);
         }
     }
 
     private HttpReply refuse(HttpCall call, Throwable failure) {
-        Refusal refusal = gate.counters().refuse(failure);
+        Refusal refusal = gate.counters().refuse(call.caller(), failure);
         if (call.path().equals(ZIPKIN_PATH)) {
             return reply(call, refusal.reason.httpStatus, TEXT, (refusal.getMessage() + "\n").getBytes(UTF_8));
         }

@@ -1,6 +1,8 @@
 package io.gossamer.tracing.ingest;
 
+import io.gossamer.core.rpc.Caller;
 import io.gossamer.proto.IngestStatusReply;
+import io.gossamer.time.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
@@ -17,7 +19,10 @@ public final class IngestCounters {
     private final MeterRegistry meters;
     private final Map<Signal, Map<String, BatchOutcome.Counts>> totals = new EnumMap<>(Signal.class);
 
-    public IngestCounters(MeterRegistry meters) {
+    private final RefusedSenders senders;
+
+    public IngestCounters(MeterRegistry meters, Clock clock) {
+        senders = new RefusedSenders(clock);
         this.meters = meters;
         for (Signal signal : Signal.values()) {
             add(signal, 0, new BatchOutcome());
@@ -47,13 +52,15 @@ public final class IngestCounters {
     }
 
     /** Classifies and counts the failure of a request. */
-    Refusal refuse(Throwable failure) {
+    Refusal refuse(Caller caller, Throwable failure) {
         Refusal refusal = Refusal.of(failure);
+        senders.add(IngestGate.sender(caller), refusal);
         refused(refusal.reason).increment();
         return refusal;
     }
 
     public synchronized void addTo(IngestStatusReply.Builder status) {
+        senders.addTo(status);
         totals.forEach((signal, services) -> services.forEach((service, counts) -> status.addSourcesBuilder()
                 .setService(service)
                 .setSignal(signal.label())

@@ -18,6 +18,7 @@ public final class Refusal extends RuntimeException {
     /** Why, with the status that makes an OTLP sender retry or give up. */
     public enum Reason {
         MALFORMED(400, Status.Code.INVALID_ARGUMENT),
+        UNAUTHENTICATED(401, Status.Code.UNAUTHENTICATED),
         FORBIDDEN(403, Status.Code.PERMISSION_DENIED),
         TOO_LARGE(413, Status.Code.INVALID_ARGUMENT),
         UNSUPPORTED(415, Status.Code.UNIMPLEMENTED),

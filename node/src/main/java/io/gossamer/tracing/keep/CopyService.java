@@ -112,7 +112,7 @@ public final class CopyService {
     }
 
     /** The live nodes in order of preference. The order differs between nodes, which spreads the copies. */
-    private List<String> targets(TraceStore store) throws StorageException {
+    private synchronized List<String> targets(TraceStore store) throws StorageException {
         Member self = peers.self();
         String partner = store.state(PARTNER).getOrDefault("", "");
         List<String> targets = peers.others().stream()
@@ -137,7 +137,25 @@ public final class CopyService {
         return targets;
     }
 
-    private TraceCopies encode(List<Telemetry> records, Set<TraceId> pinned) {
+    /** Sends records to the partner, or to another node if that fails. Blocks, and throws {@link CallFailure}. */
+    void handOver(TraceStore store, TraceCopies copies) throws StorageException {
+        String reason = "no other node is alive";
+        for (String target : targets(store).stream().limit(3).toList()) {
+            try {
+                peers.call(target, TraceExchangeGrpc.getStoreTraceCopiesMethod(), copies)
+                        .join();
+                return;
+            } catch (CompletionException e) {
+                reason = CallFailure.of(e).getMessage();
+            }
+        }
+        throw new CallFailure(
+                CallFailure.Kind.CONFLICT,
+                "the traces could not be handed over: " + reason,
+                "try again, or save them with `gossamer backup --traces`");
+    }
+
+    TraceCopies encode(List<Telemetry> records, Set<TraceId> pinned) {
         return TraceCopies.newBuilder()
                 .setNode(peers.self().name())
                 .setSpans(TracesData.newBuilder()
@@ -198,26 +216,30 @@ public final class CopyService {
     }
 
     /** Adopted records already name the node that first received them. */
-    private static Origin attributed(Origin origin, TraceCopies copies) {
-        return origin.node().isEmpty() ? origin.withNode(copies.getNode()) : origin;
+    private static Origin attributed(Origin origin, TraceCopies copies, String self) {
+        String node = origin.node().isEmpty() ? copies.getNode() : origin.node();
+        return origin.withNode(node.equals(self) ? "" : node);
     }
 
-    private TraceExchangeAck store(TraceCopies copies) throws IOException, StorageException {
+    TraceExchangeAck store(TraceCopies copies) throws IOException, StorageException {
+        String self = peers.self().name();
         TracesData.Builder spans = TracesData.newBuilder();
         LogsData.Builder logs = LogsData.newBuilder();
         OtlpProto.read(copies.getSpans().toByteArray(), spans);
         OtlpProto.read(copies.getLogs().toByteArray(), logs);
         List<Telemetry> records = new ArrayList<>();
         Otlp.spans(spans.getResourceSpansList())
-                .forEach(span -> records.add(new SpanRecord(attributed(span.origin(), copies), span.span())));
+                .forEach(span -> records.add(new SpanRecord(attributed(span.origin(), copies, self), span.span())));
         Otlp.logs(logs.getResourceLogsList())
-                .forEach(log -> records.add(new LogEntry(attributed(log.origin(), copies), log.log())));
+                .forEach(log -> records.add(new LogEntry(attributed(log.origin(), copies, self), log.log())));
         TraceStore store = gate.store().get();
         for (String origin :
                 records.stream().map(record -> record.origin().node()).collect(Collectors.toSet())) {
-            sources.received(store, origin, copies.getNode());
+            if (!copies.getRecent() && !origin.isEmpty()) {
+                sources.received(store, origin, copies.getNode());
+            }
         }
-        store.append(Tier.KEPT, records, duplicate -> {});
+        store.append(copies.getRecent() ? Tier.RECENT : Tier.KEPT, records, duplicate -> {});
         for (String trace : copies.getPinnedTraceIdsList()) {
             store.setPinned(TraceId.parse(trace), true);
         }

@@ -29,8 +29,7 @@ public final class Sampler {
     private final Clock clock;
     private final MeterRegistry meters;
     private final SlowSpans slowSpans = new SlowSpans();
-    private final Map<String, Double> spentAllowance = new HashMap<>();
-    private long refilledMillis;
+    private final Map<String, KeepAllowance> allowances = new HashMap<>();
     private @Nullable TraceStore followed;
     private long position;
     private long checkpoint;
@@ -51,15 +50,17 @@ public final class Sampler {
     }
 
     /** Keeps traces on all nodes, within the rate limit of the reason. Any thread; does not block. */
-    public synchronized void select(Collection<TraceId> traces, String reason) {
+    public void select(Collection<TraceId> traces, String reason) {
+        select("", traces, reason);
+    }
+
+    private synchronized void select(String service, Collection<TraceId> traces, String reason) {
         long now = nowMillis();
-        int perMinute = config.get().keptPerMinute();
-        spentAllowance.replaceAll((key, spent) -> Math.max(0, spent - (now - refilledMillis) * perMinute / 60_000.0));
-        refilledMillis = now;
         List<TraceId> fresh =
                 traces.stream().filter(trace -> !decisions.contains(trace)).toList();
-        int allowed = (int) Math.max(0, Math.min(fresh.size(), perMinute - spentAllowance.getOrDefault(reason, 0.0)));
-        spentAllowance.merge(reason, (double) allowed, Double::sum);
+        int allowed = allowances
+                .computeIfAbsent(reason, absent -> new KeepAllowance())
+                .take(service, fresh.size(), config.get().keptPerMinute(), now);
         fresh.subList(0, allowed).forEach(trace -> router.select(trace, now));
         count(reason, allowed, fresh.size() - allowed);
     }
@@ -98,12 +99,14 @@ public final class Sampler {
 
     private void followSegment(TraceStore store) throws StorageException {
         Set<TraceId> seen = new HashSet<>();
-        Set<TraceId> failed = new HashSet<>();
-        Set<TraceId> slow = new HashSet<>();
+        Map<String, Set<TraceId>> failed = new HashMap<>();
+        Map<String, Set<TraceId>> slow = new HashMap<>();
         position = store.follow(Tier.RECENT, position, seen::add, span -> {
             boolean isSlow = slowSpans.observe(span.service(), span.operation(), span.kind(), span.durationNanos());
             if (span.error() || isSlow) {
-                (span.error() ? failed : slow).add(new TraceId(span.traceHigh(), span.traceLow()));
+                (span.error() ? failed : slow)
+                        .computeIfAbsent(span.service(), absent -> new HashSet<>())
+                        .add(new TraceId(span.traceHigh(), span.traceLow()));
             }
         });
         if (seen.isEmpty()) {
@@ -113,8 +116,8 @@ public final class Sampler {
             seen.forEach(trace -> router.announce(trace, nowMillis()));
         }
         decisions.copyAgainIfKept(seen);
-        select(failed, "error");
-        select(slow, "slow");
+        failed.forEach((service, traces) -> select(service, traces, "error"));
+        slow.forEach((service, traces) -> select(service, traces, "slow"));
     }
 
     private void count(String reason, int kept, int skipped) {

@@ -1,9 +1,8 @@
 package io.gossamer.tracing.keep;
 
+import io.gossamer.storage.trace.FairCache;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Recognises unusually slow spans: above the 99th percentile of their operation and at least twice its median. Not thread-safe. */
 final class SlowSpans {
@@ -17,14 +16,11 @@ final class SlowSpans {
 
     private record Operation(String service, String name, Span.SpanKind kind) {}
 
-    private final Map<Operation, Histogram> operations = new LinkedHashMap<>(16, 0.75f, true);
+    private final FairCache<Operation, Histogram> operations = new FairCache<>(OPERATIONS_MAX);
 
     /** Records a span and returns whether it was slow compared with those before it. */
     boolean observe(String service, String name, Span.SpanKind kind, long durationNanos) {
-        Histogram histogram = operations.computeIfAbsent(new Operation(service, name, kind), key -> new Histogram());
-        if (operations.size() > OPERATIONS_MAX) {
-            operations.remove(operations.keySet().iterator().next());
-        }
+        Histogram histogram = operations.computeIfAbsent(service, new Operation(service, name, kind), Histogram::new);
         long micros = Math.max(BUCKETS_PER_DOUBLING, Math.min(durationNanos / 1000, (1L << 40) - 1));
         int exponent = 63 - Long.numberOfLeadingZeros(micros);
         int bucket = exponent * BUCKETS_PER_DOUBLING + (int) (micros >> exponent - 2 & 3);

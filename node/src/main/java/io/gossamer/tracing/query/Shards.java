@@ -18,6 +18,11 @@ public interface Shards {
     /** Sends one request to several nodes and waits until each has answered or failed. */
     Replies ask(Set<String> nodes, ShardRequest request);
 
+    /** The nodes that have left the mesh and are still remembered. */
+    default Set<String> departed() {
+        return Set.of();
+    }
+
     /** The nodes likely to hold a trace; empty if all must be asked. */
     default Optional<Set<String>> holders(TraceId id) {
         return Optional.empty();

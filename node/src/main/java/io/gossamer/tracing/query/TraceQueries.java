@@ -102,9 +102,16 @@ public final class TraceQueries {
                 CallFailure.Kind.NOT_FOUND,
                 "trace " + id + " was not found",
                 missing.isEmpty()
-                        ? "it may have expired or not been exported yet"
+                        ? whyAbsent(run.shards().departed())
                         : "it may be on a node that did not answer: "
                                 + Escape.truncate(String.join(", ", missing), 1_000));
+    }
+
+    private static String whyAbsent(Set<String> departed) {
+        return departed.isEmpty()
+                ? "it may have expired or not been exported yet"
+                : Escape.truncate(String.join(", ", departed), 500)
+                        + " left the mesh, and took along any traces that were not kept or handed over";
     }
 
     public GetTraceReply getTrace(GetTraceRequest request) {

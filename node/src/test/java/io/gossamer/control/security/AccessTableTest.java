@@ -22,17 +22,26 @@ import io.gossamer.proto.ConsensusGrpc;
 import io.gossamer.proto.CreateTokenRequest;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.EventsRequest;
+import io.gossamer.proto.IngestStatusRequest;
 import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.RefusedSender;
 import io.gossamer.proto.RevokeTokenRequest;
 import io.gossamer.proto.SecurityGrpc;
 import io.gossamer.proto.StatusRequest;
+import io.gossamer.proto.TraceIngestGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.opentelemetry.proto.collector.trace.v1.TraceServiceGrpc;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,6 +158,48 @@ class AccessTableTest {
                     .asString(UTF_8)
                     .contains("text/event-stream");
         }
+    }
+
+    @Test
+    void signingOutEndsTheSessionAndTheCookieIsNotTheToken() throws Exception {
+        String token = token("browser", "reader");
+        HttpClient browser = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(((JdkSslContext) tls().orElseThrow().build()).context())
+                .build();
+        String cookie = browser.send(
+                        HttpRequest.newBuilder(URI.create(
+                                        "https://127.0.0.1:" + node.ports().http() + "/auth/login"))
+                                .header("authorization", "Bearer " + token)
+                                .header("content-type", "application/json")
+                                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .headers()
+                .firstValue("set-cookie")
+                .orElseThrow()
+                .replaceAll(";.*", "");
+        assertThat(cookie).doesNotContain(token);
+        try (TestClient client = new TestClient(node.ports(), tls(), Map.of("cookie", cookie))) {
+            assertThat(client.http("GET", "/api/v1/members", "")).isEqualTo("200");
+            assertThat(client.http("POST", "/auth/logout", "{}")).isEqualTo("200");
+            assertThat(client.http("GET", "/api/v1/members", "")).isEqualTo("401");
+        }
+    }
+
+    @Test
+    void aSenderWithoutATokenIsShownWithTheFix() throws Exception {
+        try (TestClient client =
+                new TestClient(node.ports(), Optional.empty(), Map.of("x-gossamer-sender", "checkout"))) {
+            assertThat(client.http("POST", "/v1/traces", "{}")).isEqualTo("401");
+            assertThat(client.grpc(TraceServiceGrpc.getExportMethod())).isEqualTo("401");
+        }
+        RefusedSender sender = cli.call(
+                        TraceIngestGrpc.getIngestStatusMethod(), IngestStatusRequest.getDefaultInstance())
+                .getRefusedSenders(0);
+        assertThat(List.of(sender.getSender(), sender.getReason(), sender.getRequests()))
+                .isEqualTo(List.of("127.0.0.1 checkout", "unauthenticated", 2L));
+        assertThat(sender.getMessage()).contains("requires TLS and a token", "`gossamer connect SERVICE`");
     }
 
     @Test

@@ -65,6 +65,23 @@ class CleanerTest implements Cleaner.Listener {
         for (String text : List.of(
                 "postgres://«app:p@ss»@db/shop",
                 "redis://«:pw»@cache",
+                "AUTH «pw»",
+                "AUTH default «hunter2»",
+                "HELLO 3 AUTH default «pw» SETNAME app",
+                "CONFIG SET requirepass «pw»",
+                "ALTER USER app WITH PASSWORD '«p''w»' LOGIN",
+                "CREATE USER app IDENTIFIED BY '«pw»'",
+                "alter user a identified with caching_sha2_password by '«pw»'",
+                "CREATE USER app IDENTIFIED BY «pw»;",
+                "SELECT PASSWORD('«pw»')",
+                "root:«pw»@tcp(db:3306)/shop",
+                "dial \"root:«p@:w»@unix(/tmp/s)/shop\"",
+                "jdbc:oracle:thin:scott/«tiger»@db:1521",
+                "mysqldump --password «pw» shop",
+                "password: «letmein» for user bob",
+                "password=«@dmin»",
+                "failed to use password: «hunter2» was rejected",
+                "update failed where password=«hunter2»",
                 "/cb?access_token=«a.b»&page=2",
                 "https://h/o?X-Amz-Signature=«f0»&sig=«a»",
                 "Server=db;Pwd=«x»;Uid=u",
@@ -80,6 +97,19 @@ class CleanerTest implements Cleaner.Listener {
         }
         for (String text : List.of(
                 "Unexpected token: }",
+                "SELECT 1 FROM t WHERE token = :token AND secret=@secret",
+                "UPDATE u SET password = %s, token = %(token)s",
+                "SELECT 1 FROM a JOIN b ON a.token = b.token",
+                "UPDATE u SET token = NULL",
+                "WHERE api_key = #{key}",
+                "failed to read secret: connection refused",
+                "cannot load api key: vault is sealed",
+                "failed to parse cookie: invalid syntax",
+                "AUTH ?",
+                "AUTH FAILED",
+                "auth middleware",
+                "field 'password' and field 'name' are required",
+                "root@tcp(db:3306)/shop",
                 "WHERE password = ? AND token=$1",
                 "http://h:80/@me?max_tokens=5",
                 "Bearer authentication failed",
@@ -203,5 +233,17 @@ class CleanerTest implements Cleaner.Listener {
         assertThat(clean(span().setName("bug"))).isNull();
         assertThat(clean(span()).getAttributesList()).containsExactly(Attributes.of("password", "REDACTED"));
         assertThat(reports).containsExactly("web rejected filtered", "web rejected processor_failed", "web redacted");
+    }
+
+    @Test
+    void aRedisCommandIsMaskedInAnyCase() {
+        Scrubber scrubber = new Scrubber(RedactionRules.DEFAULT);
+        SpanRecord span = new SpanRecord(
+                Origin.of("shop"),
+                Span.newBuilder()
+                        .addAttributes(Attributes.of("db.statement", "auth hunter2"))
+                        .build());
+        assertThat(Attributes.text(scrubber.process(span, reason -> {}).span().getAttributesList(), "db.statement"))
+                .isEqualTo("auth REDACTED");
     }
 }

@@ -19,7 +19,7 @@ import java.util.zip.GZIPOutputStream;
 /** The backup format: one gzip stream with a header line and length-delimited {@link BackupPage}s, the last of which has no cursor. */
 public final class BackupFile {
     private static final byte[] HEADER = "gossamer history backup 1\n".getBytes(UTF_8);
-    private static final int PAGE_BYTES_MAX = 4 << 20;
+    private static final int PAGE_BYTES_MAX = 16 << 20;
 
     private BackupFile() {}
 

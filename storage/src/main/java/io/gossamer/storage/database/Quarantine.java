@@ -42,6 +42,18 @@ public final class Quarantine {
         return aside;
     }
 
+    /** Those set aside since a time, or none if they cannot be listed. */
+    public List<Path> keptSince(long wallMillis) {
+        String oldest = directory.getFileName() + ".corrupt-" + STAMP.format(Instant.ofEpochMilli(wallMillis));
+        try {
+            return kept().stream()
+                    .filter(path -> path.getFileName().toString().compareTo(oldest) >= 0)
+                    .toList();
+        } catch (IOException unlistable) {
+            return List.of();
+        }
+    }
+
     /** Oldest first. */
     List<Path> kept() throws IOException {
         try (Stream<Path> siblings = Files.list(directory.getParent())) {

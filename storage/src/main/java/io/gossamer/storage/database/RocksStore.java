@@ -4,7 +4,6 @@ import io.gossamer.model.Tally;
 import io.gossamer.storage.database.RocksHandle.Family;
 import io.gossamer.time.Clock;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +260,7 @@ public final class RocksStore implements AutoCloseable {
 
     private void openHandle() throws StorageException {
         try {
-            Files.createDirectories(directory);
+            PrivateDirectory.create(directory);
             handle = openOrSetAside();
             generation.incrementAndGet();
             damaged = false;
@@ -291,7 +290,7 @@ public final class RocksStore implements AutoCloseable {
             Path aside = new Quarantine(directory).setAside(clock.wallMillis());
             // What is made next is new: were it set aside too, the old one would soon be deleted for it.
             damaged = false;
-            Files.createDirectories(directory);
+            PrivateDirectory.create(directory);
             quarantined.incrementAndGet();
             tally.count("quarantined");
             LOG.error(

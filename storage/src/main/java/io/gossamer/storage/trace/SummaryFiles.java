@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import io.gossamer.storage.database.PrivateDirectory;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
@@ -84,7 +85,7 @@ final class SummaryFiles {
         Path temporary = null;
         try {
             // A temporary file is readable only by its owner.
-            temporary = Files.createTempFile(Files.createDirectories(directory), "new", "");
+            temporary = Files.createTempFile(PrivateDirectory.create(directory), "new", "");
             try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(temporary))) {
                 out.writeLong(header(block.links()));
                 out.write(block.links());

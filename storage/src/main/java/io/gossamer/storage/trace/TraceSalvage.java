@@ -2,6 +2,7 @@ package io.gossamer.storage.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.storage.database.PrivateDirectory;
 import io.gossamer.storage.database.Quarantine;
 import io.gossamer.storage.database.TableFiles;
 import java.io.IOException;
@@ -53,7 +54,7 @@ final class TraceSalvage {
         if (!Files.exists(source)) {
             Files.move(directory, source);
         }
-        Files.createDirectories(directory);
+        PrivateDirectory.create(directory);
         try (TraceDatabase target = new TraceDatabase(directory, diskBytes)) {
             TraceSalvage salvage = new TraceSalvage(source, target);
             salvage.copy();

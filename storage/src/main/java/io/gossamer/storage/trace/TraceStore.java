@@ -2,6 +2,7 @@ package io.gossamer.storage.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.storage.database.PrivateDirectory;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.time.Clock;
 import java.io.IOException;
@@ -55,6 +56,9 @@ public final class TraceStore implements AutoCloseable {
 
     /** Records in arrival order, the position after them, and whether retention deleted records before they were read. */
     public record Page(List<Telemetry> records, long next, boolean gap) {}
+
+    /** Part of a copy of a whole tier, the position after it, and whether it reached the end. */
+    public record Slice(List<Telemetry> records, long next, boolean last) {}
 
     /** The size of a store. {@code oldestMillis} is when its oldest recent segment was last written, or zero. */
     public record Usage(long diskBytes, long spans, long logs, long keptSpans, long oldestMillis) {}
@@ -132,7 +136,7 @@ public final class TraceStore implements AutoCloseable {
     }
 
     private static TraceStore openOnce(Path directory, StoreLimits limits, Clock clock) throws IOException {
-        Path marker = Files.createDirectories(directory).resolve("FORMAT");
+        Path marker = PrivateDirectory.create(directory).resolve("FORMAT");
         String version = Files.exists(marker) ? Files.readString(marker).trim() : "";
         if (version.isEmpty()) {
             Files.writeString(marker, FORMAT_VERSION + "\n");
@@ -490,6 +494,28 @@ public final class TraceStore implements AutoCloseable {
             }
         });
         return ref.sealed() && end == ref.info().rows() ? position(ref.info().id + 1, 0) : position(ref.info().id, end);
+    }
+
+    /** Reads about a mebibyte from a position. Unlike {@link #read}, it includes records that were moved to escape eviction. */
+    public Slice slice(Tier tier, long position) throws StorageException {
+        return call(() -> {
+            SegmentRef ref = log(tier).segmentFrom(segmentOf(position));
+            int first = ref.info().id == segmentOf(position) ? (int) position : 0;
+            List<Telemetry> records = new ArrayList<>();
+            RecordBudget budget = new RecordBudget(1 << 20);
+            ref.read(row -> {
+                while (!budget.isExceeded() && row.next()) {
+                    if (row.row() >= first) {
+                        Telemetry record = row.record();
+                        records.add(record);
+                        budget.add(record);
+                    }
+                }
+            });
+            return budget.isExceeded()
+                    ? new Slice(records, position(ref.info().id, first + records.size()), false)
+                    : new Slice(records, position(ref.info().id + 1, 0), !ref.sealed());
+        });
     }
 
     /** Counts the records from a position to the end. */

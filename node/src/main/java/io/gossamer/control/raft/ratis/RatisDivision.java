@@ -1,10 +1,10 @@
 package io.gossamer.control.raft.ratis;
 
+import io.gossamer.storage.database.PrivateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +100,7 @@ public final class RatisDivision implements AutoCloseable {
             throws IOException {
         RatisProcess.tame();
         checkPort(settings.bindHost(), settings.port());
-        Files.createDirectories(settings.logDir());
+        PrivateDirectory.create(settings.logDir());
         EntryStateMachine machine = new EntryStateMachine(sink);
         RaftGroupId groupId = RaftGroupId.valueOf(group);
         RaftServer server = RaftServer.newBuilder()

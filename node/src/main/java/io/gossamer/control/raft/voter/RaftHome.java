@@ -3,6 +3,7 @@ package io.gossamer.control.raft.voter;
 import io.gossamer.control.raft.GroupKey;
 import io.gossamer.control.raft.ratis.RatisDivision.Peer;
 import io.gossamer.model.NodeId;
+import io.gossamer.storage.database.PrivateDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -90,7 +91,7 @@ public final class RaftHome {
             throw new IOException(
                     raft + " is a file, not a directory: move it away, and this node will create an empty one");
         }
-        Files.createDirectories(raft);
+        PrivateDirectory.create(raft);
         readPeer();
         Optional<StoredGroup> group = group();
         if (group.isPresent() && group.get().started() && !hasLog(group.get().key())) {
@@ -290,14 +291,14 @@ public final class RaftHome {
 
     private Path setAside(String where, String why, Reached after, Dowry dowry) throws IOException {
         Path target = dataDir.resolve(where);
-        Files.createDirectories(target);
+        PrivateDirectory.create(target);
         Path place = target.resolve(String.format("%s-%05d", why, 1 + lastNumber(target, why)));
         // What comes after it is ready before it goes: on a full disk nothing has happened.
         Path successor = dataDir.resolve(SUCCESSOR);
         if (Files.exists(successor)) {
             deleteTree(successor); // of an attempt that came to nothing, with what it would have begun with
         }
-        Files.createDirectories(successor);
+        PrivateDirectory.create(successor);
         String next = randomIncarnation();
         dowry.put(successor, next);
         writeBytes(successor, "peer", bytes(peerText(next, after))); // last: whoever finds it finds all

@@ -2,6 +2,7 @@ package io.gossamer.core.rpc.grpc;
 
 import io.gossamer.core.rpc.AccessPolicy;
 import io.gossamer.core.rpc.BindFailure;
+import io.gossamer.core.rpc.Compression;
 import io.gossamer.core.rpc.ConnectionLimit;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.Rpc;
@@ -76,6 +77,7 @@ public final class GrpcServer implements AutoCloseable {
                 .channelFactory(() -> limited(kind.server(), connections))
                 .executor(executor)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .decompressorRegistry(Compression.grpc(MESSAGE_BYTES_MAX))
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .flowControlWindow(FLOW_WINDOW_BYTES)
