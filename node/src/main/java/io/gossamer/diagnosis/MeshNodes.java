@@ -12,6 +12,9 @@ import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.Unreached;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.tracing.blame.Placement;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +29,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The nodes as one analysis sees them. A node that fails or has no store is not asked again. Confined to one thread. */
 final class MeshNodes implements Sampler.Nodes {
@@ -116,11 +118,10 @@ final class MeshNodes implements Sampler.Nodes {
 
     @Override
     public String place(Map<String, String> resource, String receiver) {
-        return Stream.of("host.name", "k8s.node.name", "host.ip")
-                .map(key -> resource.getOrDefault(key, ""))
-                .flatMap(address -> nodeAt(address).stream())
-                .findFirst()
-                .orElse(receiver);
+        List<KeyValue> attributes = resource.entrySet().stream()
+                .map(each -> Attributes.of(each.getKey(), each.getValue()))
+                .toList();
+        return new Placement(this::nodeAt).named(attributes).orElse(receiver);
     }
 
     Optional<String> nodeAt(String address) {

@@ -40,7 +40,7 @@ record Anomaly(
     /** The size, discounted while chance is a fair explanation. */
     double score() {
         double excess = Math.max(0, surprise - 2);
-        return size * excess / (excess + 2);
+        return size * excess / (excess + 3);
     }
 
     /** The time that one observation added to its request. */

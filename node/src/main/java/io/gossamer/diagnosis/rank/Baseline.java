@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What is normal for each series. It keeps no spans, so it is small enough to cache. Immutable. */
@@ -73,7 +74,22 @@ public final class Baseline {
                 .map(threshold -> new Level(threshold, Series.rate(observations, each -> each.value() > threshold)))
                 .toList();
         return new Usual(
-                Series.robustMean(sorted), median, p95, Series.share(observations, each -> each.span().error), levels);
+                usualMean(observations, sorted),
+                median,
+                p95,
+                Series.share(observations, each -> each.span().error),
+                levels);
+    }
+
+    /** The mean of a typical period, which an earlier incident does not raise. */
+    private static double usualMean(List<Observation> observations, double[] sorted) {
+        int blocks = Rate.blocks(Series.traces(observations) / 3.0);
+        double[] means = IntStream.range(0, blocks)
+                .mapToDouble(block -> Series.robustMean(Series.sortedValues(
+                        observations.subList(block * sorted.length / blocks, (block + 1) * sorted.length / blocks))))
+                .sorted()
+                .toArray();
+        return Series.quantile(means, 0.5);
     }
 
     private static Map<Profile.Event, Rate> eventRates(Profile profile, List<Observation> requests) {

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Tests every series of a range against the baseline. */
 final class Comparison {
@@ -104,6 +106,12 @@ final class Comparison {
         counted.forEach(each ->
                 profile.request(each.span()).events.keySet().forEach(event -> counts.merge(event, 1, Integer::sum)));
         int traces = Series.traces(counted);
+        // A release moves lines without changing what they do.
+        Set<String> moved = counts.keySet().stream()
+                .filter(event -> hasPlace(event) && !usual.containsKey(event))
+                .map(event -> Templates.withoutPlace(event.name()))
+                .collect(Collectors.toSet());
+        counts.keySet().removeIf(event -> hasPlace(event) && moved.contains(Templates.withoutPlace(event.name())));
         counts.forEach((event, count) -> {
             Rate rate = usual.getOrDefault(event, Rate.never(baseline.requestTraces.getOrDefault(key, 0)));
             double share = (double) count / counted.size();
@@ -122,6 +130,11 @@ final class Comparison {
                         vanished));
             }
         });
+    }
+
+    private static boolean hasPlace(Profile.Event event) {
+        return event.signal() == Signal.LOGS
+                && !Templates.withoutPlace(event.name()).equals(event.name());
     }
 
     /** A step that always happened and stopped, or a new complaint, is a fault; a shift between usual paths is mostly traffic. */

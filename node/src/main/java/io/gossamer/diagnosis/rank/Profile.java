@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A sample turned into series of observations, each in the order in which its traces began. */
 final class Profile {
@@ -36,6 +37,7 @@ final class Profile {
     final Map<String, Set<String>> servicesByNode = new HashMap<>();
     final Map<String, Set<String>> versions = new HashMap<>();
 
+    private final Map<String, List<Event>> logEvents = new HashMap<>();
     private final Routes routes;
     private final Predicate<SeriesKey> known;
 
@@ -65,9 +67,9 @@ final class Profile {
             owners.put(span, request);
             addSpan(span, request);
             for (SampledSpan.Log log : span.logs) {
-                Event event = new Event(Signal.LOGS, log.template());
-                request.events.merge(event, log.timeNanos(), Math::min);
-                logExamples.putIfAbsent(event, log);
+                for (Event event : logEvents.computeIfAbsent(log.template(), template -> events(log))) {
+                    request.events.merge(event, log.timeNanos(), Math::min);
+                }
             }
         }
         for (SampledSpan span : trace) {
@@ -77,6 +79,17 @@ final class Profile {
                 request.calls.clear();
             }
         }
+    }
+
+    /** A line counts under its place in the code, its words, and its first words, in case the others are names or other data. */
+    private List<Event> events(SampledSpan.Log log) {
+        String text = Templates.withoutPlace(log.template());
+        List<Event> events = Stream.of(log.template(), text, Templates.beginning(text))
+                .distinct()
+                .map(name -> new Event(Signal.LOGS, name))
+                .toList();
+        events.forEach(event -> logExamples.putIfAbsent(event, log));
+        return events;
     }
 
     private void addSpan(SampledSpan span, Request request) {

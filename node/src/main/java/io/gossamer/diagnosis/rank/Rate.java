@@ -12,32 +12,60 @@ import java.util.Arrays;
  */
 record Rate(double count, double share, double correlation) {
     /** A baseline is cut into this many periods to see how much it varies by itself. */
-    private static final int BLOCKS = 8;
+    private static final int BLOCKS = 16;
 
-    private static final int BLOCK_SIZE_MIN = 5;
+    private static final int BLOCK_SIZE_MIN = 6;
+
+    /** A period that differs this much from the rest of the baseline was an incident of its own. */
+    private static final double EPISODE_SURPRISE = 3;
+
     private static final double CORRELATION_MIN = 0.004;
 
-    /** Measures a baseline from observations in order of time, of which {@code count} are independent. */
+    /**
+     * Measures a baseline from observations in order of time, of which {@code count} are independent. No baseline is perfectly healthy,
+     * so up to a quarter of its periods are left out if they stand out from the others.
+     */
     static Rate of(boolean[] hits, double count) {
-        int blocks = Math.max(1, Math.min(BLOCKS, (int) count / BLOCK_SIZE_MIN));
+        int blocks = blocks(count);
         double[] shares = new double[blocks];
         for (int block = 0; block < blocks; block++) {
             int from = block * hits.length / blocks;
             int to = (block + 1) * hits.length / blocks;
+            int sum = 0;
             for (int i = from; i < to; i++) {
-                shares[block] += hits[i] ? 1.0 / (to - from) : 0;
+                sum += hits[i] ? 1 : 0;
+            }
+            shares[block] = (double) sum / (to - from);
+        }
+        Arrays.sort(shares);
+        double size = count / blocks;
+        boolean rare = shares[blocks / 2] < 0.5;
+        for (int episodes = blocks / 4; episodes > 0; episodes--) {
+            Rate rest = pool(Arrays.copyOfRange(shares, rare ? 0 : episodes, rare ? blocks - episodes : blocks), size);
+            double surprise = rare
+                    ? rest.surprise(shares[blocks - episodes], size)
+                    : rest.complement().surprise(1 - shares[episodes - 1], size);
+            if (surprise >= EPISODE_SURPRISE) {
+                return rest;
             }
         }
+        return pool(shares, size);
+    }
+
+    static int blocks(double count) {
+        return Math.max(1, Math.min(BLOCKS, (int) count / BLOCK_SIZE_MIN));
+    }
+
+    /** Fits a beta-binomial distribution by the method of moments. */
+    private static Rate pool(double[] shares, double size) {
         double share = Math.min(1, Arrays.stream(shares).average().orElseThrow());
         double spread = Arrays.stream(shares)
                         .map(each -> (each - share) * (each - share))
                         .sum()
-                / Math.max(1, blocks - 1);
+                / Math.max(1, shares.length - 1);
         double variance = share * (1 - share);
-        double size = count / blocks;
-        // Method of moments for a beta-binomial distribution.
-        double correlation = blocks == 1 || variance < 1e-9 ? 0 : (spread * size / variance - 1) / (size - 1);
-        return new Rate(count, share, Math.max(CORRELATION_MIN, Math.min(1, correlation)));
+        double correlation = shares.length == 1 || variance < 1e-9 ? 0 : (spread * size / variance - 1) / (size - 1);
+        return new Rate(size * shares.length, share, Math.max(CORRELATION_MIN, Math.min(1, correlation)));
     }
 
     static Rate never(double count) {

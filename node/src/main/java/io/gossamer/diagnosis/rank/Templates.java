@@ -1,6 +1,9 @@
 package io.gossamer.diagnosis.rank;
 
 import io.gossamer.text.Escape;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Removes the variable parts of log lines and span names, so that those from one place in the code compare equal. */
@@ -13,6 +16,27 @@ public final class Templates {
     /** Messages begin with fixed words and end with data. */
     private static final int WORDS_MAX = 12;
 
+    private static final int BEGINNING_WORDS = 4;
+
+    /** Words of a line's header, which would use up the template. */
+    private static final Set<String> HEADER_WORDS = Set.of(
+            "trace",
+            "debug",
+            "info",
+            "warn",
+            "warning",
+            "error",
+            "level",
+            "time",
+            "timestamp",
+            "ts",
+            "msg",
+            "message",
+            "traceid",
+            "trace_id",
+            "spanid",
+            "span_id");
+
     private static final int CHARACTERS_MAX = 600;
 
     /** A number, UUID or hash that is a whole path segment or word. */
@@ -22,16 +46,23 @@ public final class Templates {
     /** A timestamp, level, thread, logger and trace context, as logging libraries put them before the message. */
     private static final Pattern HEADER = Pattern.compile(
             "(?i)^(?:[\\s|:-]|\\[?\\d[\\d:.,/TZ+-]{5,}\\]?|\\[?(?:trace|debug|info|warn|warning|error|fatal)\\b\\]?"
-                    + "|(?:trace|span)_?id[:=] ?\\w+|\\w+(?:\\.\\w+){2,}(?:[#:]\\d+)?(?=\\s)){0,40}");
+                    + "|(?:trace|span)_?id[:=] ?\\w+|\\w+(?:\\.[\\w\\[\\]]+){2,20}(?:[#:]\\d+)?(?=\\s)){0,40}");
+
+    private static final Pattern LINE_NUMBER = Pattern.compile("[#:](\\d{1,5})\\b");
+    private static final String PLACE = "@";
 
     private Templates() {}
 
-    /** The first words of a line, without those that contain a digit or follow an equals sign. */
-    public static String ofLog(String line) {
-        StringBuilder template = new StringBuilder();
+    /**
+     * The severity and the first words of a line, without those that contain a digit or follow an equals sign. If the line names its
+     * place in the source code, as in {@code Cart.java:42}, the template ends with that line number.
+     */
+    public static String ofLog(int severity, String line) {
+        StringBuilder template = new StringBuilder().append(severity).append(':');
         int end = Math.min(line.length(), CHARACTERS_MAX);
         int words = 0;
         int i = 0;
+        String place = "";
         while (i < end && words < WORDS_MAX) {
             int start = i;
             boolean variable = start > 0 && line.charAt(start - 1) == '=';
@@ -41,11 +72,32 @@ public final class Templates {
             if (i == start) {
                 i++;
             } else if (!variable && i - start > 1) {
-                template.append(line, start, i).append(' ');
-                words++;
+                String word = line.substring(start, i);
+                if (!HEADER_WORDS.contains(word.toLowerCase(Locale.ROOT))) {
+                    template.append(word).append(' ');
+                    words++;
+                }
+                if (words <= 2 && place.isEmpty() && word.indexOf('.') > 0) {
+                    Matcher number = LINE_NUMBER.matcher(line).region(i, end);
+                    place = number.lookingAt() ? PLACE + number.group(1) : "";
+                }
             }
         }
-        return template.toString();
+        return template.append(place).toString();
+    }
+
+    static String withoutPlace(String template) {
+        int place = template.indexOf(PLACE);
+        return place < 0 ? template : template.substring(0, place);
+    }
+
+    static String beginning(String template) {
+        int end = 0;
+        for (int word = 0; word < BEGINNING_WORDS && end < template.length(); word++) {
+            int space = template.indexOf(' ', end);
+            end = space < 0 ? template.length() : space + 1;
+        }
+        return template.substring(0, end);
     }
 
     private static boolean isWordPart(char c) {

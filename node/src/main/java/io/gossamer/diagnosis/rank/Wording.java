@@ -256,7 +256,7 @@ public final class Wording {
                     : each.span().message;
             if (!message.isEmpty()) {
                 byTemplate
-                        .computeIfAbsent(Templates.ofLog(message), first -> new ArrayList<>())
+                        .computeIfAbsent(Templates.ofLog(0, message), first -> new ArrayList<>())
                         .add(message);
             }
         }

@@ -81,7 +81,7 @@ final class Survey {
     private void addLog(LogEntry entry) {
         Tally tally = tally(entry.origin().service());
         String text = Attributes.text(entry.log().getBody());
-        String template = Templates.ofLog(text);
+        String template = Templates.ofLog(entry.severity(), text);
         if (tally != null && (tally.logs.size() < TEMPLATES_PER_SERVICE_MAX || tally.logs.containsKey(template))) {
             LogCount.Builder count = tally.logs.computeIfAbsent(template, first -> LogCount.newBuilder()
                     .setTemplate(template)

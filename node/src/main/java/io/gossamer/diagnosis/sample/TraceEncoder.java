@@ -136,9 +136,8 @@ final class TraceEncoder {
         String text = entry.log().hasBody()
                 ? Attributes.text(entry.log().getBody())
                 : entry.log().getEventName();
-        int template = characters < CHARACTERS_MAX * 2 / 3 || strings.containsKey(Templates.ofLog(text))
-                ? index(Templates.ofLog(text))
-                : 0;
+        String words = Templates.ofLog(entry.severity(), text);
+        int template = characters < CHARACTERS_MAX * 2 / 3 || strings.containsKey(words) ? index(words) : 0;
         ByteString spanId = entry.log().getSpanId();
         return CauseSampleReply.Log.newBuilder()
                 .setSpanId(
