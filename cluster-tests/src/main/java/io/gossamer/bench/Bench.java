@@ -49,6 +49,7 @@ import io.gossamer.bench.sim.SybilBench;
 import io.gossamer.bench.traces.CrashSoak;
 import io.gossamer.bench.traces.DirectorySimulation;
 import io.gossamer.bench.traces.OverloadSoak;
+import io.gossamer.bench.traces.RootCauseBench;
 import io.gossamer.bench.traces.TracesBench;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,7 @@ public final class Bench {
         all.put("history", HistoryBench::run);
         all.put("seals", SealBench::run);
         all.put("traces", TracesBench::run);
+        all.put("root-cause", RootCauseBench::run);
         all.put("trace-lookup", DirectorySimulation::run);
         all.put("traces-crash", CrashSoak::run);
         all.put("traces-overload", OverloadSoak::run);

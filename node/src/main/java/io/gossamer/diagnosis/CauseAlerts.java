@@ -1,12 +1,13 @@
 package io.gossamer.diagnosis;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
 import io.gossamer.diagnosis.rank.Ranked;
 import io.gossamer.diagnosis.rank.Wording;
 import io.gossamer.model.Finding;
+import io.gossamer.model.NodeId;
 import io.gossamer.notify.Digest;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +39,7 @@ final class CauseAlerts {
     /** A service alert is linked only if its causes account for this much of it together. */
     private static final double EXPLAINED_MIN = 0.6;
 
-    /** A confirmed diagnosis is better evidence than a threshold that holds, so it may fire this much earlier. */
+    /** A fault that is still going on will keep its alerts over their thresholds for another window, so its cause may fire this much earlier. */
     private static final Duration HEAD_START_MAX = Duration.ofSeconds(30);
 
     final List<Detection> detections = new ArrayList<>();
@@ -45,32 +47,35 @@ final class CauseAlerts {
     private final Map<String, String> links = new HashMap<>();
     private final Map<String, CauseSuspect> diagnoses = new HashMap<>();
     private final Set<String> examined;
-    private final MeshPicture picture;
+    private final Mesh mesh;
     private final Findings findings;
     private final ServiceAlertConfig config;
-    private final long stateNanos;
-    private final Map<String, Set<String>> pairsByKey;
 
     /** The open {@code root_cause} alerts that no finding has claimed yet. */
     private final List<AlertRecord> unclaimed;
 
-    /** @param pairsByKey for network alerts about many links, the keys of those links */
-    CauseAlerts(
-            MeshPicture picture,
+    /**
+     * The mesh at one evaluation.
+     *
+     * @param pairKey gives the key of the link between two nodes, by their names
+     * @param pairsByKey for network alerts about many links, the keys of those links
+     */
+    record Mesh(
+            NodeId self,
+            ControlView control,
             long stateNanos,
-            Findings findings,
-            ServiceAlertConfig config,
-            Map<String, Set<String>> pairsByKey) {
-        this.picture = picture;
-        this.stateNanos = stateNanos;
+            Function<List<String>, String> pairKey,
+            Map<String, Set<String>> pairsByKey) {}
+
+    CauseAlerts(Mesh mesh, Findings findings, ServiceAlertConfig config) {
+        this.mesh = mesh;
         this.findings = findings;
         this.config = config;
-        this.pairsByKey = pairsByKey;
         examined = new HashSet<>(findings.examined());
-        unclaimed = picture.control().open().values().stream()
+        unclaimed = mesh.control().open().values().stream()
                 .filter(alert -> alert.getRule().equals(CausePlan.RULE))
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<AlertRecord> symptoms = Symptoms.current(picture.control());
+        List<AlertRecord> symptoms = Symptoms.current(mesh.control());
         IdentityHashMap<Ranked, AlertRecord> own = new IdentityHashMap<>();
         for (Ranked cause : findings.causes()) {
             claim(alert -> alert.getSubject().equals(cause.suspect().getSubject()))
@@ -125,7 +130,7 @@ final class CauseAlerts {
                         .findFirst();
         if (sent || lead.isEmpty()) {
             // A network alert that is about to fire names the fault best, so it gets until the symptoms fire.
-            boolean early = related.stream().noneMatch(this::canLead);
+            boolean early = cause.ongoing() && related.stream().noneMatch(this::canLead);
             boolean ripe = own.isPresent()
                     && findings.isConfirmed(cause)
                     && symptoms.stream().anyMatch(each -> isDue(each, early));
@@ -165,18 +170,18 @@ final class CauseAlerts {
 
     private boolean isDue(AlertRecord symptom, boolean early) {
         long hold = config.holdFor().toNanos();
-        long headStart = early ? Math.min(hold / 2, HEAD_START_MAX.toNanos()) : 0;
+        long headStart = early ? Math.min(Math.min(hold, config.window().toNanos()) / 2, HEAD_START_MAX.toNanos()) : 0;
         return !Symptoms.isMuted(symptom)
-                && (isFiring(symptom) || stateNanos - symptom.getPendingAt().getStateNanos() >= hold - headStart);
+                && (isFiring(symptom)
+                        || mesh.stateNanos() - symptom.getPendingAt().getStateNanos() >= hold - headStart);
     }
 
     /** The open alerts about the suspect's host or link, oldest first. */
     private List<AlertRecord> relatedAlerts(CauseSuspect suspect) {
-        String link =
-                suspect.getKind().equals(Ranked.NETWORK) ? NetworkAlerts.pairKey(picture, suspect.getNodesList()) : "";
-        return picture.control().open().values().stream()
-                .filter(alert ->
-                        NetworkAlerts.reports(alert, pairsByKey.getOrDefault(alert.getKey(), Set.of()), suspect, link))
+        String link = suspect.getKind().equals(Ranked.NETWORK) ? mesh.pairKey().apply(suspect.getNodesList()) : "";
+        return mesh.control().open().values().stream()
+                .filter(alert -> NetworkAlerts.reports(
+                        alert, mesh.pairsByKey().getOrDefault(alert.getKey(), Set.of()), suspect, link))
                 .sorted(Comparator.comparingLong(alert -> alert.getPendingAt().getStateNanos()))
                 .toList();
     }
@@ -201,7 +206,7 @@ final class CauseAlerts {
                         suspect.getEvidenceList().stream().map(CauseSuspect.Evidence::getText),
                         Stream.of("Affected requests; example traces: "
                                 + String.join(" ", suspect.getExampleTracesList())))
-                .map(text -> new Finding.Evidence(picture.self(), text, false))
+                .map(text -> new Finding.Evidence(mesh.self(), text, false))
                 .toList();
         return new Finding(CausePlan.RULE, key, suspect.getSubject(), suspect.getSummary(), labels, evidence);
     }

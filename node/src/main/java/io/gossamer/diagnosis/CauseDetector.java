@@ -71,7 +71,13 @@ final class CauseDetector implements Detector {
         if (!leads) {
             return List.of();
         }
-        CauseAlerts alerts = new CauseAlerts(picture, stateNanos.getAsLong(), analyst.findings(), config, pairsByKey);
+        CauseAlerts.Mesh mesh = new CauseAlerts.Mesh(
+                picture.self(),
+                picture.control(),
+                stateNanos.getAsLong(),
+                names -> NetworkAlerts.pairKey(picture, names),
+                pairsByKey);
+        CauseAlerts alerts = new CauseAlerts(mesh, analyst.findings(), config);
         plan = alerts.plan(waitMax);
         return alerts.detections;
     }

@@ -55,13 +55,13 @@ final class MeshInfrastructure implements Infrastructure {
 
     @Override
     public Optional<Component> explain(Calls calls) {
-        return lostHost(calls).or(() -> faultyLink(calls));
+        return (calls.unanswered() ? lostHost(calls) : Optional.<Component>empty()).or(() -> faultyLink(calls));
     }
 
     private Optional<Component> lostHost(Calls calls) {
         Set<String> callees = new TreeSet<>();
         calls.addresses().forEach(address -> nodes.nodeAt(address).ifPresent(callees::add));
-        if (callees.isEmpty() && calls.failed()) {
+        if (callees.isEmpty()) {
             callees.addAll(calls.calleeNodes());
         }
         for (String node : callees) {

@@ -59,7 +59,7 @@ final class RootCauseAnalysis {
 
     private final Sources sources;
 
-    /** The baseline of the ongoing incident. It also remembers where the services of a host that has since failed ran. */
+    /** The baseline of the ongoing incident. */
     private volatile @Nullable Cached cached;
 
     RootCauseAnalysis(Sources sources) {
@@ -117,7 +117,7 @@ final class RootCauseAnalysis {
         TimeRange range = asked;
         Period period = given.orElseGet(() -> healthyBefore(asked, sampler));
         Baseline baseline = baseline(sampler, period);
-        Sample sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, settledFor(request, range));
+        Sample sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, settledFor(range));
         if (given.isEmpty()
                 && baseline.traces() < BASELINE_TRACES_MIN
                 && sample.traces().size() >= 3 * BASELINE_TRACES_MIN) {
@@ -129,7 +129,7 @@ final class RootCauseAnalysis {
             period = Period.of(new TimeRange(asked.fromNanos(), split));
             range = new TimeRange(split, asked.toNanos());
             baseline = baseline(sampler, period);
-            sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, settledFor(request, range));
+            sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, settledFor(range));
             warnings.add("There is no healthy traffic before the range, so its first third served as the baseline.");
         }
         MeshInfrastructure infrastructure = infrastructure(nodes, range, period);
@@ -214,9 +214,13 @@ final class RootCauseAnalysis {
         return sources.clock().wallNanos() - sources.config().get().interval().toNanos();
     }
 
-    /** Data with timestamps in the future was imported whole. */
-    private long settledFor(RootCauseRequest request, TimeRange range) {
-        return request.hasStart() && range.fromNanos() > settledNanos() ? Long.MAX_VALUE : settledNanos();
+    /** A short range cannot spare its last interval, and one that ends in the future was imported whole. */
+    private long settledFor(TimeRange range) {
+        ServiceAlertConfig config = sources.config().get();
+        boolean whole = range.toNanos() - range.fromNanos() < config.window().toNanos() / 2
+                || range.toNanos()
+                        > sources.clock().wallNanos() + config.interval().toNanos();
+        return whole ? Long.MAX_VALUE : settledNanos();
     }
 
     /** Goes back by {@code lengthNanos}, but not beyond the beginning of the trouble that is going on at the end. */

@@ -165,7 +165,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         }
         try {
             return Optional.of(
-                    Units.timestamp(Times.parse(text, terminal().now().get(), ZoneId.systemDefault())));
+                    Units.timestamp(Times.parseStart(text, terminal().now().get(), ZoneId.systemDefault())));
         } catch (IllegalArgumentException wrong) {
             throw new CommandException(ExitCode.USAGE, "invalid time: " + wrong.getMessage(), wrong);
         }

@@ -26,7 +26,7 @@ public final class SuspectPrinter {
         if (reply.getSuspectsList().stream()
                         .noneMatch(suspect -> suspect.getSummary().equals(reply.getSummary()))
                 || (!suspects.isEmpty() && !suspects.get(0).getSummary().equals(reply.getSummary()))) {
-            page.line(Style.Tone.HEAD, reply.getSummary());
+            page.line(reply.getTraces() == 0 ? Style.Tone.FAINT : Style.Tone.HEAD, reply.getSummary());
         }
         for (int i = 0; i < suspects.size(); i++) {
             CauseSuspect suspect = suspects.get(i);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Run a mesh on loopback: kill a node and the leader, then trace a request across a slow link.",
+            "Run a mesh on loopback: kill a node and the leader, lock a database, and slow a link.",
             "The exit code is 0 only if every step finishes within its time limit. No root is needed.",
             "Ctrl-C stops it at any time and removes its files.",
             "Example: gossamer demo --keep"
@@ -89,14 +89,14 @@ public final class DemoVerb extends Verb {
                 DemoMesh mesh = new DemoMesh(count, webhook.url(), loopback);
                 TracingDemo tracing = new TracingDemo(mesh, narrator, report)) {
             narrator.title("Gossamer demo: " + count + " real daemons on " + loopback.getHostAddress()
-                    + ", default timings, files in " + mesh.directory());
+                    + ", default timings except for service alerts, files in " + mesh.directory());
             try {
                 DemoScript script = new DemoScript(mesh, webhook, narrator, report);
                 DemoNode leader = script.form();
                 if (!tracingOnly) {
                     script.runFailures(leader);
                 }
-                tracing.run(loopback);
+                tracing.run(loopback, webhook);
             } catch (StepFailure broken) {
                 failed(narrator, report, broken);
                 tellLogs(mesh, broken.getMessage(), narrator);

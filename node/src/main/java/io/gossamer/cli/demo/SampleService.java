@@ -196,6 +196,23 @@ public final class SampleService implements AutoCloseable {
         }
     }
 
+    /** Waits for a database that sends no spans itself, and fails if {@code error} is not empty. */
+    public void query(String statement, long millis, String error) throws IOException, InterruptedException {
+        Span span = tracer.spanBuilder(statement)
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute("db.system.name", "mysql")
+                .startSpan();
+        try {
+            Thread.sleep(millis);
+            if (!error.isEmpty()) {
+                span.setStatus(StatusCode.ERROR, error);
+                throw new IOException(error);
+            }
+        } finally {
+            span.end();
+        }
+    }
+
     public void log(String message) {
         log(Span.current(), Severity.INFO, message);
     }

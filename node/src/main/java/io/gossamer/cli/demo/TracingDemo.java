@@ -24,13 +24,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The second half of the demo: requests through three instrumented services on three hosts, read from a fourth; then a slow link, and
- * the trace that names it.
+ * The second half of the demo: requests through three instrumented services on three hosts, read from a fourth; then a database lock, and
+ * the one page that names it; then a slow link, and the trace that names it.
  */
 final class TracingDemo implements AutoCloseable {
     private static final long DELAY_MILLIS = 150;
     private static final double STEP_SECONDS_MAX = 90;
-    private static final int SPANS_PER_REQUEST = 9;
+    private static final int SPANS_PER_REQUEST = 10;
 
     private final DemoMesh mesh;
     private final Narrator narrator;
@@ -42,6 +42,7 @@ final class TracingDemo implements AutoCloseable {
     private Optional<SlowLink> link = Optional.empty();
     private Optional<URI> shop = Optional.empty();
     private volatile boolean flaky;
+    private volatile boolean locked;
 
     TracingDemo(DemoMesh mesh, Narrator narrator, DemoReport report) {
         this.mesh = mesh;
@@ -52,7 +53,7 @@ final class TracingDemo implements AutoCloseable {
         reader = mesh.nodes().get(3);
     }
 
-    void run(InetAddress loopback) throws IOException, StepFailure {
+    void run(InetAddress loopback, WebhookReceiver webhook) throws IOException, StepFailure {
         double began = narrator.seconds();
         if (hasSpareAddresses(loopback)) {
             addHostsBehindRelays();
@@ -67,6 +68,7 @@ final class TracingDemo implements AutoCloseable {
         narrator.seen(reader.name() + ", which runs none of them, assembles a request's trace:");
         show(healthy, "traceId");
         report.step("trace assembled", narrator.seconds() - began, STEP_SECONDS_MAX);
+        new CauseDemo(shop.orElseThrow(), reader, webhook, narrator, report).run(lock -> locked = lock);
         if (link.isEmpty()) {
             narrator.act("skipping the slow link: it needs more than one loopback address");
             return;
@@ -143,6 +145,8 @@ final class TracingDemo implements AutoCloseable {
     private void startServices(InetAddress loopback) throws IOException {
         InetSocketAddress payments = start("payments", loopback, paymentsNode, (service, request) -> {
             service.work("authorize card", about(12));
+            boolean waits = locked;
+            service.query("UPDATE payments", about(waits ? 120 : 3), waits ? CauseDemo.ERROR : "");
             if (flaky && ThreadLocalRandom.current().nextInt(50) == 0) {
                 throw new IOException("the card issuer is unavailable");
             }

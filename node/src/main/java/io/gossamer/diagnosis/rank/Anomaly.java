@@ -51,6 +51,12 @@ record Anomaly(
         return signal().isError() ? observation.millis() : 0;
     }
 
+    /** Whether the latest sixth of the observations is at least half as bad as all of them. */
+    boolean isOngoing() {
+        List<Observation> latest = all.subList(all.size() * 5 / 6, all.size());
+        return Series.share(latest, isBad) >= Series.share(all, isBad) / 2;
+    }
+
     Anomaly scaled(double factor) {
         return new Anomaly(key, all, isBad, before, after, surprise, size * factor, event, vanished);
     }

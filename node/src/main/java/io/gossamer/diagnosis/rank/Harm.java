@@ -25,6 +25,7 @@ final class Harm {
         private int count;
         private double millis;
         private int compared;
+        private int verySlow;
         private double usualMillis;
         private double usualFailures;
 
@@ -38,6 +39,7 @@ final class Harm {
                 compared++;
                 usualMillis += usual.mean();
                 usualFailures += usual.errorShare();
+                verySlow += request.value() > Math.max(2 * usual.p95(), usual.p95() + 50) ? 1 : 0;
                 if (request.value() > Math.max(1.5 * usual.p95(), usual.p95() + 10)) {
                     slowByMillis.put(request.span(), request.value() - usual.mean());
                 }
@@ -56,8 +58,11 @@ final class Harm {
             return compared == 0 ? 0 : millis / count - usualMillis / compared;
         }
 
+        /** Users would notice: the mean rose by half, or about as many requests are slow as raise a service alert. */
         boolean isMuchSlower() {
-            return isSlow() && addedMillis() >= 25 && addedMillis() >= 0.5 * usualMillis / compared;
+            return isSlow()
+                    && (verySlow >= Math.max(5, 0.08 * count)
+                            || addedMillis() >= Math.max(25, 0.5 * usualMillis / compared));
         }
 
         CauseSuspect.Impact.Builder describe() {

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.rank;
 
 import io.gossamer.proto.HostFinding;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,7 +14,7 @@ final class HostBlame {
     private static final double SEVERE = 0.5;
 
     /** Shortages that slow every process of a host. */
-    private static final Set<String> HOST_WIDE = Set.of("cpu", "steal", "memory", "conntrack");
+    private static final List<String> HOST_WIDE = List.of("cpu", "steal", "memory", "conntrack");
 
     private HostBlame() {}
 
@@ -34,7 +35,7 @@ final class HostBlame {
                     candidate.note("host", shortage.getSummary());
                     boolean alone = profile.servicesByNode
                             .getOrDefault(shortage.getNode(), Set.of())
-                            .equals(Set.of(candidate.name));
+                            .equals(Collections.singleton(candidate.name));
                     if (shortage.getKind().equals("throttling") && (named || alone) && isSlowed(candidate)) {
                         candidate.condition = "is throttled by its CPU limit";
                     } else if (shortage.getKind().equals("oom") && named) {
@@ -59,7 +60,7 @@ final class HostBlame {
                 .filter(candidate -> candidate.isService()
                         && candidate.condition.isEmpty()
                         && isSlowed(candidate)
-                        && candidate.nodes.equals(Set.of(shortage.getNode())))
+                        && candidate.nodes.equals(Collections.singleton(shortage.getNode())))
                 .toList();
         int services = profile.servicesByNode
                 .getOrDefault(shortage.getNode(), Set.of())

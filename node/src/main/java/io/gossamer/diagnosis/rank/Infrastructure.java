@@ -14,7 +14,9 @@ public interface Infrastructure {
     /**
      * Calls that became slow or failed outside their server.
      *
-     * @param addresses what the failed calls tried to reach
+     * @param failed whether they stand out by their errors rather than their time
+     * @param unanswered whether most of them failed without a server span
+     * @param addresses what they tried to reach
      * @param calleeNodes where the callee ran during the baseline
      * @param addedSeconds by a typical slow call
      */
@@ -23,6 +25,7 @@ public interface Infrastructure {
             String callee,
             List<TraceId> examples,
             boolean failed,
+            boolean unanswered,
             double addedSeconds,
             Set<String> addresses,
             Set<String> calleeNodes) {}

@@ -8,8 +8,10 @@ import java.util.Map;
  *
  * @param slowShares by service, of its slow requests, from 0 to 1
  * @param errorShares the same of its failed requests
+ * @param ongoing whether the fault still shows at the end of the range
  */
-public record Ranked(CauseSuspect suspect, Map<String, Double> slowShares, Map<String, Double> errorShares) {
+public record Ranked(
+        CauseSuspect suspect, Map<String, Double> slowShares, Map<String, Double> errorShares, boolean ongoing) {
     /** A suspect that accounts for less of a service's trouble is not said to affect it. */
     public static final double SHARE_MIN = 0.25;
 

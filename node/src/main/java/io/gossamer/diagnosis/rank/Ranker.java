@@ -158,6 +158,7 @@ public final class Ranker {
                 anomaly.key().peer(),
                 Wording.examples(anomaly, 7),
                 anomaly.signal().isError(),
+                Series.share(bad, each -> each.span().error && each.span().answer() == null) >= 0.5,
                 Math.max(0, Series.quantile(Series.sortedValues(bad), 0.5) - anomaly.before()) / 1e3,
                 bad.stream()
                         .map(each -> each.span().address)
@@ -237,6 +238,10 @@ public final class Ranker {
                                 .setService(service)
                                 .setRequestsPerSecond(
                                         sample.requests().getOrDefault(service, 0.0) / sample.seconds()))));
-        return new Ranked(suspect.build(), harm.slowShares, harm.errorShares);
+        return new Ranked(
+                suspect.build(),
+                harm.slowShares,
+                harm.errorShares,
+                candidate.headline().isOngoing());
     }
 }

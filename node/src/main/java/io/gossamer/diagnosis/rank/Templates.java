@@ -1,6 +1,8 @@
 package io.gossamer.diagnosis.rank;
 
 import io.gossamer.text.Escape;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -19,7 +21,7 @@ public final class Templates {
     private static final int BEGINNING_WORDS = 4;
 
     /** Words of a line's header, which would use up the template. */
-    private static final Set<String> HEADER_WORDS = Set.of(
+    private static final Set<String> HEADER_WORDS = new HashSet<>(List.of(
             "trace",
             "debug",
             "info",
@@ -35,7 +37,7 @@ public final class Templates {
             "traceid",
             "trace_id",
             "spanid",
-            "span_id");
+            "span_id"));
 
     private static final int CHARACTERS_MAX = 600;
 

@@ -1,0 +1,90 @@
+package io.gossamer.cli.demo;
+
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.proto.DiagnosisGrpc;
+import io.gossamer.proto.GetIncidentRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Locks a table in the sample shop's database, and shows the one notification that names it. */
+@NullMarked
+record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator narrator, DemoReport report) {
+    static final String ERROR = "Lock wait timeout exceeded";
+
+    private static final String STEP = "service fault named";
+    private static final double STEP_SECONDS_MAX = 90;
+    private static final double BASELINE_SECONDS = 9;
+
+    /** Longer than the demo's service alerts take to fire, so that a second notification would be seen. */
+    private static final double WATCH_SECONDS = 5;
+
+    void run(Consumer<Boolean> setLocked) throws StepFailure {
+        narrator.act("sending healthy requests for " + Math.round(BASELINE_SECONDS) + " s, as a baseline");
+        sendFor(BASELINE_SECONDS);
+        double began = narrator.seconds();
+        setLocked.accept(true);
+        narrator.act("locked a table in the database of payments, which sends no spans; the daemons are not told");
+        AlertNotification page = Poll.until(STEP, STEP_SECONDS_MAX, seen -> {
+            send();
+            seen.is("notifications: "
+                    + pages(began).stream().map(AlertNotification::getSummary).toList());
+            return pages(began).stream()
+                    .filter(each -> each.getSummary().contains(ERROR))
+                    .findFirst();
+        });
+        report.step(STEP, narrator.seconds() - began, STEP_SECONDS_MAX);
+        narrator.seen("the webhook is told the cause:");
+        narrator.block("\n  " + page.getSummary() + "\n"
+                + page.getEvidenceList().stream()
+                        .map(line -> "    " + line + "\n")
+                        .collect(Collectors.joining())
+                + "\n");
+        sendFor(WATCH_SECONDS);
+        int linked = Poll.until(
+                STEP,
+                STEP_SECONDS_MAX,
+                seen -> Optional.of(reader.client()
+                                .call(
+                                        DiagnosisGrpc.getGetIncidentMethod(),
+                                        GetIncidentRequest.newBuilder()
+                                                .setId(page.getAlertId())
+                                                .build())
+                                .getAlertsCount()
+                        - 1));
+        int sent = pages(began).size();
+        setLocked.accept(false);
+        narrator.seen(sent + (sent == 1 ? " notification" : " notifications") + " for " + linked
+                + " service alerts; released the lock");
+        report.put("cause", page.getSummary());
+        report.put("causeNotifications", sent);
+        report.put("causeLinkedAlerts", linked);
+    }
+
+    private List<AlertNotification> pages(double sinceSeconds) {
+        return webhook.arrivals().stream()
+                .filter(arrival -> arrival.seconds() >= sinceSeconds)
+                .map(WebhookReceiver.Arrival::notification)
+                .filter(each -> each.getStatus().equals("firing") && each.containsLabels("service"))
+                .toList();
+    }
+
+    private void sendFor(double seconds) throws StepFailure {
+        double end = narrator.seconds() + seconds;
+        while (narrator.seconds() < end) {
+            send();
+        }
+    }
+
+    private void send() throws StepFailure {
+        try {
+            SampleService.request(shop);
+        } catch (IOException failed) {
+            throw new StepFailure(STEP, "a request failed: " + failed.getMessage());
+        }
+    }
+}
