@@ -12,6 +12,7 @@ import io.gossamer.bench.daemon.ConnectBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.LargeMeshBench;
 import io.gossamer.bench.daemon.LeaderOf500Bench;
+import io.gossamer.bench.daemon.ManyHoldersBench;
 import io.gossamer.bench.daemon.MembersLatencyBench;
 import io.gossamer.bench.daemon.SerfBench;
 import io.gossamer.bench.daemon.StartOrdersBench;
@@ -91,6 +92,7 @@ public final class Bench {
         all.put("members-latency", MembersLatencyBench::run);
         all.put("leader-of-500", LeaderOf500Bench::run);
         all.put("large-mesh", LargeMeshBench::run);
+        all.put("many-holders", ManyHoldersBench::run);
         all.put("signatures", SignatureBench::run);
         all.put("history", HistoryBench::run);
         all.put("seals", SealBench::run);

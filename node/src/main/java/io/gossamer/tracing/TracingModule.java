@@ -42,6 +42,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -150,6 +151,11 @@ public final class TracingModule implements NodeModule {
     /** Returns the names of the nodes that hold a trace, or nothing if all nodes must be asked. Blocks for up to a second. */
     public Optional<Set<String>> holders(TraceId trace) {
         return directory.holders(trace);
+    }
+
+    /** The holders of those of the traces that the directory knows. Blocks for up to a second. */
+    public Map<TraceId, Set<String>> holders(List<TraceId> traces) {
+        return directory.holders(traces);
     }
 
     @Override

@@ -123,11 +123,14 @@ public final class AnalysisModule implements NodeModule {
         registry.metrics().add(tally);
         registry.addProblems(() -> pluginProblems);
         links.meter()
-                .onSamples((window, samples) -> thread.execute(() -> links.shipper()
-                        .shipFindings(forVoters(analyzer.addLinks(
-                                window,
-                                samples,
-                                peer -> membership.directory().ref(peer).getName())))));
+                .onSamples((window, samples) -> thread.execute(() -> {
+                    List<FindingRecord> findings = analyzer.addLinks(
+                            window,
+                            samples,
+                            peer -> membership.directory().ref(peer).getName());
+                    links.meter().useBaselines(analyzer.linkBaselines());
+                    links.shipper().shipFindings(forVoters(findings));
+                }));
         targets.windows()
                 .subscribe(window -> thread.execute(() -> analyzer.addTargets(
                         window,

@@ -81,6 +81,17 @@ public final class NodeAnalyzer {
                 : links.stream().map(NodeAnalyzer::finding).toList();
     }
 
+    /** The RTT baseline of each link that has one, in nanoseconds by peer. */
+    public synchronized Map<NodeId, Long> linkBaselines() {
+        Map<NodeId, Long> baselines = new TreeMap<>();
+        active.forEach((peer, series) -> {
+            if (!series.history().getIsTarget()) {
+                series.baselineSeconds().ifPresent(seconds -> baselines.put(peer, Math.round(1e9 * seconds)));
+            }
+        });
+        return baselines;
+    }
+
     /** Adds windows of targets. {@code names} has every existing target, by its id in the history. */
     public synchronized void addTargets(List<LinkSummary> window, Map<NodeId, String> names) {
         retire(id -> !names.containsKey(id), true);

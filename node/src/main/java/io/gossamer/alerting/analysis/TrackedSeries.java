@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -204,6 +205,10 @@ final class TrackedSeries {
         SeriesReport.Builder healthy = identity(series).toBuilder();
         current.forEach(flow -> healthy.addFlows(flow.toBuilder().clearLost().clearDelayed()));
         return healthy.build();
+    }
+
+    OptionalDouble baselineSeconds() {
+        return analyzer.rtt().baseline();
     }
 
     OutlookReply outlook() {

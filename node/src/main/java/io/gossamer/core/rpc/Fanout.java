@@ -203,10 +203,12 @@ public final class Fanout {
                 .build();
     }
 
+    String timeoutReason() {
+        return "no answer within " + timeout.toMillis() + " ms";
+    }
+
     private String reason(CallFailure failure) {
-        return failure.kind() == CallFailure.Kind.TIMEOUT
-                ? "no answer within " + timeout.toMillis() + " ms"
-                : failure.getMessage();
+        return failure.kind() == CallFailure.Kind.TIMEOUT ? timeoutReason() : failure.getMessage();
     }
 
     /** What failed at another node, with its name: for a call that has nothing to say without it. */

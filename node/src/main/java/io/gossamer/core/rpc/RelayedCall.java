@@ -127,15 +127,16 @@ final class RelayedCall<Q extends Message, A extends Message> {
         private final ClientCall<RelayRequest, RelayFrame> call;
         private final CompletableFuture<List<NodeRef>> left = new CompletableFuture<>();
 
-        /** A relay that reaches less than half of its group may itself be cut off or stopping, so the next one tries those members. */
-        private final int unreachedMax;
+        private final boolean isLast;
+        private final int size;
 
         private int missedHeartbeats;
         private boolean ended;
 
         Attempt(Channel channel, Map<String, NodeRef> pending, boolean isLast) {
             this.pending = pending;
-            this.unreachedMax = isLast ? pending.size() : pending.size() / 2;
+            this.isLast = isLast;
+            this.size = pending.size();
             long deadlineMillis = (Fanout.TIMEOUTS_MAX + 1) * fanout.timeout().toMillis();
             this.call = channel.newCall(
                     RelayGrpc.getRelayQueryMethod(),
@@ -186,11 +187,13 @@ final class RelayedCall<Q extends Message, A extends Message> {
                 }
                 deliver(ids.stream().map(pending::remove).toList(), reply);
             }
-            if (frame.getUnreachedCount() <= unreachedMax) {
-                addUnreached(frame.getUnreachedList().stream()
-                        .filter(member -> pending.remove(member.getNode().getId()) != null)
-                        .toList());
-            }
+            // The relay itself may be stopping or cut off, so the next one tries again. A few timeouts are not worth
+            // another wait.
+            boolean few = 2 * frame.getUnreachedCount() <= size;
+            addUnreached(frame.getUnreachedList().stream()
+                    .filter(member -> isLast || (few && member.getReason().equals(fanout.timeoutReason())))
+                    .filter(member -> pending.remove(member.getNode().getId()) != null)
+                    .toList());
         }
 
         @Override

@@ -33,6 +33,11 @@ public final class MeshScan {
     /** First pages are requested from this many nodes at once. */
     private static final int READ_AHEAD = 6;
 
+    /** And from one more per so many nodes, up to {@link #READ_AHEAD_MAX}. */
+    private static final int NODES_PER_READ_AHEAD = 32;
+
+    private static final int READ_AHEAD_MAX = 48;
+
     private final ArchiveNodes nodes;
     private final ScanSeriesRequest template;
     private final List<Source> sources = new ArrayList<>();
@@ -133,9 +138,10 @@ public final class MeshScan {
     public boolean run(BiConsumer<SeriesEnd, SeriesSlice> visitor) {
         Deque<CompletableFuture<ScanSeriesReply>> firstPages = new ArrayDeque<>();
         Iterator<Source> ahead = sources.iterator();
+        int readAhead = Math.min(READ_AHEAD_MAX, READ_AHEAD + sources.size() / NODES_PER_READ_AHEAD);
         boolean complete = true;
         for (Source source : sources) {
-            while (ahead.hasNext() && firstPages.size() < READ_AHEAD) {
+            while (ahead.hasNext() && firstPages.size() < readAhead) {
                 firstPages.add(page(ahead.next(), template.toBuilder()));
             }
             try {

@@ -72,6 +72,10 @@ public final class LinkMeasurement {
     private final OutstandingProbes probes;
     private RttEstimator estimator = new RttEstimator();
     private MedianBaseline baseline = new MedianBaseline();
+
+    /** The peer has a new address, and the change detection still has the old path's baseline. */
+    private boolean pathChanged;
+
     private RiseWay riseWay = new RiseWay();
     private QueueSign queueSign = new QueueSign();
     private LossDirections directions = new LossDirections();
@@ -279,8 +283,17 @@ public final class LinkMeasurement {
         classes = List.copyOf(found);
     }
 
+    /** Judges the next window against the baseline of the change detection. Without such calls the link learns one by itself. */
+    public void useBaseline(long nanos) {
+        pathChanged &= !baseline.agreesWith(nanos);
+        if (!pathChanged) {
+            baseline.set(nanos);
+        }
+    }
+
     /** The peer is reached under another address: what was learnt of the old path does not hold for the new one. */
     public void forgetPath() {
+        pathChanged = true;
         estimator = new RttEstimator();
         lateRttNanos = OptionalLong.empty();
         baseline = new MedianBaseline();

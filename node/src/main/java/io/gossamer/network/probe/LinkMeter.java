@@ -354,6 +354,11 @@ public final class LinkMeter implements AutoCloseable {
         prober.onSamples(receiver);
     }
 
+    /** Sets the RTT baselines, in nanoseconds by peer, against which the next windows are judged. The map must not change. */
+    public void useBaselines(Map<NodeId, Long> nanosByPeer) {
+        prober.useBaselines(nanosByPeer);
+    }
+
     /** Sets the source of the reason why the daemon is denied CPU time, if it is. The source must not block. */
     public void setStarvation(Supplier<Optional<String>> source) {
         prober.setStarvation(source);

@@ -65,6 +65,7 @@ final class Prober {
     private final SelfJudge self = new SelfJudge();
     private final LongSupplier collectionMillis;
     private long collectedMillis;
+    private volatile Map<NodeId, Long> baselines = Map.of();
     private SelfJudge.Health health = SelfJudge.Health.WELL;
     private boolean changed;
     private volatile BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> sampleListener =
@@ -218,6 +219,11 @@ final class Prober {
         link.dueNanos = link.phaseNanos + (long) (periodNanos * JITTER * (2 * random.nextDouble() - 1));
     }
 
+    /** Any thread. */
+    void useBaselines(Map<NodeId, Long> nanosByPeer) {
+        baselines = nanosByPeer;
+    }
+
     private void closeWindow(long nowNanos) {
         SelfJudge.Health before = health;
         long collectedBefore = collectedMillis;
@@ -232,6 +238,8 @@ final class Prober {
         long wallMillis = clock.wallMillis();
         LinkSummary.Window named = windows.close(nowNanos, wallMillis);
         List<LinkSummary> summaries = new ArrayList<>(links.size());
+        baselines.forEach((peer, nanos) ->
+                Optional.ofNullable(links.get(peer)).ifPresent(link -> link.measurement.useBaseline(nanos)));
         for (ProbedLink link : links.values()) {
             summaries.add(link.measurement.closeWindow(epoch, named, health.isImpaired(), nowNanos, wallMillis));
         }

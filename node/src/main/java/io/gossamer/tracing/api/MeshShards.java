@@ -32,18 +32,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads this node's shard directly and the others' by compressed gRPC. Members known to be down are reported without waiting for them. */
+/** Reads this node's shard directly and the others'  by gRPC, through relays in a large mesh. Members known to be down are reported without waiting for them. */
 final class MeshShards implements Shards {
     private static final Duration BULK_TIMEOUT = Duration.ofSeconds(10);
 
     private final MembershipModule membership;
     private final RelayedQuery<ShardRequest, ShardReply> query;
     private final LocalShard local;
-    private final Function<TraceId, Optional<Set<String>>> directory;
+    private final Function<List<TraceId>, Map<TraceId, Set<String>>> directory;
 
-    MeshShards(MembershipModule membership, LocalShard local, Function<TraceId, Optional<Set<String>>> directory) {
+    MeshShards(
+            MembershipModule membership,
+            LocalShard local,
+            Function<List<TraceId>, Map<TraceId, Set<String>>> directory) {
         this.membership = membership;
-        this.query = membership.relays().declare(TraceShardGrpc.getReadShardMethod());
+        this.query = membership.relays().declare(TraceShardGrpc.getReadShardMethod(), LocalShard::merge);
         this.local = local;
         this.directory = directory;
     }
@@ -97,8 +100,11 @@ final class MeshShards implements Shards {
                 || request.hasTotals()
                 || (request.hasFetch() && nodes.size() == 1 && request.getMaxBytes() > TraceFetcher.BATCH_BYTES);
         Map<String, ShardReply> answers = new HashMap<>();
-        BiConsumer<List<NodeRef>, ShardReply> collect =
-                (from, reply) -> answers.put(from.get(0).getName(), reply);
+        BiConsumer<List<NodeRef>, ShardReply> collect = (from, reply) -> {
+            // A merged reply names its nodes itself, and stands under the first.
+            from.forEach(node -> answers.put(node.getName(), ShardReply.getDefaultInstance()));
+            answers.put(from.get(0).getName(), reply);
+        };
         CompletableFuture<List<Unreached>> pending =
                 bulk ? query.gather(peers, request, BULK_TIMEOUT, collect) : query.gather(peers, request, collect);
         if (self != null) {
@@ -115,7 +121,12 @@ final class MeshShards implements Shards {
 
     @Override
     public Optional<Set<String>> holders(TraceId id) {
-        return directory.apply(id);
+        return Optional.ofNullable(holders(List.of(id)).get(id));
+    }
+
+    @Override
+    public Map<TraceId, Set<String>> holders(List<TraceId> ids) {
+        return directory.apply(ids);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.config.TracingConfig;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -103,11 +104,22 @@ public final class DirectoryService {
 
     /** Returns the names of the nodes to ask for a trace, or nothing if all must be asked. Blocks for up to a second. */
     public Optional<Set<String>> holders(TraceId trace) {
+        return Optional.ofNullable(holders(List.of(trace)).get(trace));
+    }
+
+    /** Looks up several traces at once, and leaves out those for which all nodes must be asked. */
+    public Map<TraceId, Set<String>> holders(List<TraceId> traces) {
         refresh();
-        List<CompletableFuture<List<String>>> answers =
-                router.owners(trace).stream().map(owner -> ask(owner, trace)).toList();
-        return TraceRouter.agreed(answers.stream().map(CompletableFuture::join).toList())
-                .flatMap(this::names);
+        Map<TraceId, List<CompletableFuture<List<String>>>> answers = new HashMap<>();
+        traces.forEach(trace -> answers.put(
+                trace,
+                router.owners(trace).stream().map(owner -> ask(owner, trace)).toList()));
+        Map<TraceId, Set<String>> holders = new HashMap<>();
+        answers.forEach((trace, ofOwners) -> TraceRouter.agreed(
+                        ofOwners.stream().map(CompletableFuture::join).toList())
+                .flatMap(this::names)
+                .ifPresent(names -> holders.put(trace, names)));
+        return holders;
     }
 
     private CompletableFuture<List<String>> ask(String owner, TraceId trace) {

@@ -5,6 +5,7 @@ import io.gossamer.proto.LinkMinute;
 import io.gossamer.proto.ProbeWindow;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.SpanTotals;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanFilter;
 import io.gossamer.storage.trace.SpanName;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers shard requests from this node's trace store and link history. Thread-safe. */
 public final class LocalShard {
@@ -48,6 +50,17 @@ public final class LocalShard {
         this.name = name;
         this.store = store;
         this.links = links;
+    }
+
+    /** What a relay makes of its members' replies: their totals added up, or null for a read whose replies must stay apart. */
+    public static @Nullable ShardReply merge(ShardRequest request, List<ShardReply> replies) {
+        if (!request.hasTotals() || request.hasLinks()) {
+            return null;
+        }
+        return ShardReply.newBuilder()
+                .setTotals(
+                        Totals.merge(replies.stream().map(ShardReply::getTotals).toList()))
+                .build();
     }
 
     public ShardReply read(ShardRequest request) {
@@ -95,7 +108,10 @@ public final class LocalShard {
             case COUNTS ->
                 reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()))
                         .setHasSummaries(true);
-            case TOTALS -> reply.setTotals(Totals.read(open, request));
+            case TOTALS -> {
+                SpanTotals totals = Totals.read(open, request);
+                reply.setTotals(name.get().isEmpty() ? totals : Totals.from(name.get(), totals));
+            }
             case LINKS_TO -> LinkedTraces.read(open, request.getLinksTo(), reply);
             case SCAN -> inTurn(() -> SpanRows.scan(open, request, reply));
             case NAMES -> names(open, request.getNames().getService(), reply);

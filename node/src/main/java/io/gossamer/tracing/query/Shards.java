@@ -3,6 +3,7 @@ package io.gossamer.tracing.query;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.TraceId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,11 @@ public interface Shards {
     /** The nodes likely to hold a trace; empty if all must be asked. */
     default Optional<Set<String>> holders(TraceId id) {
         return Optional.empty();
+    }
+
+    /** The nodes likely to hold each of these traces. A trace for which all must be asked is left out. */
+    default Map<TraceId, Set<String>> holders(List<TraceId> ids) {
+        return Map.of();
     }
 
     /** The one node that has this address or host name. */

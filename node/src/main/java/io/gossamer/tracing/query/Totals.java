@@ -125,6 +125,12 @@ public final class Totals {
         return sum.toMessage();
     }
 
+    static SpanTotals merge(List<SpanTotals> parts) {
+        Totals sum = new Totals(SpanTotalsRequest.getDefaultInstance());
+        parts.forEach(sum::add);
+        return sum.toMessage();
+    }
+
     /** Adds the summaries of these nodes. */
     void ask(QueryRun run, Set<String> nodes, TimeRange range) {
         run.ask(nodes, range.request().setTotals(request)).forEach((node, reply) -> add(from(node, reply.getTotals())));

@@ -12,8 +12,10 @@ import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +40,12 @@ public final class TraceFetcher {
     /** The heap that a span takes in a tree and its summary. */
     private static final int TREE_NODE_BYTES = 300;
 
+    /** With fewer stores, asking all of them is one round of calls and needs no directory. */
+    private static final int DIRECTORY_STORES_MIN = 128;
+
+    /** Two lookups, and about two holders. */
+    private static final int DIRECTORY_CALLS_PER_TRACE = 4;
+
     private TraceFetcher() {}
 
     /** Asks the likely holders first, and every node if that leaves the trace incomplete. */
@@ -48,7 +56,7 @@ public final class TraceFetcher {
                 || !run.missingNodes().isEmpty()
                 || found.get(0).tree().spans().stream().anyMatch(SpanNode::isParentMissing)) {
             found.clear();
-            many(run, List.of(id), found::addAll);
+            fetch(run, run.stores(), List.of(id), found::addAll);
         }
         found.forEach(trace -> run.memory().charge(trace.heapBytes()));
         return found.stream().findFirst();
@@ -56,9 +64,33 @@ public final class TraceFetcher {
 
     /** Passes the traces that exist to the sink, in one or more batches. A batch is charged to the budget until the sink returns. */
     public static void many(QueryRun run, List<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
-        if (!ids.isEmpty()) {
-            fetch(run, run.stores(), ids, sink);
+        Set<TraceId> left = new LinkedHashSet<>(ids);
+        int stores = run.stores().size();
+        if (stores > DIRECTORY_STORES_MIN && DIRECTORY_CALLS_PER_TRACE * ids.size() < stores) {
+            fetchFromHolders(run, left, sink);
         }
+        if (!left.isEmpty()) {
+            fetch(run, run.stores(), List.copyOf(left), sink);
+        }
+    }
+
+    /** Removes from {@code ids} the traces that were whole on the nodes that the directory names. */
+    private static void fetchFromHolders(QueryRun run, Set<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
+        Map<TraceId, Set<String>> holders = run.shards().holders(List.copyOf(ids));
+        Set<String> nodes = new HashSet<>();
+        holders.values().forEach(nodes::addAll);
+        if (holders.isEmpty()) {
+            return;
+        }
+        fetch(run, nodes, ids.stream().filter(holders::containsKey).toList(), traces -> {
+            Set<String> missing = run.missingNodes();
+            List<AssembledTrace> whole = traces.stream()
+                    .filter(trace -> Collections.disjoint(missing, holders.getOrDefault(trace.id(), Set.of())))
+                    .filter(trace -> trace.tree().spans().stream().noneMatch(SpanNode::isParentMissing))
+                    .toList();
+            whole.forEach(trace -> ids.remove(trace.id()));
+            sink.accept(whole);
+        });
     }
 
     private static void fetch(QueryRun run, Set<String> nodes, List<TraceId> ids, Consumer<List<AssembledTrace>> sink) {

@@ -178,4 +178,14 @@ class LinkMeasurementTest {
         assertThat(window.counts().late()).isEqualTo(1);
         assertThat(window.rtt()).isEmpty();
     }
+
+    @Test
+    void theChangeDetectionsBaselineAppliesExceptOnANewPath() {
+        link.useBaseline(20 * MILLI);
+        assertThat(window().baselineRttNanos()).hasValue(20 * MILLI);
+
+        link.forgetPath();
+        link.useBaseline(20 * MILLI);
+        assertThat(window().baselineRttNanos()).isEmpty();
+    }
 }

@@ -59,6 +59,7 @@ public final class ControlFeed {
         Reader reader = new Reader(out, now.get().groupId(), firstIndex(request, now.get()));
         out.setOnCancelHandler(() -> readers.remove(reader));
         out.setOnReadyHandler(() -> push(reader, header.get()));
+        tally.count("control_streams_served", request.getFromRelay() ? "relay" : "voter");
         readers.put(reader, true);
         beat(reader, now.get());
         push(reader, now);

@@ -45,6 +45,17 @@ public final class MedianBaseline {
         }
     }
 
+    /** Takes over the baseline of the link's change detection, which then decides for every rule. */
+    public void set(long nanos) {
+        learnt = FIRST_WINDOWS;
+        baselineNanos = nanos;
+    }
+
+    /** Whether a baseline is known and this one is within a fifth of it. */
+    public boolean agreesWith(long nanos) {
+        return learnt == FIRST_WINDOWS && Math.abs(nanos - baselineNanos) <= PULL_MAX * baselineNanos;
+    }
+
     /** Absent until {@value #FIRST_WINDOWS} healthy windows were seen. */
     public OptionalLong nanos() {
         return learnt < FIRST_WINDOWS ? OptionalLong.empty() : OptionalLong.of(Math.round(baselineNanos));

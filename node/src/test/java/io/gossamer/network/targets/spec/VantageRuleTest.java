@@ -113,4 +113,16 @@ class VantageRuleTest {
                     .hasMessageContaining("is not a node selector");
         }
     }
+
+    @Property(tries = 50)
+    void eachMemberFindsOutByItselfWhetherItIsChosen(@ForAll long seed) {
+        List<Member> members = mesh(40, seed);
+        VantageRule rule = VantageRule.parse("3 any");
+
+        assertThat(members.stream()
+                        .filter(member -> rule.chooses(member, members, "t" + seed))
+                        .map(Member::id))
+                .containsExactlyInAnyOrderElementsOf(rule.choose(members, "t" + seed))
+                .hasSize(3);
+    }
 }
