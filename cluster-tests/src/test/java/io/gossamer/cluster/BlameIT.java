@@ -86,11 +86,12 @@ final class BlameIT {
                 "healthy",
                 alert -> alert.getRule().equals("service_latency")
                         && alert.getSubject().equals("front")
-                        && alert.getInhibited()
+                        && !alert.getCauseId().isEmpty()
                         && "n2,n3".equals(alert.getLabelsMap().get("cause_link")));
         Alert link = awaitAlert(
                 "healthy",
-                alert -> alert.getId().equals(service.getInhibitedBy())
+                alert -> (alert.getId().equals(service.getCauseId())
+                                || alert.getCauseId().equals(service.getCauseId()))
                         && alert.getSummary().contains("affects back, middle"));
         assertThat(link.getEvidence(0).getStatement()).containsPattern("example traces: [0-9a-f]{32}");
         assertThat(search("n3,n2")).anySatisfy(call -> {
@@ -107,12 +108,15 @@ final class BlameIT {
         assertThat(errors.getSubject()).isEqualTo("front");
         assertThat(errors.getInhibited()).isFalse();
         assertThat(errors.getEvidence(0).getStatement()).containsPattern("example traces: [0-9a-f]{32}");
+        // The webhook gets the alert itself or, if the analysis was sure in time, its cause.
         Await.until(
                 "the webhook",
                 120,
                 () -> !lab.send("front=fail", 0).isEmpty()
                         && lab.notifications().stream()
-                                .anyMatch(told -> told.rule().equals("service_errors")));
+                                .anyMatch(told -> told.rule().equals("service_errors")
+                                        || (told.rule().equals("root_cause")
+                                                && told.subject().equals("front"))));
         lab.order("heal n2->n3");
     }
 

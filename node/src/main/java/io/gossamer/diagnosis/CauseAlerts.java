@@ -14,6 +14,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.tracing.alerts.ServiceRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,6 +90,7 @@ final class CauseAlerts {
                 add(cause, explained, Optional.ofNullable(own.get(cause)).or(() -> superseded(explained)));
             }
         }
+        symptoms.forEach(this::linkByLabel);
         detections.sort(Comparator.comparing(detection -> detection.finding().key()));
     }
 
@@ -155,6 +157,30 @@ final class CauseAlerts {
                 .filter(alert -> !alert.getId().equals(leadId))
                 .forEach(alert -> links.put(alert.getId(), leadId));
         diagnoses.putIfAbsent(leadId, suspect);
+    }
+
+    /** Probes can explain an alert's examples without a baseline, so this works where the ranking has no answer. */
+    private void linkByLabel(AlertRecord symptom) {
+        String link = symptom.getLabelsOrDefault(ServiceRule.CAUSE_LINK_LABEL, "");
+        if (link.isEmpty()
+                || links.containsKey(symptom.getId())
+                || !symptom.getCauseId().isEmpty()) {
+            return;
+        }
+        List<AlertRecord> related = relatedAlerts(CauseSuspect.newBuilder()
+                        .setKind(Ranked.NETWORK)
+                        .addAllNodes(List.of(link.split(",")))
+                        .build())
+                .stream()
+                .filter(this::canLead)
+                .toList();
+        related.stream()
+                .filter(CauseAlerts::isFiring)
+                .findFirst()
+                .ifPresent(lead -> links.put(symptom.getId(), lead.getId()));
+        if (!related.isEmpty() && !links.containsKey(symptom.getId())) {
+            examined.remove(symptom.getId());
+        }
     }
 
     private boolean isMainCause(Ranked cause, AlertRecord symptom) {

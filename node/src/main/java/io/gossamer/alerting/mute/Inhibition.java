@@ -5,10 +5,8 @@ import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.LatelyGone;
-import io.gossamer.detect.Pair;
 import io.gossamer.detect.Rules;
 import io.gossamer.model.LinkId;
-import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertPhase;
@@ -19,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * One cause, one alert: says of a trouble which other one speaks for it.
@@ -44,9 +41,6 @@ import java.util.stream.Stream;
  * <p>Remembers since when a link's trouble has been waiting, and when each node was last not well. One thread.
  */
 public final class Inhibition {
-    /** A label with two node names and a comma: a firing network alert about that link inhibits the alert that carries it. */
-    public static final String CAUSE_LINK_LABEL = "cause_link";
-
     static final long OUTLAST_NANOS = Duration.ofSeconds(20).toNanos();
     /** Eight windows are pooled, and the one that was running when the source ended came after it. */
     static final long LOSS_OUTLAST_NANOS = Duration.ofSeconds(90).toNanos();
@@ -146,12 +140,6 @@ public final class Inhibition {
         if (!cause.isEmpty() || rule.equals(Rules.PARTITION)) {
             return cause;
         }
-        String link = view.open(rule, key)
-                .map(alert -> alert.getLabelsOrDefault(CAUSE_LINK_LABEL, ""))
-                .orElse("");
-        if (!link.isEmpty()) {
-            return byCauseLink(List.of(link.split(",")));
-        }
         List<NodeId> nodes = Silences.nodesOf(key);
         cause = byPartition(rule, nodes, outlast);
         if (!cause.isEmpty()) {
@@ -209,24 +197,6 @@ public final class Inhibition {
         long since = linkTroubleSince.getOrDefault(rule + "\n" + key, picture.nowNanos());
         boolean waits = cut.atNanos() == picture.nowNanos() && picture.nowNanos() - since < SUSPICION_NANOS;
         return alert.isEmpty() && waits ? "many links are down with a common cause" : alert;
-    }
-
-    /** The firing alert about the link itself, or the one that stands for it. A pending alert has notified nobody and does not count. */
-    private String byCauseLink(List<String> names) {
-        List<NodeId> ends = picture.membership().members().stream()
-                .filter(member -> names.contains(member.name()))
-                .map(Member::id)
-                .toList();
-        if (ends.size() != 2) {
-            return "";
-        }
-        String pair = Pair.of(new LinkId(ends.get(0), ends.get(1))).key();
-        return Stream.of(Rules.LINK_DOWN, Rules.LINK_LOSS, Rules.LINK_RTT)
-                .flatMap(rule -> Stream.of(inhibitedBy(rule, pair), speaker(rule, pair, LOSS_OUTLAST_NANOS)))
-                .filter(id -> Stream.concat(view.open().values().stream(), view.resolved().stream())
-                        .anyMatch(alert -> alert.getId().equals(id) && alert.hasFiringAt()))
-                .findFirst()
-                .orElse("");
     }
 
     private String byShared(String rule, String key, long outlast) {

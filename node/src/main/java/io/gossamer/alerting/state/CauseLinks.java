@@ -89,21 +89,31 @@ final class CauseLinks {
         }
         Optional<AlertRecord> cause = find(view, alert.getCauseId());
         boolean waits = waits(alert, cause, now);
-        Set<String> acknowledgedRoutes = new HashSet<>();
+        Set<String> coveredRoutes = new HashSet<>();
         for (int i = added; i < alert.getNotificationsCount(); i++) {
             NotificationRecord record = alert.getNotifications(i);
             if (record.getSequence() > 1 || record.getReceiver().equals(LOG)) {
                 continue;
             }
             boolean covered = cause.isPresent() && covers(cause.get(), alert, record.getReceiver(), now);
-            if (covered && cause.get().hasAcknowledged() && !record.getRoute().isEmpty()) {
+            if (covered && !record.getRoute().isEmpty() && escalatesInstead(cause.get(), record.getRoute())) {
                 // The later records of this route are its escalations.
-                acknowledgedRoutes.add(record.getRoute());
+                coveredRoutes.add(record.getRoute());
             }
-            if (waits || covered || acknowledgedRoutes.contains(record.getRoute())) {
+            if (waits || covered || coveredRoutes.contains(record.getRoute())) {
                 alert.removeNotifications(i--);
             }
         }
+    }
+
+    /** Whether the cause makes a route's escalations unnecessary: someone has it in hand, it is over, or it escalates the same way. */
+    private static boolean escalatesInstead(AlertRecord cause, String route) {
+        return cause.hasAcknowledged()
+                || cause.hasResolvedAt()
+                || (cause.getSilencedBy().isEmpty()
+                        && cause.getInhibitedBy().isEmpty()
+                        && cause.getNotificationsList().stream()
+                                .anyMatch(record -> record.getRoute().equals(route)));
     }
 
     private boolean waits(AlertRecord.Builder alert, Optional<AlertRecord> cause, StateMoment now) {

@@ -2,12 +2,12 @@ package io.gossamer.tracing.alerts;
 
 import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.ServiceHealthReport.Requests;
+import io.gossamer.storage.trace.FairCache;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.query.RequestTally;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,8 +18,6 @@ final class RequestWindow {
     static final int SERVICES_MAX = 200;
 
     private static final int OPERATIONS_MAX = 2_000;
-
-    private record Operation(String service, String name) {}
 
     /** An operation's usual p95. It follows ordinary variation, but during an incident it needs about two hours of 10 s intervals to double, so an incident does not become normal. */
     private static final class Baseline {
@@ -48,7 +46,7 @@ final class RequestWindow {
         }
     }
 
-    private final Map<Operation, Baseline> baselines = new LinkedHashMap<>(16, 0.75f, true);
+    private final FairCache<String, Baseline> baselines = new FairCache<>(OPERATIONS_MAX);
     private final Deque<List<Requests>> closed = new ArrayDeque<>();
     private final Map<String, Requests.Builder> open = new HashMap<>();
 
@@ -56,10 +54,7 @@ final class RequestWindow {
         if (service.isEmpty() || (open.size() >= SERVICES_MAX && !open.containsKey(service))) {
             return;
         }
-        Baseline baseline = baselines.computeIfAbsent(new Operation(service, operation), absent -> new Baseline());
-        if (baselines.size() > OPERATIONS_MAX) {
-            baselines.remove(baselines.keySet().iterator().next());
-        }
+        Baseline baseline = baselines.computeIfAbsent(service, operation, Baseline::new);
         Requests.Builder requests =
                 open.computeIfAbsent(service, absent -> Requests.newBuilder().setService(service));
         requests.setCount(requests.getCount() + 1);
@@ -80,7 +75,7 @@ final class RequestWindow {
 
     /** Ends an interval and returns the totals of the window. */
     List<Requests> advance() {
-        baselines.values().forEach(Baseline::learn);
+        baselines.forEach((operation, baseline) -> baseline.learn());
         closed.addFirst(open.values().stream().map(Requests.Builder::build).toList());
         open.clear();
         if (closed.size() > ServiceAlertConfig.WINDOW_INTERVALS) {

@@ -1,7 +1,6 @@
 package io.gossamer.tracing.alerts;
 
 import io.gossamer.aggregate.MeshPicture;
-import io.gossamer.alerting.mute.Inhibition;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
@@ -104,7 +103,7 @@ final class ServiceDetector implements Detector {
                 rule.phrase,
                 Durations.format(config.window())));
         faultyLink(service, examples, traces).ifPresent(link -> {
-            labels.put(Inhibition.CAUSE_LINK_LABEL, link);
+            labels.put(ServiceRule.CAUSE_LINK_LABEL, link);
             summary.append(", because of the link ").append(link.replace(",", " ↔ "));
         });
         List<Finding.Evidence> evidence = shares.stream()

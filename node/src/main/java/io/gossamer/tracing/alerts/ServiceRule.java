@@ -9,6 +9,9 @@ public enum ServiceRule {
     ERRORS("service_errors", "failed"),
     LATENCY("service_latency", "were slow");
 
+    /** A label with two node names and a comma: the faulty link that explains most of the alert's example traces. */
+    public static final String CAUSE_LINK_LABEL = "cause_link";
+
     /** How many of a node's requests for a service were bad, with example trace ids. */
     record Share(NodeId node, long bad, long total, List<String> examples) {}
 

@@ -1,0 +1,312 @@
+package io.gossamer.alerting.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Route;
+import io.gossamer.alerting.route.Routing;
+import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlState;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Rules;
+import io.gossamer.detect.Verdict;
+import io.gossamer.model.Finding;
+import io.gossamer.model.Tally;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.Command;
+import io.gossamer.proto.NotificationOutcome;
+import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.NotificationState;
+import io.gossamer.proto.SilenceRecord;
+import io.gossamer.proto.StateMoment;
+import io.gossamer.proto.StateStamp;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** When an alert with a cause is withheld from a receiver, and every reason for which it must still go out. */
+class CauseLinksTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final String SYMPTOM = Rules.NODE_STORAGE;
+    private static final String CRITICAL_SYMPTOM = Rules.TARGET_DOWN;
+    private static final String CAUSE = Rules.NODE_IMPAIRED;
+
+    private final ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
+    private final Map<String, Detection> detections = new TreeMap<>();
+    private final AlertBook book = new AlertBook(
+            AlertRules.shipped(Duration.ofMinutes(5)),
+            new Outbox(List.of(new Receiver("log", true)), Duration.ofHours(4), routing()));
+    private String inhibitor = "";
+    private long index;
+    private int second;
+
+    /** Team "shop" has its own receiver; all other alerts go to "ops" and after a minute to "boss". */
+    private static Routing routing() {
+        Grouping grouping = Grouping.defaults(Duration.ofHours(4));
+        return new Routing(
+                Stream.of("shop", "ops", "boss")
+                        .map(name -> new Routing.Destination(Route.catchAll(name, grouping), true))
+                        .toList(),
+                List.of(
+                        route("shop", Matchers.parse(List.of("team=shop")), List.of()),
+                        route(
+                                "ops",
+                                Matchers.parse(List.of("team!=shop")),
+                                List.of(new Route.Escalation(Duration.ofMinutes(1), "boss")))));
+    }
+
+    private static Route route(String receiver, Matchers matchers, List<Route.Escalation> escalations) {
+        Grouping grouping = Grouping.defaults(Duration.ofHours(4));
+        return new Route(receiver, matchers, receiver, false, grouping, List.of(), List.of(), escalations, List.of());
+    }
+
+    private void detect(String rule, String team, boolean ripe) {
+        detections.put(
+                rule, new Detection(new Finding(rule, rule, rule, "bad", Map.of("team", team), List.of()), ripe));
+    }
+
+    private void link(String symptom) {
+        run(1);
+        plan(
+                Set.of(alert(symptom).getId()),
+                Map.of(alert(symptom).getId(), alert(CAUSE).getId()));
+    }
+
+    private void plan(Set<String> examined, Map<String, String> causes) {
+        book.useCauses(
+                new CausePlan(Set.of(SYMPTOM, CRITICAL_SYMPTOM), examined, causes, Map.of(), Duration.ofSeconds(30)));
+    }
+
+    private void linkedPair(String symptomTeam) {
+        detect(CAUSE, "infra", true);
+        detect(SYMPTOM, symptomTeam, true);
+        link(SYMPTOM);
+    }
+
+    private void run(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            StateMoment now =
+                    StateMoment.newBuilder().setStateNanos(++second * SECOND).build();
+            Commands.alertsInParts(
+                            stamp(),
+                            book.step(
+                                    state.view(),
+                                    List.copyOf(detections.values()),
+                                    (rule, key) -> Verdict.over("recovered"),
+                                    (rule, key) -> rule.equals(SYMPTOM) ? inhibitor : "",
+                                    now))
+                    .forEach(this::apply);
+        }
+    }
+
+    private StateStamp stamp() {
+        return StateStamp.newBuilder().setElapsedNanos(second * SECOND).build();
+    }
+
+    private void apply(Command command) {
+        state.apply(++index, command.toByteArray());
+    }
+
+    private void settleCause(NotificationState outcome) {
+        apply(Commands.notified(
+                stamp(),
+                alert(CAUSE).getNotificationsList().stream()
+                        .map(record -> NotificationOutcome.newBuilder()
+                                .setAlertId(alert(CAUSE).getId())
+                                .setReceiver(record.getReceiver())
+                                .setTransition(record.getTransition())
+                                .setSequence(record.getSequence())
+                                .setState(outcome)
+                                .build())
+                        .toList()));
+    }
+
+    private void silenceCause() {
+        apply(Commands.addSilence(
+                stamp(),
+                SilenceRecord.newBuilder()
+                        .setId("s")
+                        .putMatchers("rule", CAUSE)
+                        .setForNanos(3_600 * SECOND)
+                        .build()));
+    }
+
+    private AlertRecord alert(String rule) {
+        return state.view().open(rule, rule).orElseThrow();
+    }
+
+    private List<String> receivers(String rule) {
+        return alert(rule).getNotificationsList().stream()
+                .map(NotificationRecord::getReceiver)
+                .toList();
+    }
+
+    @Test
+    void aReceiverThatGotTheCauseGetsNothingElse() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        run(70);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        run(600);
+        assertThat(receivers(CAUSE)).containsExactlyInAnyOrder("log", "ops", "boss");
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+        assertThat(alert(SYMPTOM).getCauseId()).isEqualTo(alert(CAUSE).getId());
+    }
+
+    @Test
+    void anotherReceiverStillGetsItsAlert() {
+        linkedPair("shop");
+        run(18);
+        assertThat(receivers(SYMPTOM)).containsExactlyInAnyOrder("log", "shop");
+    }
+
+    @Test
+    void anAnalysisThatNeverAnswersDelaysOnlyByTheWait() {
+        detect(SYMPTOM, "infra", true);
+        plan(Set.of(), Map.of());
+        run(16 + 29);
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+        run(1);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void anUnsureAnalysisDelaysNothing() {
+        detect(SYMPTOM, "infra", true);
+        run(1);
+        plan(Set.of(alert(SYMPTOM).getId()), Map.of());
+        run(15);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void aCauseThatNeverFiresDelaysOnlyByTheWait() {
+        linkedPair("infra");
+        detect(CAUSE, "infra", false);
+        run(45);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void aSilencedCauseHidesNothing() {
+        silenceCause();
+        linkedPair("infra");
+        run(17);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void silencingAndAcknowledgingACauseThatWasSentReleasesNoFlood() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        apply(Commands.acknowledge(stamp(), alert(CAUSE).getId(), "me", ""));
+        silenceCause();
+        run(300);
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+    }
+
+    @Test
+    void anEscalationThatTheCauseDoesNotReachIsKept() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        silenceCause();
+        run(60);
+        assertThat(receivers(SYMPTOM)).containsExactly("log", "boss");
+    }
+
+    @Test
+    void aCauseThatFailedToArriveHidesNothing() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_FAILED);
+        run(1);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void aCauseThatStaysQueuedHidesNothingForLong() {
+        linkedPair("infra");
+        run(16 + 120);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void aMoreSevereAlertIsNotHidden() {
+        detect(CAUSE, "infra", true);
+        run(20);
+        detect(CRITICAL_SYMPTOM, "infra", true);
+        link(CRITICAL_SYMPTOM);
+        run(6);
+        assertThat(receivers(CRITICAL_SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void troubleThatStartsLongAfterItsCauseWasSentIsNews() {
+        detect(CAUSE, "infra", true);
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        run(300);
+        linkedPair("infra");
+        run(16);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void anAlertThatOutlivesItsCauseGoesOutByItself() {
+        linkedPair("shop");
+        detect(CAUSE, "shop", true);
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        detections.remove(CAUSE);
+        run(80);
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+        run(15);
+        assertThat(receivers(SYMPTOM)).contains("shop");
+        assertThat(alert(SYMPTOM).getCauseId()).isEmpty();
+    }
+
+    @Test
+    void anInhibitionIsShownAsALinkAndWithholdsNothingOnceItEnds() {
+        detect(CAUSE, "infra", true);
+        detect(SYMPTOM, "infra", true);
+        run(1);
+        plan(Set.of(alert(SYMPTOM).getId()), Map.of());
+        inhibitor = alert(CAUSE).getId();
+        run(20);
+        assertThat(alert(SYMPTOM).getCauseId()).isEqualTo(inhibitor);
+        inhibitor = "";
+        run(1);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void onlyAChangedDiagnosisIsSentAgain() {
+        AlertRecord.Builder cause = AlertRecord.newBuilder().setId("c").setRule(CausePlan.RULE);
+        cause.addNotificationsBuilder();
+        List<Boolean> resent = new ArrayList<>();
+        for (String diagnosis : List.of("db latency", "db latency", "db errors", "db latency", "stock latency")) {
+            CauseSuspect suspect = CauseSuspect.newBuilder()
+                    .setSubject(diagnosis.substring(0, diagnosis.indexOf(' ')))
+                    .setSymptom(diagnosis.substring(diagnosis.indexOf(' ') + 1))
+                    .build();
+            StateMoment now = StateMoment.newBuilder().setStateNanos(++second).build();
+            new CauseLinks(new CausePlan(Set.of(), Set.of(), Map.of(), Map.of("c", suspect), Duration.ZERO))
+                    .link(state.view(), cause, now);
+            resent.add(cause.getGrownAt().equals(now));
+        }
+        assertThat(resent).containsExactly(false, false, true, false, true);
+    }
+}
