@@ -44,7 +44,7 @@ class TempoApiTest {
                 root.origin(),
                 Fixtures.span(1, 2, true).span().toBuilder()
                         .setParentSpanId(Ids.toBytes(1))
-                        .addAttributes(Attributes.of("http status", 500))
+                        .addAttributes(Attributes.of("http status", 500)).addAttributes(Attributes.of("k8s.io/name", "cart"))
                         .addEvents(Span.Event.newBuilder()
                                 .setName("exception")
                                 .addAttributes(Attributes.of("exception.message", "boom")))
@@ -157,7 +157,7 @@ class TempoApiTest {
     void tagsAndValuesAreListed() throws Exception {
         assertThat(get("v2/search/tags?limit=5000", "", "scopes").toString())
                 .contains(
-                        "{\"name\":\"span\",\"tags\":[\"http status\"]}",
+                        "{\"name\":\"span\",\"tags\":[\"http status\",\"k8s.io/name\"]}",
                         "{\"name\":\"resource\",\"tags\":[\"service.name\"",
                         "{\"name\":\"event\",\"tags\":[\"exception.message\"]}",
                         "\"rootServiceName\"");
@@ -168,6 +168,7 @@ class TempoApiTest {
                 .contains("{\"type\":\"string\",\"value\":\"shop\"}");
         assertThat(get("v2/search/tag/status/values", "", "tagValues").toString())
                 .contains("{\"type\":\"keyword\",\"value\":\"error\"}");
+        assertThat(get("v2/search/tag/span.k8s.io%2Fname/values", "", "tagValues").toString()).contains("cart");
         assertThat(get("search/tags", "", "tagNames").toString()).contains("\"http status\"");
         assertThat(get("search/tag/service.name/values", "", "tagValues")).hasToString("{\"tagValues\":[\"shop\"]}");
     }

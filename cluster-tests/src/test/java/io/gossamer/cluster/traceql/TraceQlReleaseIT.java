@@ -54,7 +54,7 @@ class TraceQlReleaseIT extends ClusterTest {
             check.open("n3", released.dataDir().resolve("traces"));
             check.write("n1", directory.resolve("n1"));
             check.write("n2", directory.resolve("n2"));
-            check.run(1_000, 3_000);
+            check.run(1_000, 2_000);
         }
     }
 

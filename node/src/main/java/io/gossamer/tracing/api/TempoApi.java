@@ -78,6 +78,8 @@ final class TempoApi {
         endpoints.put("v2/search/tags", this::tags);
         endpoints.put("search/tag/{tag}/values", this::valuesV1);
         endpoints.put("v2/search/tag/{tag}/values", this::values);
+        // Keys such as app.kubernetes.io/name have a slash.
+        endpoints.put("v2/search/tag/{tag}/{rest}/values", this::values);
         endpoints.put("metrics/query_range", call -> metrics(call, false));
         endpoints.put("metrics/query", call -> metrics(call, true));
         endpoints.forEach((path, endpoint) -> routes.add(
@@ -220,8 +222,9 @@ final class TempoApi {
     }
 
     private HttpReply values(HttpCall call) {
+        String tag = call.variable("tag") + (call.variables().containsKey("rest") ? "/" + call.variable("rest") : "");
         TraceQlValuesReply values = traceQl.values(
-                completion(call).setField(quoted(call.variable("tag"))).build());
+                completion(call).setField(quoted(tag)).build());
         TempoTagValuesReply.Builder reply = TempoTagValuesReply.newBuilder();
         values.getValuesList()
                 .forEach(value ->

@@ -75,7 +75,7 @@ final class TraceQlMetrics {
                 sampleSpans > 0
                         ? "completion reads only the newest"
                         : "the scan ran out of time; narrow the filter or the range");
-        warnOfGaps(replies, SpanAggregate::getExpiredBeforeNanos, "retention has deleted them");
+        warnOfGaps(replies, SpanAggregate::getExpiredBeforeNanos, "retention has deleted any that there were");
     }
 
     private void merge(SpanAggregate partial) {

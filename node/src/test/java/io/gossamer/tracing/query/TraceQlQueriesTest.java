@@ -134,6 +134,17 @@ class TraceQlQueriesTest {
     }
 
     @Test
+    void attributesAreReadFromLargeDictionaries() throws Exception {
+        // References, reference counts and lengths then take one to three bytes.
+        store(1, 200, id -> span(id)
+                .addAllAttributes(LongStream.range(0, 130).mapToObj(i -> Attributes.of("k" + i, (id + 1) / 2 * 1_000 + i)).toList())
+                .addAttributes(Attributes.of("text", "x".repeat((int) id)))
+                .addAttributes(Attributes.of("n", id))
+                .setTraceState("y".repeat(id == 7 ? 20_000 : (int) id)));
+        assertThat(run("{ span.k129 % 1000 = 129 && span.text != nil } | sum_over_time(span.n)").getSeries(0).getPoints(0).getValue()).isEqualTo(199 * 100);
+    }
+
+    @Test
     void whatIsLeftOutIsReported() throws Exception {
         store(1, 6_001, id -> span(id, Attributes.of("url", "x".repeat(500) + id), Attributes.of("code", "500")));
         store("n1", span(9_000).clearStartTimeUnixNano());
@@ -165,7 +176,7 @@ class TraceQlQueriesTest {
         mesh.stores.get("n1").clear();
         store("n1", span(1));
         assertThat(run("{} | rate()").getCoverage().getWarningsList())
-                .containsExactly("Spans before 2027-01-15T07:50:00Z on n1 are left out: retention has deleted them.");
+                .containsExactly("Spans before 2027-01-15T07:50:00Z on n1 are left out: retention has deleted any that there were.");
     }
 
     @Test

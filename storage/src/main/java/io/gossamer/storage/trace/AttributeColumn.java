@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import java.nio.ByteBuffer;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
@@ -12,53 +13,88 @@ final class AttributeColumn {
     /** Where each value's dictionary entry starts. Values are numbered from 1; 0 is no value. */
     private int[] offsets = new int[16];
 
+    private int[] valueOfEntry = new int[256];
+    private int count;
     private final @Nullable AnyValue[] values;
     private final int[] valueOfRow;
 
     /** @param key not empty */
     AttributeColumn(String key, Segment.Source source, int rows) throws IOException {
         byte[] prefix = KeyValue.newBuilder().setKey(key).build().toByteArray();
-        ByteSource in = new ByteSource(source.load(Part.ATTRIBUTES));
-        dictionary = in.array();
-        int[] valueOfEntry = new int[1_024];
-        int count = 0;
-        for (int entry = 0; in.hasMore(); entry++) {
-            if (entry == valueOfEntry.length) {
-                valueOfEntry = Arrays.copyOf(valueOfEntry, 4 * entry);
-            }
-            int offset = in.position();
-            int length = in.varint32();
-            int start = in.position();
-            in.skip(length);
-            // The second byte is the key's length, which settles most comparisons.
-            if (length >= prefix.length
-                    && dictionary[start + 1] == prefix[1]
-                    && Arrays.equals(dictionary, start, start + prefix.length, prefix, 0, prefix.length)) {
-                if (++count == offsets.length) {
-                    offsets = Arrays.copyOf(offsets, 4 * count);
-                }
-                offsets[count] = offset;
-                valueOfEntry[entry] = count;
-            }
-        }
+        ByteBuffer column = source.load(Part.ATTRIBUTES);
+        dictionary = column.array();
+        findEntries(prefix, column.arrayOffset() + column.position(), column.arrayOffset() + column.limit());
         values = new AnyValue[count + 1];
         valueOfRow = new int[rows];
         if (count > 0) {
-            readRows(new ByteSource(source.load(Part.DETAILS)), valueOfEntry);
+            ByteBuffer details = source.load(Part.DETAILS);
+            readRows(details.array(), details.arrayOffset() + details.position());
         }
     }
 
-    private void readRows(ByteSource in, int[] valueOfEntry) throws IOException {
+    private void findEntries(byte[] prefix, int from, int to) throws IOException {
+        byte[] bytes = dictionary;
+        int last = prefix.length - 1;
+        int entries = 0;
+        for (int at = from; at < to; entries++) {
+            int length = bytes[at];
+            int start = at + 1;
+            if (length < 0) {
+                ByteSource in = new ByteSource(bytes, at, to);
+                length = in.varint32();
+                start = in.position();
+            }
+            // The key's length and last byte settle most comparisons.
+            if (length > last
+                    && bytes[start + 1] == prefix[1]
+                    && bytes[start + last] == prefix[last]
+                    && Arrays.equals(bytes, start, start + last, prefix, 0, last)) {
+                addValue(entries, at);
+            }
+            at = start + length;
+        }
+        valueOfEntry = Arrays.copyOf(valueOfEntry, entries);
+    }
+
+    private void addValue(int entry, int offset) {
+        if (++count == offsets.length) {
+            offsets = Arrays.copyOf(offsets, 4 * count);
+        }
+        if (entry >= valueOfEntry.length) {
+            valueOfEntry = Arrays.copyOf(valueOfEntry, 2 * entry + 1);
+        }
+        offsets[count] = offset;
+        valueOfEntry[entry] = count;
+    }
+
+    /** This loop sees every attribute of every span, so it decodes varints in place. */
+    private void readRows(byte[] bytes, int from) {
+        int[] valueOf = valueOfEntry;
+        int at = from;
         int nextNew = 0;
         for (int row = 0; row < valueOfRow.length; row++) {
+            int references = 0;
             int first = 0;
-            for (int count = in.varint32(); count > 0; count--) {
-                int code = in.varint32();
-                int value = valueOfEntry[code == 0 ? nextNew++ : code - 1];
-                first = first == 0 ? value : first;
+            // A row is a count, that many references, and the length of its remainder.
+            for (int index = -1; ; index++) {
+                int number = bytes[at++];
+                for (int shift = 7, next = number; next < 0; shift += 7) {
+                    next = bytes[at++];
+                    number = (number & ((1 << shift) - 1)) | ((next & 0x7f) << shift);
+                }
+                if (index == references) {
+                    at += number;
+                    break;
+                }
+                if (index < 0) {
+                    references = number;
+                } else if (first == 0) {
+                    first = valueOf[number == 0 ? nextNew++ : number - 1];
+                } else if (number == 0) {
+                    nextNew++;
+                }
             }
             valueOfRow[row] = first;
-            in.skip(in.varint32());
         }
     }
 

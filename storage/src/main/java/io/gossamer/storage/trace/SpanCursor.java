@@ -26,6 +26,8 @@ final class SpanCursor implements SpanView {
     private final Map<String, AttributeColumn> columns = new HashMap<>();
     private final Map<String, @Nullable AnyValue[]> resourceColumns = new HashMap<>();
     private final List<Origin> origins = new ArrayList<>();
+    private String lastKey = "";
+    private @Nullable AttributeColumn lastColumn;
     private Span details = Span.getDefaultInstance();
     private int detailsRow = -1;
 
@@ -57,11 +59,13 @@ final class SpanCursor implements SpanView {
     @Override
     public @Nullable AnyValue attribute(String key) {
         try {
-            AttributeColumn column = columns.get(key);
+            AttributeColumn column = key.equals(lastKey) ? lastColumn : columns.get(key);
             if (column == null) {
                 column = new AttributeColumn(key, this::part, ref.info().rows());
                 columns.put(key, column);
             }
+            lastKey = key;
+            lastColumn = column;
             return column.value(row.row());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
