@@ -44,7 +44,8 @@ class TempoApiTest {
                 root.origin(),
                 Fixtures.span(1, 2, true).span().toBuilder()
                         .setParentSpanId(Ids.toBytes(1))
-                        .addAttributes(Attributes.of("http status", 500)).addAttributes(Attributes.of("k8s.io/name", "cart"))
+                        .addAttributes(Attributes.of("http status", 500))
+                        .addAttributes(Attributes.of("k8s.io/name", "cart"))
                         .addEvents(Span.Event.newBuilder()
                                 .setName("exception")
                                 .addAttributes(Attributes.of("exception.message", "boom")))
@@ -168,7 +169,9 @@ class TempoApiTest {
                 .contains("{\"type\":\"string\",\"value\":\"shop\"}");
         assertThat(get("v2/search/tag/status/values", "", "tagValues").toString())
                 .contains("{\"type\":\"keyword\",\"value\":\"error\"}");
-        assertThat(get("v2/search/tag/span.k8s.io%2Fname/values", "", "tagValues").toString()).contains("cart");
+        assertThat(get("v2/search/tag/span.k8s.io%2Fname/values", "", "tagValues")
+                        .toString())
+                .contains("cart");
         assertThat(get("search/tags", "", "tagNames").toString()).contains("\"http status\"");
         assertThat(get("search/tag/service.name/values", "", "tagValues")).hasToString("{\"tagValues\":[\"shop\"]}");
     }

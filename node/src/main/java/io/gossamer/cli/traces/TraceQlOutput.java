@@ -100,17 +100,18 @@ final class TraceQlOutput {
                 .right("SPANS");
         table = single
                 ? table.right("VALUE").left("EXAMPLE")
-                : table.right("LAST", "PEAK").left("OVER TIME", "EXAMPLE");
+                : table.right("MEDIAN", "PEAK").left("OVER TIME", "EXAMPLE");
         for (TraceQlSeries series : reply.getSeriesList()) {
             List<Cell> cells = new ArrayList<>();
             series.getLabelsList().forEach(label -> cells.add(Cell.of(Escape.truncate(label.getText(), 60))));
             cells.add(QueryCommand.number(series.getSpans()));
-            cells.add(value(series.getPoints(series.getPointsCount() - 1).getValue(), reply.getUnit()));
+            double[] values = series.getPointsList().stream()
+                    .mapToDouble(TraceQlSeries.Point::getValue)
+                    .sorted()
+                    .toArray();
+            cells.add(value(values[values.length / 2], reply.getUnit()));
             if (!single) {
-                double peak = series.getPointsList().stream()
-                        .mapToDouble(TraceQlSeries.Point::getValue)
-                        .max()
-                        .orElse(0);
+                double peak = values[values.length - 1];
                 cells.add(value(peak, reply.getUnit()));
                 cells.add(Cell.of(chart(series, times, reply.getStepSeconds(), peak)));
             }

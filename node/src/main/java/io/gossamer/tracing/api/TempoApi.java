@@ -223,8 +223,8 @@ final class TempoApi {
 
     private HttpReply values(HttpCall call) {
         String tag = call.variable("tag") + (call.variables().containsKey("rest") ? "/" + call.variable("rest") : "");
-        TraceQlValuesReply values = traceQl.values(
-                completion(call).setField(quoted(tag)).build());
+        TraceQlValuesReply values =
+                traceQl.values(completion(call).setField(quoted(tag)).build());
         TempoTagValuesReply.Builder reply = TempoTagValuesReply.newBuilder();
         values.getValuesList()
                 .forEach(value ->

@@ -55,7 +55,8 @@ final class SeriesResult {
             (metric.quantiles().isEmpty() ? List.of(0.0) : metric.quantiles())
                     .forEach(quantile -> lines.add(new Line(group, quantile)));
         }
-        lines.removeIf(line -> line.spans == 0 && !(line.group.labels.isEmpty() && metric.function().counts()));
+        lines.removeIf(line -> line.spans == 0
+                && !(line.group.labels.isEmpty() && metric.function().counts()));
         lines.sort(Comparator.<Line>comparingLong(line -> -line.spans).thenComparing(line -> line.name));
     }
 

@@ -136,12 +136,17 @@ class TraceQlQueriesTest {
     @Test
     void attributesAreReadFromLargeDictionaries() throws Exception {
         // References, reference counts and lengths then take one to three bytes.
-        store(1, 200, id -> span(id)
-                .addAllAttributes(LongStream.range(0, 130).mapToObj(i -> Attributes.of("k" + i, (id + 1) / 2 * 1_000 + i)).toList())
+        store(1, 200, id -> span(id).addAllAttributes(LongStream.range(0, 130)
+                        .mapToObj(i -> Attributes.of("k" + i, (id + 1) / 2 * 1_000 + i))
+                        .toList())
                 .addAttributes(Attributes.of("text", "x".repeat((int) id)))
                 .addAttributes(Attributes.of("n", id))
                 .setTraceState("y".repeat(id == 7 ? 20_000 : (int) id)));
-        assertThat(run("{ span.k129 % 1000 = 129 && span.text != nil } | sum_over_time(span.n)").getSeries(0).getPoints(0).getValue()).isEqualTo(199 * 100);
+        assertThat(run("{ span.k129 % 1000 = 129 && span.text != nil } | sum_over_time(span.n)")
+                        .getSeries(0)
+                        .getPoints(0)
+                        .getValue())
+                .isEqualTo(199 * 100);
     }
 
     @Test
@@ -176,7 +181,8 @@ class TraceQlQueriesTest {
         mesh.stores.get("n1").clear();
         store("n1", span(1));
         assertThat(run("{} | rate()").getCoverage().getWarningsList())
-                .containsExactly("Spans before 2027-01-15T07:50:00Z on n1 are left out: retention has deleted any that there were.");
+                .containsExactly(
+                        "Spans before 2027-01-15T07:50:00Z on n1 are left out: retention has deleted any that there were.");
     }
 
     @Test
