@@ -122,7 +122,7 @@ final class ReleaseComparison {
         Cost dependencies = measure(current, 1, "dependencies", DEPENDENCIES);
         Cost oldDependencies = measure(released, 1, "dependencies", DEPENDENCIES);
         compare("dependencies", dependencies, oldDependencies, 10);
-        // Another node and another range, so nothing is cached, but the code has run before.
+        // The shards have run the code before. Statistics are never cached; the dependencies are.
         measure(current, 2, "services_again", SERVICES + "?lookback_seconds=7200");
         measure(current, 1, "dependencies_again", DEPENDENCIES + "?lookback_seconds=7200");
 
