@@ -224,9 +224,22 @@ class RankingTest {
     }
 
     @Test
-    void lostTelemetryIsNoFault() throws Exception {
+    void lostTelemetryIsMentionedAndNotHeldAgainstTheCaller() throws Exception {
         shop.unreported.add("stock");
-        assertThat(rank("")).isEmpty();
+        assertThat(rank(""))
+                .singleElement()
+                .returns("stock", each -> each.suspect().getService())
+                .returns(Ranked.LOW, each -> each.suspect().getConfidence());
+    }
+
+    @Test
+    void rareErrorsThatAreSpreadOverManyOperations() throws Exception {
+        shop.searchErrorShare = 0.08;
+        Ranked cause = rank("").get(0);
+        assertThat(cause.suspect())
+                .returns("search", CauseSuspect::getService)
+                .returns(Ranked.HIGH, CauseSuspect::getConfidence);
+        assertThat(cause.errorShares().get("frontend")).isGreaterThan(0.9);
     }
 
     @Test

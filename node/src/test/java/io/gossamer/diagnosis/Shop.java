@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Seeded traces of a small system with log-normal times: frontend calls search, and for a third of its requests checkout, which calls
+ * Seeded traces of a small system with log-normal times: frontend calls one of search's twelve operations, and for a third of its requests checkout, which calls
  * stock and payments. Payments has three pods and a database. Tests set the fields to inject faults.
  */
 @NullMarked
@@ -48,6 +48,7 @@ final class Shop {
     int queries = 1;
     double timeoutMillis = 10_000;
     double checkoutShare = 0.33;
+    double searchErrorShare;
     boolean skipsStock;
 
     private final Random random;
@@ -73,7 +74,12 @@ final class Shop {
     private Span.Builder serve(String service, long parent, long start) {
         String pod = service + "-" + (service.equals("payments") ? random.nextInt(3) : 0);
         Origin origin = origin(service, pod);
-        Span.Builder span = span("GET /" + service, SpanKind.SPAN_KIND_SERVER, parent, start)
+        boolean searches = service.equals("search");
+        Span.Builder span = span(
+                        "GET /" + service + (searches ? "/v" + random.nextInt(12) : ""),
+                        SpanKind.SPAN_KIND_SERVER,
+                        parent,
+                        start)
                 .addAttributes(Attributes.of("tenant", tenant))
                 .addAttributes(Attributes.of("request.id", "r" + random.nextLong()));
         double extra = Stream.of(service, pod, service + "/" + tenant)
@@ -83,6 +89,8 @@ final class Shop {
         String failure = failing.getOrDefault(pod, failing.get(service));
         if (failure != null) {
             fail(span, failure);
+        } else if (searches && random.nextDouble() < searchErrorShare) {
+            fail(span, "shard unavailable");
         } else if (service.equals("frontend")) {
             call(origin, span, "search");
             if (random.nextDouble() < checkoutShare) {

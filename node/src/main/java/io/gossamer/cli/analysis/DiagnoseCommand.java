@@ -19,6 +19,7 @@ import io.gossamer.proto.DiagnosisGrpc;
 import io.gossamer.proto.LevelChange;
 import io.gossamer.proto.LikelyCause;
 import io.gossamer.proto.RankedSuspect;
+import io.gossamer.proto.RootCauseReply;
 import io.gossamer.proto.RootCauseRequest;
 import io.gossamer.text.Times;
 import java.time.Duration;
@@ -178,8 +179,11 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
 
     @Override
     protected void page(DiagnoseReply reply, Page page) {
-        if (reply.hasRootCause()) {
-            SuspectPrinter.print(reply.getRootCause(), page);
+        RootCauseReply causes = reply.getRootCause();
+        boolean withoutTracing =
+                causes.hasStart() && !causes.hasBaselineStart() && causes.getTraces() + causes.getSuspectsCount() == 0;
+        if (reply.hasRootCause() && !(withoutTracing && (service + since).isEmpty())) {
+            SuspectPrinter.print(causes, page);
         }
         if (!service.isEmpty()) {
             return;

@@ -57,6 +57,10 @@ record Anomaly(
         return Series.share(latest, isBad) >= Series.share(all, isBad) / 2;
     }
 
+    Anomaly withSurprise(double joint) {
+        return new Anomaly(key, all, isBad, before, after, joint, size, event, vanished);
+    }
+
     Anomaly scaled(double factor) {
         return new Anomaly(key, all, isBad, before, after, surprise, size * factor, event, vanished);
     }

@@ -29,6 +29,7 @@ public final class Baseline {
     final Map<Profile.Event, SampledSpan.Log> logExamples;
     final Map<String, Set<String>> servicesByNode;
     final Map<String, Set<String>> versions;
+    final Map<String, Set<String>> callers;
 
     /** The sample's totals, without its traces. */
     final Sample totals;
@@ -43,6 +44,7 @@ public final class Baseline {
         logExamples = profile.logExamples;
         servicesByNode = profile.servicesByNode;
         versions = profile.versions;
+        callers = profile.callers;
         profile.series.forEach((key, all) -> {
             List<Observation> counted = Series.counted(all);
             if (Series.traces(counted) < TRACES_MIN) {

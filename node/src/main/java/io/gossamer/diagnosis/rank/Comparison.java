@@ -15,7 +15,9 @@ final class Comparison {
     private final Baseline baseline;
 
     /** Every series that could be compared, also those that did not change. */
-    final List<Anomaly> tested = new ArrayList<>();
+    final List<Anomaly> tested;
+
+    private final List<Anomaly> measured = new ArrayList<>();
 
     Comparison(Profile profile, Baseline baseline) {
         this.profile = profile;
@@ -35,6 +37,7 @@ final class Comparison {
                 compareValues(key, all, counted, usual);
             }
         });
+        tested = Pooling.pool(measured);
         tested.addAll(creditFirst(behaviour));
     }
 
@@ -55,7 +58,7 @@ final class Comparison {
         double size = Math.max(0, Math.log((mean + 1) / (usual.mean() + 1)));
         Anomaly anomaly = new Anomaly(
                 key, all, each -> each.value() > limit, usual.mean(), mean, surprise, size, Optional.empty(), false);
-        tested.add(surprise < 2 ? anomaly : anomaly.scaled(relevance(anomaly, counted)));
+        measured.add(surprise < 1 ? anomaly : anomaly.scaled(relevance(anomaly, counted)));
     }
 
     /** From 0.5 to 1: a tenfold rise matters less where it is a sliver of the whole request. */
@@ -89,7 +92,7 @@ final class Comparison {
         }
         double size = 2 + 4 * Math.sqrt(Math.max(0, share - usual.share()));
         double surprise = usual.surprise(share, Series.traces(counted));
-        tested.add(new Anomaly(key, all, failed, usual.share(), share, surprise, size, Optional.empty(), false));
+        measured.add(new Anomaly(key, all, failed, usual.share(), share, surprise, size, Optional.empty(), false));
     }
 
     private void compareEvents(SeriesKey key, List<Observation> all, List<Anomaly> found) {

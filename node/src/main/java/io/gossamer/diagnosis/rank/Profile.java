@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ final class Profile {
     final Map<Event, SampledSpan.Log> logExamples = new HashMap<>();
     final Map<String, Set<String>> servicesByNode = new HashMap<>();
     final Map<String, Set<String>> versions = new HashMap<>();
+    final Map<String, Set<String>> callers = new TreeMap<>();
 
     private final Map<String, List<Event>> logEvents = new HashMap<>();
     private final Routes routes;
@@ -61,6 +63,10 @@ final class Profile {
                 servicesByNode
                         .computeIfAbsent(span.source.node(), node -> new TreeSet<>())
                         .add(span.service());
+                if (span.parent != null) {
+                    callers.computeIfAbsent(span.service(), first -> new TreeSet<>())
+                            .add(span.parent.service());
+                }
                 versions.computeIfAbsent(span.service(), first -> new TreeSet<>())
                         .add(span.source.attributes().getOrDefault(Contrast.VERSION, ""));
             }

@@ -65,6 +65,7 @@ public final class Ranker {
         List<Ranked> ranked = new ArrayList<>();
         harms.forEach((candidate, harm) -> ranked.add(describe(candidate, harm)));
         UntracedLogs.addTo(ranked, sample, baseline.totals, service);
+        SilentServices.addTo(ranked, sample, baseline, service);
         return ranked.stream()
                 .sorted(Comparator.comparingDouble(each -> -each.suspect().getScore()))
                 .limit(SUSPECTS_MAX)
