@@ -143,12 +143,14 @@ alerting:
   # webhooks: []                        # a list, each a URL, or a mapping of {name, url, headers, timeout, send_resolved}
   # Interval between repeat notifications for an alert that is still firing.
   # repeat_after: 4h                    # a duration from 1m to 30d
-  # E-mail, SMS, chat, pagers, monitoring systems and heartbeats: see docs/notifications.md. Use the same list on every node.
+  # E-mail, SMS, chat, pagers, monitoring systems and heartbeats: see docs/notifications.md. Share them with `gossamer config apply`.
   # receivers: []                       # a list, each a mapping of {name, type, ...}
   # Routing tree in Alertmanager's format. Empty: every receiver gets every alert.
-  # route: {}                           # a mapping of {receiver, matchers, continue, group_by, group_wait, group_interval, repeat_interval, mute_time_intervals, active_time_intervals, escalate, routes}
+  # route: {}                           # a mapping of {receiver, matchers, match, match_re, continue, group_by, group_wait, group_interval, repeat_interval, mute_time_intervals, active_time_intervals, escalate, routes}
   # Named times during which routes are muted or active.
   # time_intervals: []                  # a list, each a mapping of {name, time_intervals}
+  # Alerts that mute others while they fire, in Alertmanager's format.
+  # inhibit_rules: []                   # a list, each a mapping of {name, source_matchers, source_match, source_match_re, target_matchers, target_match, target_match_re, equal}
   # Your own rules, such as {name: atlantic, from: eu, to: us, rtt_above: 120ms, for: 2m}.
   # thresholds: []                      # a list, each a mapping of {name, rtt_above, loss_above, from, to, target, severity, for, keep_firing_for, labels}
   # Address of the web UI for links in messages. Unset: that of the sending node.

@@ -1,6 +1,7 @@
 package io.gossamer.config;
 
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,22 @@ public final class SharedSections {
                             "reports.objectives",
                             "reports.schedules")));
 
+    /** The section of each shared key, in document order. */
+    private static final Map<ConfigKey<?>, String> SECTIONS = new LinkedHashMap<>();
+
+    static {
+        for (ConfigKey<?> key : ConfigRegistry.INSTALLED.writable()) {
+            KEYS.forEach((section, paths) -> {
+                if (paths.stream()
+                        .anyMatch(path -> path.endsWith(".")
+                                ? key.isReloadable() && key.path().startsWith(path)
+                                : path.equals(key.path()))) {
+                    SECTIONS.put(key, section);
+                }
+            });
+        }
+    }
+
     private SharedSections() {}
 
     public static List<String> names() {
@@ -37,19 +54,14 @@ public final class SharedSections {
 
     /** Empty for a key that stays with each host. */
     static Optional<String> of(ConfigKey<?> key) {
-        return KEYS.entrySet().stream()
-                .filter(section -> section.getValue().stream()
-                        .anyMatch(path -> path.endsWith(".")
-                                ? key.isReloadable() && key.path().startsWith(path)
-                                : path.equals(key.path())))
-                .map(Map.Entry::getKey)
-                .findFirst();
+        return Optional.ofNullable(SECTIONS.get(key));
     }
 
     /** The keys of these sections, in document order. */
     static List<ConfigKey<?>> keys(Collection<String> sections) {
-        return ConfigRegistry.INSTALLED.writable().stream()
-                .filter(key -> of(key).filter(sections::contains).isPresent())
+        return SECTIONS.entrySet().stream()
+                .filter(entry -> sections.contains(entry.getValue()))
+                .<ConfigKey<?>>map(Map.Entry::getKey)
                 .toList();
     }
 }

@@ -43,6 +43,7 @@ alerts:
     attempts: 5
     error: "connection refused"
   acknowledgeComment: ""
+  causeId: ""
 - id: "b001"
   rule: "link_loss"
   state: "PENDING"
@@ -87,6 +88,7 @@ alerts:
     attempts: 5
     error: "connection refused"
   acknowledgeComment: ""
+  causeId: ""
 - id: "c9"
   rule: "node_unreachable"
   state: "RESOLVED"
@@ -132,6 +134,7 @@ alerts:
     attempts: 5
     error: "connection refused"
   acknowledgeComment: ""
+  causeId: ""
 source: "n1"
 ageSeconds: 11
 unreached: []

@@ -57,3 +57,4 @@ address: "10.0.0.1"
 complete: true
 dataDir: "/var/lib/gossamer"
 securityWarnings: []
+meshConfig: ""

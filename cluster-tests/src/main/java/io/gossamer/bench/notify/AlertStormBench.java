@@ -6,6 +6,7 @@ import io.gossamer.cluster.MeshProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -41,6 +42,7 @@ public final class AlertStormBench {
             for (int round = 1; round <= call.number("rounds", 3); round++) {
                 String prefix = "round" + round + "-host";
                 int before = sink.accepted("/").size();
+                double cpuBefore = cpuSeconds(mesh);
                 long start = System.currentTimeMillis();
                 faults.set(IntStream.range(0, alerts).mapToObj(i -> prefix + i).toList());
                 awaitDelivered(mesh, sink, "firing", alerts * round);
@@ -53,8 +55,13 @@ public final class AlertStormBench {
                         - GROUP_WAIT_SECONDS;
                 worst = Math.max(worst, seconds);
                 System.out.printf(
-                        "round %d: %d alerts in %d messages, the last %.1f s after the group wait; leader %s%n",
-                        round, alerts, sink.accepted("/").size() - before, seconds, peakMemory(mesh));
+                        "round %d: %d alerts in %d messages, the last %.1f s after the group wait; %.1f s of CPU; leader %s%n",
+                        round,
+                        alerts,
+                        sink.accepted("/").size() - before,
+                        seconds,
+                        cpuSeconds(mesh) - cpuBefore,
+                        peakMemory(mesh));
                 faults.set(List.of());
                 awaitDelivered(mesh, sink, "resolved", alerts * round);
             }
@@ -73,6 +80,16 @@ public final class AlertStormBench {
                                         .distinct()
                                         .count()
                                 == total);
+    }
+
+    /** Of all daemons. Unlike the elapsed time, it hardly depends on what else the machine does. */
+    private static double cpuSeconds(MeshProcesses mesh) {
+        return mesh.daemons().stream()
+                        .flatMap(daemon -> ProcessHandle.of(daemon.pid()).stream())
+                        .flatMap(process -> process.info().totalCpuDuration().stream())
+                        .mapToLong(Duration::toMillis)
+                        .sum()
+                / 1e3;
     }
 
     private static String peakMemory(MeshProcesses mesh) throws IOException {

@@ -6,10 +6,12 @@ import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
 import io.gossamer.proto.ApplyConfigRequest;
 import io.gossamer.proto.MeshConfigurationGrpc;
-import io.gossamer.proto.NotificationsGrpc;
-import io.gossamer.proto.ReceiversRequest;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** {@code config-apply [--n N] [--rounds R]}: the time from applying a receiver until the last of N daemons (6) has it in use. */
 public final class ConfigApplyBench {
@@ -34,19 +36,27 @@ public final class ConfigApplyBench {
             }
             mesh.awaitVoters(MeshProcesses.votersFor(nodes), 300);
 
+            mesh.awaitComplete(300);
             double worst = 0;
             for (int round = 0; round < call.number("rounds", 10); round++) {
                 String name = "r" + round;
-                long start = System.nanoTime();
+                long start = System.currentTimeMillis();
                 MeshConfigurationGrpc.newBlockingStub(
                                 mesh.daemons().get(round % nodes).api().getChannel())
                         .applyConfig(ApplyConfigRequest.newBuilder()
                                 .setDocument("alerting: {receivers: [{name: " + name
                                         + ", type: webhook, url: 'http://127.0.0.1:9/'}]}")
                                 .build());
-                Await.until("the receiver on every node", 60, () -> mesh.daemons().stream()
-                        .allMatch(daemon -> has(daemon, name)));
-                double seconds = (System.nanoTime() - start) / 1e9;
+                Pattern line = Pattern.compile("(\\S+) INFO .* version " + (round + 1) + " is in force");
+                Await.until("the version on every node", 60, () -> mesh.daemons().stream()
+                        .allMatch(daemon -> loggedMillis(daemon, line).isPresent()));
+                double seconds = (mesh.daemons().stream()
+                                        .mapToLong(daemon ->
+                                                loggedMillis(daemon, line).orElseThrow())
+                                        .max()
+                                        .orElseThrow()
+                                - start)
+                        / 1e3;
                 worst = Math.max(worst, seconds);
                 System.out.printf("round %d: %.2f s%n", round + 1, seconds);
             }
@@ -55,11 +65,13 @@ public final class ConfigApplyBench {
         }
     }
 
-    private static boolean has(DaemonProcess daemon, String name) {
-        return NotificationsGrpc.newBlockingStub(daemon.api().getChannel())
-                .receivers(ReceiversRequest.newBuilder().setLocalOnly(true).build())
-                .getReceiversList()
-                .stream()
-                .anyMatch(receiver -> receiver.getName().equals(name));
+    /** Polling the API would slow the daemons that are measured. */
+    private static Optional<Long> loggedMillis(DaemonProcess daemon, Pattern line) {
+        return daemon.logText()
+                .lines()
+                .map(line::matcher)
+                .filter(Matcher::lookingAt)
+                .findFirst()
+                .map(found -> Instant.parse(found.group(1)).toEpochMilli());
     }
 }

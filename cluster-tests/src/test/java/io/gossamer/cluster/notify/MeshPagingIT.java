@@ -10,6 +10,7 @@ import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.proto.ApplyConfigRequest;
 import io.gossamer.proto.MeshConfigurationGrpc;
+import io.gossamer.proto.RaftRequest;
 import io.gossamer.proto.ReloadRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +23,25 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real daemons page whichever of them leads. */
 class MeshPagingIT extends ClusterTest {
 
-    private static final Map<String, String> QUIET = Map.of("alerting.rules", NotifyingNode.QUIET_RULES);
+    private static final Map<String, String> QUIET =
+            Map.of("alerting.rules", NotifyingNode.QUIET_RULES, "raft.voter_replace_after", "10s");
 
     private static List<String> alerts(HttpSink sink, String path, String status) {
         return sink.alerts(path, status).stream()
                 .map(alert -> alert.get("subject").getAsString() + " from "
                         + alert.get("sender").getAsString())
                 .toList();
+    }
+
+    /** A wiped host's former identity counts as a voter until it is replaced. */
+    private void awaitAllVoting() {
+        Await.until(
+                "every host votes", 300, () -> mesh.daemons().stream().allMatch(daemon -> List.of("leader", "follower")
+                        .contains(daemon.api()
+                                .raft(RaftRequest.getDefaultInstance())
+                                .getSummary()
+                                .getRole())));
+        mesh.awaitVoters(3, 300);
     }
 
     private DaemonProcess leader() {
@@ -56,13 +69,13 @@ class MeshPagingIT extends ClusterTest {
                 host.wipe();
                 mesh.running().forEach(other -> host.addJoin(other.gossipAddress()));
                 host.start();
-                mesh.awaitVoters(3, 300);
+                awaitAllVoting();
                 // A leader that stops hands over to one of the other two.
                 for (DaemonProcess leader = leader(); !leader.equals(host); leader = leader()) {
                     leader.terminate();
                     leader.exitCode(60);
                     leader.start();
-                    mesh.awaitVoters(3, 300);
+                    awaitAllVoting();
                 }
                 faults.set(List.of("db-" + host.name()));
                 eventually(() -> assertThat(alerts(sink, "/ops", "firing"))

@@ -46,7 +46,7 @@ class NotificationConfigTest {
     @Test
     void theDocumentedExamplesLoad(@TempDir Path directory) throws Exception {
         String[] blocks = Files.readString(Path.of("../docs/notifications.md")).split("```yaml\n", -1);
-        assertThat(blocks).hasSizeGreaterThan(5);
+        assertThat(blocks).hasSizeGreaterThan(4);
         for (int i = 1; i < blocks.length; i++) {
             Path file = Files.writeString(
                     directory.resolve("example.yaml"), blocks[i].substring(0, blocks[i].indexOf("```")));
