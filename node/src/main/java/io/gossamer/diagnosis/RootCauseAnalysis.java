@@ -258,20 +258,18 @@ final class RootCauseAnalysis {
     }
 
     private MeshInfrastructure infrastructure(MeshNodes nodes, TimeRange range, Period baseline) {
-        var millis = inMillis(range);
+        TimeRange before = baseline.isEmpty()
+                ? new TimeRange(Math.max(0, range.fromNanos() - DEFAULT_RANGE_NANOS), range.fromNanos())
+                : baseline.ranges().get(baseline.ranges().size() - 1);
         return new MeshInfrastructure(
-                sources.queries(),
-                sources.hosts(),
-                nodes,
-                firing(range),
-                millis,
-                baseline.isEmpty()
-                        ? millis.previous()
-                        : inMillis(baseline.ranges().get(baseline.ranges().size() - 1)));
+                sources.queries(), sources.hosts(), nodes, firing(range), lastDay(range), lastDay(before));
     }
 
-    private static io.gossamer.history.series.TimeRange inMillis(TimeRange range) {
-        return new io.gossamer.history.series.TimeRange(range.fromNanos() / 1_000_000, range.toNanos() / 1_000_000 + 1);
+    /** Host samples are not thinned as spans are, so a long range is judged by its end. */
+    private static io.gossamer.history.series.TimeRange lastDay(TimeRange range) {
+        long end = range.toNanos() / 1_000_000 + 1;
+        return new io.gossamer.history.series.TimeRange(
+                Math.max(range.fromNanos() / 1_000_000, end - Duration.ofDays(1).toMillis()), end);
     }
 
     /** An alert fires a little after its fault began. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
  * stock and payments. Payments has three pods and a database. Tests set the fields to inject faults.
  */
 @NullMarked
-final class Shop {
+public final class Shop {
     /** Extra milliseconds in a service, by service, pod or "service/tenant". */
     final Map<String, Double> slow = new HashMap<>();
 
@@ -56,12 +56,17 @@ final class Shop {
     private TraceId trace = new TraceId(0, 0);
     private String tenant = "";
 
-    Shop(long seed) {
+    public Shop(long seed) {
         random = new Random(seed);
     }
 
+    public void lockDatabase() {
+        databaseMillis = 300;
+        databaseError = "Lock wait timeout exceeded";
+    }
+
     /** The spans and logs of requests that start evenly within a range. */
-    List<Telemetry> requests(long fromNanos, long toNanos, int count) {
+    public List<Telemetry> requests(long fromNanos, long toNanos, int count) {
         records.clear();
         for (int i = 0; i < count; i++) {
             trace = new TraceId(random.nextLong(), random.nextLong());

@@ -1,6 +1,7 @@
 package io.gossamer.alerting.state;
 
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
@@ -30,6 +31,9 @@ final class CauseLinks {
     /** How long a cause's notification may wait in its group, or be retried, and still stand for other alerts. */
     static final long QUEUED_NANOS_MAX = Duration.ofMinutes(2).toNanos();
 
+    /** Leaves room in the alert's record, which would be refused whole if it grew too large. */
+    private static final int DIAGNOSIS_BYTES_MAX = ControlLimits.SHIPPED.recordBytesMax() / 3;
+
     /** The receiver that records every alert. */
     private static final String LOG = "log";
 
@@ -54,7 +58,7 @@ final class CauseLinks {
                 .map(AlertRecord::getId)
                 .orElse(""));
         CauseSuspect diagnosis = plan.diagnoses().get(alert.getId());
-        if (diagnosis != null) {
+        if (diagnosis != null && diagnosis.getSerializedSize() <= DIAGNOSIS_BYTES_MAX) {
             record(alert, diagnosis, now);
         }
     }

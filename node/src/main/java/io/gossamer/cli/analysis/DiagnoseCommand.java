@@ -191,7 +191,10 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         reply.getCausesList().forEach(cause -> printCause(cause, page));
         reply.getAlertsList().forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
         if (reply.getSeries() == 0) {
-            page.line("No measurements for that time and selection.");
+            page.line(
+                    causes.getTraces() > 0
+                            ? "There are no probe measurements for that time."
+                            : "No measurements for that time and selection.");
         } else if (reply.getCausesCount() == 0) {
             page.line("No partial loss, latency or jitter fault found on " + reply.getSeries() + " links and targets.");
         }
