@@ -118,8 +118,7 @@ public final class AlertingModule implements NodeModule {
                         "open alerts",
                         "problems got no alert",
                         "the limit is fixed (docs/scale.md): fix the common cause, or narrow the noisiest rule",
-                        () -> loop.parts().evaluator().alertsNotOpened()
-                                + replication.control().view().counts().getOrDefault("alerts_full", 0L));
+                        () -> loop.parts().evaluator().alertsNotOpened());
         receivers.register(registry);
         muteClock.register(registry.rpcs());
         new AlertmanagerApi(receiverContext, membership, replication, service, loop::parts).register(registry.http());

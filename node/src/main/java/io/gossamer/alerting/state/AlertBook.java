@@ -131,7 +131,9 @@ final class AlertBook {
             boolean mayFlood = finding.labels().containsKey(DetectorRegistry.SOURCE_LABEL)
                     && !finding.kind().equals(Routing.RECEIVER_FAILING);
             if (isLink ? inhibitor.isEmpty() && hasRoom : hasRoom || !mayFlood) {
-                open++;
+                if (open++ >= limits.alertsMax()) {
+                    refused.add(trouble(finding.kind(), finding.key())); // by the replicated state
+                }
                 AlertRecord opened =
                         withDetection(open(view, finding, now), detection, inhibitor, linksMayFire > 0, now);
                 linksMayFire -= opened.getPhase() == AlertPhase.PHASE_FIRING ? 1 : 0;

@@ -66,6 +66,14 @@ public final class MetricsRegistry implements AutoCloseable {
         tallies.add(source);
     }
 
+    /** The sum of a count over all exported tallies. */
+    public long total(String name, String reason) {
+        return tallies.stream()
+                .flatMap(source -> source.get().stream())
+                .mapToLong(each -> each.value(name, reason))
+                .sum();
+    }
+
     /** Runs before each scrape, so that related gauges can share one snapshot. */
     public void beforeScrape(Runnable refresh) {
         refreshers.add(refresh);

@@ -74,6 +74,7 @@ public final class StatusModule implements NodeModule {
         registry.addProblems(() -> registry.limits().reached(context.clock().monotonicNanos()));
         context.scheduler().every(LIMIT_CHECK_PERIOD, "limit check", () -> registry.limits()
                 .reached(context.clock().monotonicNanos()));
+        CountedLimits.watch(registry.limits(), registry.metrics());
         MetricsRegistry metrics = registry.metrics();
         NodeMetrics gauges = new NodeMetrics(metrics.meters(), node);
         metrics.beforeScrape(() -> gauges.refresh(localStatus(registry), replication.raft()));

@@ -336,4 +336,32 @@ final class SummaryRelayTest {
         assertThat(n3.taken).isEmpty();
         assertThat(push(good).getAccepted()).isEqualTo(1);
     }
+
+    @Test
+    void aRelayBundlesBatchesAndADeadOneIsBypassed() {
+        NodeId dead = new NodeId(0, 9);
+        routes.put(dead, NOWHERE);
+        voters.add(n2.id());
+        shipper.useRelays(voter -> List.of(dead, n3.id()));
+
+        shipper.ship(window(0), List.of());
+        shipper.ship(window(1), List.of());
+
+        await().untilAsserted(() -> assertThat(tally.value("pushed", "relayed")).isEqualTo(2));
+        assertThat(starts(n2)).containsExactlyInAnyOrder(0L, 1L);
+        assertThat(tally.value("relays_bypassed", "summaries")).isPositive();
+        assertThat(n3.taken).isEmpty();
+    }
+
+    @Test
+    void aBatchThatARelayCannotDeliverIsSpooledAndNotSentDirectly() {
+        voters.add(n2.id());
+        routes.put(n2.id(), world.put(n2.id(), NOWHERE));
+        shipper.useRelays(voter -> List.of(n3.id()));
+
+        shipper.ship(window(0), List.of());
+
+        await().untilAsserted(() -> assertThat(spool.keys()).hasSize(1));
+        assertThat(n2.taken).isEmpty();
+    }
 }
