@@ -72,8 +72,10 @@ final class CauseRunner implements AutoCloseable {
         try (Shoppers shoppers = new Shoppers(shop.frontend(), 1)) {
             for (CauseScenario scenario : scenarios) {
                 if (!results.isEmpty()) {
-                    recover(shoppers);
+                    heal();
                 }
+                // Starting seven JVMs at once can overload a small machine, which the daemons rightly report.
+                awaitCalm(shoppers);
                 CauseResult result = run(scenario, timing, shoppers);
                 narrator.note(result.toString());
                 results.add(result);
@@ -109,14 +111,17 @@ final class CauseRunner implements AutoCloseable {
         return result(scenario, first, onset);
     }
 
-    private void recover(Shoppers shoppers) throws Exception {
+    private void heal() throws Exception {
         narrator.injected("heal");
         lab.carryOut(Order.parse("heal", lab.layout()));
         lab.awaitWhole();
         shop.heal();
+    }
+
+    private void awaitCalm(Shoppers shoppers) throws InterruptedException {
         if (!watch(RECOVERY_MAX, shoppers, () -> openAlerts().isEmpty())) {
             throw new IllegalStateException(
-                    "alerts are still open " + RECOVERY_MAX.toMinutes() + " minutes after the fault: "
+                    "alerts are still open after " + RECOVERY_MAX.toMinutes() + " minutes without a fault: "
                             + openAlerts().stream().map(Alert::getSummary).toList());
         }
     }

@@ -115,20 +115,25 @@ public final class ShopLab implements AutoCloseable {
         }
     }
 
-    /** To about the CPU time that it needs on average. */
+    /** A job in checkout's control group uses up its CPU limit, whatever the traffic. The host has CPU to spare. */
     void throttleCheckout() throws IOException {
-        groups.limit(CHECKOUT, 0.08);
+        groups.limit(CHECKOUT, 0.15);
+        startBusyLoop("n2", "checkout");
     }
 
-    /** Makes n3 a small host, and fills it with a batch job. */
+    /** Makes n3 a small host, and fills it with batch jobs. */
     void starveThirdHost() throws IOException {
         groups.limit("n3", 0.15);
         for (int i = 0; i < BUSY_LOOPS; i++) {
-            Process loop = Children.ofOurs(
-                    new ProcessBuilder("sh", "-c", "ulimit -t " + BUSY_SECONDS_MAX + "; while :; do :; done").start());
-            busyLoops.add(loop);
-            groups.add("n3", "batch" + i, loop.pid());
+            startBusyLoop("n3", "batch" + i);
         }
+    }
+
+    private void startBusyLoop(String host, String group) throws IOException {
+        Process loop = Children.ofOurs(
+                new ProcessBuilder("sh", "-c", "ulimit -t " + BUSY_SECONDS_MAX + "; while :; do :; done").start());
+        busyLoops.add(loop);
+        groups.add(host, group, loop.pid());
     }
 
     void killThirdHostsServices() {
