@@ -85,13 +85,14 @@ final class MeshInfrastructure implements Infrastructure {
             return Optional.empty();
         }
         Map<List<String>, List<CallAttribution>> byLink = examples.stream()
-                .map(TraceSummary::getNetworkCall)
-                .filter(call -> Attribution.isFault(call)
-                        && call.getWaitingServicesList().contains(calls.caller())
-                        && isPartOf(call, calls)
-                        && (calls.failed()
-                                ? call.getFailedInTransit()
-                                : call.getNetworkSeconds() >= calls.addedSeconds() / 2))
+                .flatMap(trace -> trace.getNetworkCallsList().stream()
+                        .filter(call -> Attribution.isFault(call)
+                                && call.getWaitingServicesList().contains(calls.caller())
+                                && isPartOf(call, calls)
+                                && (calls.failed()
+                                        ? call.getFailedInTransit()
+                                        : call.getNetworkSeconds() >= calls.addedSeconds() / 2))
+                        .limit(1))
                 .collect(Collectors.groupingBy(
                         call -> Stream.of(call.getFrom(), call.getTo()).sorted().toList()));
         return byLink.entrySet().stream()

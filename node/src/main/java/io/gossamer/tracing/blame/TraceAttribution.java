@@ -27,6 +27,7 @@ import java.util.function.ToLongFunction;
 /** Judges the calls of one trace together: it adds up each link along the critical path, and gives the trace's verdict. */
 public final class TraceAttribution {
     private static final int ANCESTORS_MAX = 100;
+    private static final int CALLS_MAX = 8;
     /** A link decides the trace's verdict from this share of the request. */
     private static final double DECISIVE_SHARE = 0.1;
     /** Shorter round trips are not added up: they are no longer than the work of making a call. */
@@ -214,6 +215,7 @@ public final class TraceAttribution {
             }
         });
         slowed.addAll(totals.values());
+        summary.addAllNetworkCalls(byCaller(link));
         Optional<CallAttribution> decisive = slowed.stream()
                 .filter(call -> !link.isEmpty()
                         || call.getFailedInTransit()
@@ -238,6 +240,23 @@ public final class TraceAttribution {
                                     ? "No cross-host call was slowed by the network."
                                     : "No link accounts for a tenth of the request."));
         }
+    }
+
+    private List<CallAttribution> byCaller(Set<String> link) {
+        Map<List<Object>, CallAttribution> groups = new LinkedHashMap<>();
+        calls.forEach((span, call) -> {
+            if (call.getVerdict().equals(NETWORK) && (link.isEmpty() || link.equals(link(call)))) {
+                boolean onPath = awaited.contains(span);
+                groups.merge(
+                        List.of(span.service, call.getFrom(), call.getTo(), onPath),
+                        call,
+                        onPath ? TraceAttribution::sum : TraceAttribution::worse);
+            }
+        });
+        return groups.values().stream()
+                .sorted(WORST.reversed())
+                .limit(CALLS_MAX)
+                .toList();
     }
 
     /** A long call that may have left its host, but does not say. */

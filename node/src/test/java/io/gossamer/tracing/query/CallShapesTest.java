@@ -260,6 +260,20 @@ final class CallShapesTest implements Shards {
     }
 
     @Test
+    void eachCallerOverOneSlowLinkIsListed() {
+        delay("n1", "n2", 80);
+        request("n1", 175)
+                .child(SPAN_KIND_CLIENT, 0, 171)
+                .servedBy("n2", 80, 90)
+                .child(SPAN_KIND_CLIENT, 82, 84)
+                .with("server.address", "n1");
+        assertThat(trace().getSummary().getNetworkCall().getNetworkSeconds()).isCloseTo(0.1606, within(1e-6));
+        assertThat(trace().getSummary().getNetworkCallsList())
+                .extracting(call -> call.getFrom() + ">" + call.getTo() + " " + call.getWaitingServicesList())
+                .containsExactlyInAnyOrder("n1>n2 [front]", "n2>n1 [back, front]");
+    }
+
+    @Test
     void aSlowedCallDoesNotDecideARequestThatIsSlowForAnotherReason() {
         delay("n1", "n2", 4);
         request("n1", 2_000).child(SPAN_KIND_CLIENT, 0, 6).servedBy("n2", 2, 1);
