@@ -48,7 +48,7 @@ final class Redactor {
 
     private static final Pattern FAILED_TO = Pattern.compile(
             "(?i)\\b(?:(?:failed|unable) to|cannot|can't|could ?n[o']t|error) (?:[\\w-]++ ){1,3}[\\w-]++: $");
-    private static final Pattern WORDS = Pattern.compile("[A-Za-z][a-z]*+ [a-z\"/]");
+    private static final Pattern WORDS = Pattern.compile("(?!basic |bearer |token )[a-z]++ [a-z\"/]");
     private static final String AUTH_ARGUMENTS = " (?:[^\\s]++ )?(?!\\?\\s*+$)(\"[^\"\\r\\n]++\"|\\S++) *+$";
     private static final Pattern AUTH_IN_ANY_CASE = Pattern.compile("(?im)^auth" + AUTH_ARGUMENTS);
 
@@ -194,8 +194,6 @@ final class Redactor {
         return (before.endsWith(": ") || before.endsWith("AUTH "))
                 && (CAUSE.matcher(text).region(start, text.length()).lookingAt()
                         || (WORDS.matcher(text).region(start, text.length()).lookingAt()
-                                && !text.regionMatches(true, start, "basic ", 0, 6)
-                                && !text.regionMatches(true, start, "bearer ", 0, 7)
                                 && FAILED_TO.matcher(before).find()));
     }
 

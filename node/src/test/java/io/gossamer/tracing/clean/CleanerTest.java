@@ -80,6 +80,7 @@ class CleanerTest implements Cleaner.Listener {
                 "mysqldump --password «pw» shop",
                 "password: «letmein» for user bob",
                 "password=«@dmin»",
+                "failed to verify authorization: «Token abcdef»",
                 "failed to use password: «hunter2» was rejected",
                 "update failed where password=«hunter2»",
                 "/cb?access_token=«a.b»&page=2",
