@@ -7,6 +7,7 @@ import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.history.series.TimeRange;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.text.Escape;
@@ -37,6 +38,8 @@ final class MeshInfrastructure implements Infrastructure {
     /** What could not be checked. */
     final Set<String> warnings = new TreeSet<>();
 
+    private boolean networkUnchecked;
+
     /** @param alerts those that were firing in the range */
     MeshInfrastructure(
             TraceQueries queries,
@@ -51,6 +54,25 @@ final class MeshInfrastructure implements Infrastructure {
         this.alerts = alerts;
         this.range = range;
         this.baseline = baseline;
+    }
+
+    /** Lowers the confidence in suspects that rest on slow calls, if their links could not be checked. */
+    List<Ranked> qualify(List<Ranked> ranked) {
+        return ranked.stream()
+                .map(each -> networkUnchecked && each.isConfident() && restsOnCalls(each.suspect())
+                        ? new Ranked(
+                                each.suspect().toBuilder()
+                                        .setConfidence(Ranked.MEDIUM)
+                                        .build(),
+                                each.slowShares(),
+                                each.errorShares(),
+                                each.ongoing())
+                        : each)
+                .toList();
+    }
+
+    private static boolean restsOnCalls(CauseSuspect suspect) {
+        return List.of("transit", "dependency").contains(suspect.getEvidence(0).getSignal());
     }
 
     @Override
@@ -81,6 +103,7 @@ final class MeshInfrastructure implements Infrastructure {
         try {
             examples = queries.summaries(calls.examples(), Set.of());
         } catch (CallFailure failed) {
+            networkUnchecked = true;
             warnings.add("The network was not checked: " + failed.sentence());
             return Optional.empty();
         }

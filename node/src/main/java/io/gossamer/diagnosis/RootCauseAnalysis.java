@@ -85,7 +85,8 @@ final class RootCauseAnalysis {
                 cached = nodes.missing().isEmpty() ? known : null;
             }
             Sample sample = sampler.draw(Period.of(range), Sampler.Size.RANGE, end);
-            return Ranker.rank(sample, known.baseline(), infrastructure(nodes, range, period), "");
+            MeshInfrastructure infrastructure = infrastructure(nodes, range, period);
+            return infrastructure.qualify(Ranker.rank(sample, known.baseline(), infrastructure, ""));
         });
     }
 
@@ -133,9 +134,10 @@ final class RootCauseAnalysis {
             warnings.add("There is no healthy traffic before the range, so its first third served as the baseline.");
         }
         MeshInfrastructure infrastructure = infrastructure(nodes, range, period);
-        List<CauseSuspect> suspects = Ranker.rank(sample, baseline, infrastructure, request.getService()).stream()
-                .map(Ranked::suspect)
-                .toList();
+        List<CauseSuspect> suspects =
+                infrastructure.qualify(Ranker.rank(sample, baseline, infrastructure, request.getService())).stream()
+                        .map(Ranked::suspect)
+                        .toList();
         if (request.getService().isEmpty()) {
             suspects = NetworkSuspects.merge(
                     suspects,
