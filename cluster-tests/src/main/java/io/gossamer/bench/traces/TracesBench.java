@@ -25,6 +25,9 @@ import java.util.regex.Pattern;
  */
 public final class TracesBench {
     private static final int BATCHES_PER_STEP = 500_000 / Workload.SPANS_PER_BATCH;
+    /** Twice what Zipkin is sent. At its default cap of 500,000 spans, its in-memory test storage would spend the run evicting. */
+    private static final String ZIPKIN_CAP = "-DMEM_MAX_SPANS=5000000";
+
     private static final Map<String, String> QUERIES = new TreeMap<>(Map.of(
             "search_service", "traces?limit=10&serviceName=checkout",
             "search_rare_tag", "traces?limit=10&annotationQuery=net.sock.port%3D40000",
@@ -52,7 +55,7 @@ public final class TracesBench {
             TraceServer gossamer = TraceServer.of(daemon);
             bench.servers.put("gossamer", gossamer);
             double lookupMillis;
-            try (ZipkinProcess zipkin = "none".equals(against) ? null : new ZipkinProcess(FreePorts.block())) {
+            try (ZipkinProcess zipkin = "none".equals(against) ? null : new ZipkinProcess(FreePorts.block(), ZIPKIN_CAP)) {
                 if (zipkin != null) {
                     bench.servers.put("zipkin", zipkin.server());
                 }
@@ -75,6 +78,10 @@ public final class TracesBench {
         List<Double> rates = ingest("warm", 2 * BATCHES_PER_STEP);
         TraceServer zipkin = servers.get("zipkin");
         if (zipkin != null) {
+            // Zipkin evicts the oldest trace first.
+            if (zipkin.trace(Workload.traceId(0)).size() != Workload.SPANS_PER_TRACE) {
+                throw new IllegalStateException("Zipkin evicted spans, so the comparison is void");
+            }
             figures.atLeast("warm_ingest_ratio", rates.get(0) / rates.get(1), 3);
             figures.put("zipkin_peak_rss_mb", zipkin.peakRssMegabytes());
         }
