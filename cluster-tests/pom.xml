@@ -112,7 +112,7 @@
   </build>
 
   <profiles>
-    <!-- Trains the neural localiser: mvn -Pfast,train process-classes. See docs/localiser-model.md. -->
+    <!-- Trains the neural localiser: mvn -Pfast,train process-classes. See docs/analysis.md. -->
     <profile>
       <id>train</id>
       <properties>

@@ -313,7 +313,7 @@ reports:
   # availability: 0.999                 # a ratio from 0 to 1, or a percentage
   # An objective counts as met only if this share of the period was measured.
   # min_coverage: 0.95                  # a ratio from 0 to 1, or a percentage
-  # Further objectives, for selected links or targets; see docs/reports.md.
+  # Further objectives, for selected links or targets; see docs/history.md.
   # objectives: []                      # a list, each a mapping of {name, from, to, target, availability}
   # Reports sent through an e-mail receiver after each day, week or month.
   # schedules: []                       # a list, each a mapping of {name, every, receiver, format, from, to}

@@ -55,7 +55,8 @@ public final class TracesBench {
             TraceServer gossamer = TraceServer.of(daemon);
             bench.servers.put("gossamer", gossamer);
             double lookupMillis;
-            try (ZipkinProcess zipkin = "none".equals(against) ? null : new ZipkinProcess(FreePorts.block(), ZIPKIN_CAP)) {
+            try (ZipkinProcess zipkin =
+                    "none".equals(against) ? null : new ZipkinProcess(FreePorts.block(), ZIPKIN_CAP)) {
                 if (zipkin != null) {
                     bench.servers.put("zipkin", zipkin.server());
                 }

@@ -35,7 +35,7 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
  * <p>Kept in {@code identity/node.key}, mode 0600, as two PEM blocks: PRIVATE KEY (PKCS #8, RFC 8410) and PUBLIC KEY. That
  * the two belong together is tried at each start, so a torn or rotten file is known as such.
  *
- * <p>Signatures are made and checked by Bouncy Castle's Ed25519, which takes a tenth of the JDK's time (docs/simulations.md); keys are
+ * <p>Signatures are made and checked by Bouncy Castle's Ed25519, which takes a tenth of the JDK's time (docs/benchmarks.md); keys are
  * made and encoded by the JDK. Signing is safe from any thread.
  */
 public final class NodeKeys {

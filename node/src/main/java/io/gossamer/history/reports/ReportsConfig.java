@@ -62,7 +62,7 @@ public record ReportsConfig(
                     "reports.objectives",
                     Plurals.list(ConfigValues.mapping(NAME, FROM, TO, TARGET, GOAL)),
                     "[]",
-                    "Further objectives, for selected links or targets; see docs/reports.md.")
+                    "Further objectives, for selected links or targets; see docs/history.md.")
             .reloadable();
     private static final ConfigKey<List<ConfigValues>> SCHEDULES = ConfigKey.of(
                     "reports.schedules",
