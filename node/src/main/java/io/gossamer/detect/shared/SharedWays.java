@@ -8,6 +8,7 @@ import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.locate.Way;
 import io.gossamer.model.LinkId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +51,16 @@ final class SharedWays {
 
     private SharedWays(MeshPicture picture, SortedMap<LinkId, State> ways) {
         this.ways = ways;
+        // Comparing components builds their keys, so only the few bad ones are ordered.
+        Map<PathComponent, List<Way>> all = new HashMap<>();
         ways.keySet().forEach(link -> {
             Way way = Way.of(picture, link);
             for (PathComponent component : way.components()) {
-                candidates
-                        .computeIfAbsent(component, unseen -> new ArrayList<>())
-                        .add(way);
+                all.computeIfAbsent(component, unseen -> new ArrayList<>()).add(way);
             }
         });
-        candidates.entrySet().removeIf(entry -> !isBad(entry.getKey(), entry.getValue()));
+        all.entrySet().removeIf(entry -> !isBad(entry.getKey(), entry.getValue()));
+        candidates.putAll(all);
     }
 
     /** Single ways are left out. */

@@ -38,6 +38,9 @@ final class SummaryPush {
     /** The relay holds a batch, and then waits for the voter. */
     private static final long RELAYED_MILLIS_MAX = SummaryBundler.HOLD_MILLIS + SummaryBundler.VOTER_MILLIS_MAX + 1_000;
 
+    /** A relay holds each batch for a second, in which a burst of checks or target changes must not crowd out a window. */
+    private static final int RELAYED_IN_FLIGHT_MAX = 48;
+
     /** A relay that did not answer is left out for so long. */
     private static final long BYPASS_NANOS = 30_000_000_000L;
 
@@ -82,16 +85,16 @@ final class SummaryPush {
 
     /** Completes with true when the voter has the batch, with false at once when it owes too many answers; never fails. */
     CompletableFuture<Boolean> to(NodeId voter, SummaryBatch batch) {
-        if (inFlight.merge(voter, 1, Integer::sum) > IN_FLIGHT_MAX) {
-            answered(voter);
-            tally.count("push_failed", "busy");
-            return CompletableFuture.completedFuture(false);
-        }
         long nowNanos = clock.monotonicNanos();
         bypassedNanos.values().removeIf(since -> nowNanos - since > BYPASS_NANOS);
         List<NodeId> route = relays.apply(voter).stream()
                 .filter(relay -> !bypassedNanos.containsKey(relay))
                 .toList();
+        if (inFlight.merge(voter, 1, Integer::sum) > (route.isEmpty() ? IN_FLIGHT_MAX : RELAYED_IN_FLIGHT_MAX)) {
+            answered(voter);
+            tally.count("push_failed", "busy");
+            return CompletableFuture.completedFuture(false);
+        }
         return relayed(route, voter, batch).whenComplete((taken, never) -> answered(voter));
     }
 
