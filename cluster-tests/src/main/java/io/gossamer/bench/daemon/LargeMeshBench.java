@@ -83,6 +83,9 @@ public final class LargeMeshBench {
         Map<String, String> settings =
                 Map.of("network.secret", SECRET, "tls.peer.mode", "required", "node.zone", Swarm.zone(0));
         try (DaemonProcess daemon = new DaemonProcess(launcher, directory, "leader", List.of(), settings)) {
+            Path gcLog = directory.resolve("gc.log");
+            String more = System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", "");
+            daemon.addVariable("GOSSAMER_JAVA_OPTS", ("-Xlog:gc:file=" + gcLog + " " + more).strip());
             daemon.start();
             Await.until("leader of a single-node mesh", 120, () -> daemon.api()
                     .raft(RaftRequest.getDefaultInstance())
@@ -95,6 +98,10 @@ public final class LargeMeshBench {
                 swarm.followState();
                 swarm.startSummaries();
                 experiment.run(daemon, swarm);
+                GcLog gc = GcLog.read(gcLog);
+                System.out.printf(
+                        "  longest GC pause %.0f ms; %d full collections, with at most %d MB live%n",
+                        gc.pauseMillisMax(), gc.full(), gc.liveMegabytesMax());
             } catch (IOException | RuntimeException failure) {
                 System.out.println(daemon.logTail(30));
                 throw failure;

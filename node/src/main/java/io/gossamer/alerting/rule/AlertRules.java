@@ -335,6 +335,11 @@ public final class AlertRules {
         Localiser localiser = problem -> registry.localiser().locate(problem);
         LatencyChangeDetector latency =
                 new LatencyChangeDetector(LatencyLimits.of(rule(Rules.LATENCY_CHANGE)::parameter), localiser);
+        SharedRttDetector sharedDelay = new SharedRttDetector(
+                sharedRtt.parameter("factor"),
+                (long) (sharedRtt.parameter("floor_seconds") * 1e9),
+                (int) sharedRtt.parameter("windows"),
+                latency::isExplainedByHop);
         List<Detector> all = new ArrayList<>(List.of(
                 alone(),
                 new PartitionDetector(),
@@ -344,11 +349,7 @@ public final class AlertRules {
                 new SharedLossDetector(
                         shared.parameter("loss_ratio"), (int) shared.parameter("samples_min"), localiser),
                 latency,
-                new SharedRttDetector(
-                        sharedRtt.parameter("factor"),
-                        (long) (sharedRtt.parameter("floor_seconds") * 1e9),
-                        (int) sharedRtt.parameter("windows"),
-                        latency::isExplainedByHop),
+                sharedDelay,
                 new BlackHoleDetector(),
                 ClassDetector.lost(),
                 ClassDetector.remarked(),
@@ -356,8 +357,11 @@ public final class AlertRules {
                 new NodeStorageDetector(),
                 new LinkDownDetector(down),
                 new LinkLossDetector(loss.parameter("loss_ratio"), (int) loss.parameter("samples_min")),
-                new LinkRttDetector(rtt.parameter("factor"), (long) (rtt.parameter("floor_seconds") * 1e9), (int)
-                        rtt.parameter("windows")),
+                new LinkRttDetector(
+                        rtt.parameter("factor"),
+                        (long) (rtt.parameter("floor_seconds") * 1e9),
+                        (int) rtt.parameter("windows"),
+                        sharedDelay::explains),
                 TargetDetector.down(),
                 TargetDetector.unreachableFromSome(),
                 new TargetLatencyDetector(LatencyLimits.of(rule(Rules.TARGET_LATENCY)::parameter)),

@@ -11,17 +11,29 @@ import io.gossamer.detect.Verdict;
 import io.gossamer.model.DelayRise;
 import io.gossamer.model.Finding;
 import io.gossamer.model.Finding.Evidence;
+import io.gossamer.model.LinkId;
+import io.gossamer.proto.AlertRecord;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** A link that takes longer than it used to ({@link SlowLink}), and which way, where its ends can tell ({@link DelayRise}). */
 public final class LinkRttDetector implements Detector {
     private final SlowLink slowness;
+    private final Predicate<LinkId> shared;
 
     public LinkRttDetector(double factor, long floorNanos, int windows) {
+        this(factor, floorNanos, windows, link -> false);
+    }
+
+    /** @param shared links with a shared cause, which may be thousands: in a large mesh they get no finding unless they have an alert */
+    public LinkRttDetector(double factor, long floorNanos, int windows, Predicate<LinkId> shared) {
+        this.shared = shared;
         this.slowness = new SlowLink(factor, floorNanos, windows);
     }
 
@@ -33,8 +45,15 @@ public final class LinkRttDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         TreeMap<Pair, List<LinkEvidence>> byPair = new TreeMap<>();
+        Set<Pair> open = new HashSet<>();
+        for (AlertRecord alert : picture.control().open().values()) {
+            if (alert.getRule().equals(rule())) {
+                open.add(Pair.parse(alert.getKey()));
+            }
+        }
         for (LinkEvidence evidence : picture.detailedLinks()) {
             boolean slow = slowness.isSlow(evidence)
+                    && !(picture.isLarge() && shared.test(evidence.link()) && !open.contains(Pair.of(evidence.link())))
                     && picture.isCounted(evidence.link().from())
                     && picture.isCounted(evidence.link().to());
             if (slow) {

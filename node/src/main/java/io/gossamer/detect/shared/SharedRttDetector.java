@@ -18,9 +18,11 @@ import io.gossamer.model.Finding.Evidence;
 import io.gossamer.model.LinkId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -36,6 +38,7 @@ public final class SharedRttDetector implements Detector {
     private final SlowLink slowness;
 
     private final Predicate<LinkId> explained;
+    private final Set<LinkId> covered = new HashSet<>();
 
     /** Ignores the links that are {@code explained} by a more precise rule. */
     public SharedRttDetector(double factor, long floorNanos, int windows, Predicate<LinkId> explained) {
@@ -76,6 +79,7 @@ public final class SharedRttDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
+        covered.clear();
         if (!picture.anyDetailedLink(slowness::isSlow)) {
             return List.of();
         }
@@ -95,10 +99,16 @@ public final class SharedRttDetector implements Detector {
                 });
         List<Detection> detections = new ArrayList<>();
         for (Found found : SharedWays.locate(picture, states, outside)) {
+            covered.addAll(found.ways());
             detections.add(new Detection(
                     finding(picture, found, ways), true, List.of(), Collections.emptySortedSet(), found.pairs()));
         }
         return detections;
+    }
+
+    /** Whether the last evaluation found a shared cause for the delay of this link, in either direction. */
+    public boolean explains(LinkId link) {
+        return covered.contains(link) || covered.contains(link.reversed());
     }
 
     private TreeMap<LinkId, Way> ways(MeshPicture picture, List<LinkEvidence> links) {
