@@ -30,6 +30,7 @@ import io.gossamer.daemon.exporters.MonitoringModule;
 import io.gossamer.daemon.exporters.SpanSeriesModule;
 import io.gossamer.daemon.status.EventsModule;
 import io.gossamer.daemon.status.QuarantineModule;
+import io.gossamer.daemon.status.OverviewModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
 import io.gossamer.diagnosis.DiagnosisModule;
@@ -147,13 +148,14 @@ final class Modules implements AutoCloseable {
                 context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));
         AnalysisModule analysis =
                 add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
-        add(new DiagnosisModule(
+        DiagnosisModule diagnosis = add(new DiagnosisModule(
                 context, membership, replication, alerting, analysis, tracing, traceQuery, hosts.evidence()));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));
-        add(new StatusModule(context, membership, replication, links, alerting));
+        StatusModule status = add(new StatusModule(context, membership, replication, links, alerting));
+        add(new OverviewModule(status, replication, links, targets, alerting, diagnosis));
     }
 
     private void register(Lifecycle lifecycle) {

@@ -128,4 +128,33 @@ class AlertViewsTest {
                         .size())
                 .isZero();
     }
+
+    private static AlertRecord open(String id, AlertPhase phase, String severity, long unixMillis) {
+        return AlertRecord.newBuilder()
+                .setId(id)
+                .setPhase(phase)
+                .setSeverity(severity)
+                .setPendingAt(StateMoment.newBuilder().setWallUnixMillis(unixMillis))
+                .build();
+    }
+
+    @Test
+    void anOldCriticalAlertComesBeforeNewWarningsAndACauseBeforeItsSymptom() {
+        List<AlertRecord> alerts = List.of(
+                open("pending", AlertPhase.PHASE_PENDING, "critical", 6),
+                open("silenced", AlertPhase.PHASE_FIRING, "critical", 5).toBuilder()
+                        .setSilencedBy("s")
+                        .build(),
+                open("symptom", AlertPhase.PHASE_FIRING, "warning", 4).toBuilder()
+                        .setCauseId("cause")
+                        .build(),
+                open("newer", AlertPhase.PHASE_FIRING, "warning", 3),
+                open("cause", AlertPhase.PHASE_FIRING, "warning", 2),
+                open("critical", AlertPhase.PHASE_FIRING, "critical", 1));
+
+        assertThat(AlertViews.alerts(ControlView.EMPTY, alerts, AlertsRequest.getDefaultInstance(), node -> "")
+                        .getAlertsList())
+                .extracting(alert -> alert.getId())
+                .containsExactly("critical", "newer", "cause", "symptom", "silenced", "pending");
+    }
 }

@@ -22,6 +22,9 @@ final class StatusPage {
     static void print(StatusReply reply, Page page) {
         boolean well = reply.getProblemsCount() == 0 && reply.getComplete();
         page.line(well ? Tone.GOOD : Tone.BAD, (well ? "● " : "✗ ") + reply.getVerdict());
+        if (!reply.getWorstIncident().isEmpty()) {
+            page.line("  " + page.paint(Tone.BAD, "▲ ") + reply.getWorstIncident());
+        }
         reply.getProblemsList().forEach(problem -> page.line("  " + page.paint(Tone.WARN, "! ") + problem));
         page.blank();
         Table table = new Table().left("", "");

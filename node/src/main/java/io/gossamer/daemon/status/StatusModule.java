@@ -102,7 +102,7 @@ public final class StatusModule implements NodeModule {
                 });
     }
 
-    private StatusReply localStatus(Registry registry) {
+    StatusReply localStatus(Registry registry) {
         StatusReply.Builder status =
                 node.status(links.known().totals(), alerting.service().counts(), registry.problems()).toBuilder();
         registry.fillStatus(status);

@@ -27,6 +27,7 @@ import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.ApplyTargetsReply;
 import io.gossamer.proto.ApplyTargetsRequest;
 import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.ProbeOptions;
 import io.gossamer.proto.RemoveTargetRequest;
 import io.gossamer.proto.TargetChanges;
 import io.gossamer.proto.TargetRecord;
@@ -182,6 +183,33 @@ final class TargetCatalog {
             }
             return AddTargetReply.newBuilder().setTarget(status).build();
         });
+    }
+
+    /** A client never sees a target's credentials, so it cannot send them back: the stored ones stay. */
+    CompletableFuture<ApplyTargetsReply> edit(AddTargetRequest request) {
+        TargetRecord stored = known(request.getName());
+        AddTargetRequest.Builder edited = request.toBuilder().setName(stored.getName());
+        boolean sameUrl = request.getUrl().equals(maskedUrl(stored));
+        if (sameUrl) {
+            edited.setUrl(TargetDefinitions.fullUrl(stored));
+        } else if (request.getUrl().contains("***")) {
+            throw CallFailure.invalid("the new URL contains a masked value", "enter the whole URL");
+        }
+        if (!request.hasOptions() && stored.hasOptions()) {
+            ProbeOptions options = stored.getOptions();
+            boolean hasCredentials = options.getAllFields().keySet().stream()
+                    .anyMatch(field -> field.getOptions().getDebugRedact());
+            if (!sameUrl && hasCredentials) {
+                throw CallFailure.invalid(
+                        "this target's stored headers or credentials are not sent to a new URL",
+                        "change it with `gossamer target apply`, or add a new target");
+            }
+            edited.setOptions(options);
+        }
+        return apply(ApplyTargetsRequest.newBuilder()
+                .addTargets(edited)
+                .setBy(request.getBy())
+                .build());
     }
 
     CompletableFuture<ApplyTargetsReply> apply(ApplyTargetsRequest request) {

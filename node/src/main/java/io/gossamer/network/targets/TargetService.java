@@ -45,6 +45,8 @@ final class TargetService {
                 TargetAdminGrpc.getApplyTargetsMethod(),
                 Permission.OPERATE,
                 (request, caller) -> catalog.apply(request));
+        rpcs.async(
+                TargetAdminGrpc.getEditTargetMethod(), Permission.OPERATE, (request, caller) -> catalog.edit(request));
         rpcs.async(TargetAdminGrpc.getTestTargetMethod(), Permission.OPERATE, (request, caller) -> test(request));
         rpcs.async(MeshGrpc.getRemoveTargetMethod(), Permission.OPERATE, (request, caller) -> catalog.remove(request));
     }

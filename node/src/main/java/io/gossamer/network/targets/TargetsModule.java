@@ -13,6 +13,7 @@ import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.TargetsReply;
 import io.gossamer.proto.TargetsRequest;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Probes targets outside the mesh, and manages their replicated list. */
 public final class TargetsModule implements NodeModule {
@@ -64,6 +65,11 @@ public final class TargetsModule implements NodeModule {
     /** All targets, with the results that this node knows. */
     public TargetsReply localTargets() {
         return catalog.targets(TargetsRequest.getDefaultInstance());
+    }
+
+    /** All targets, with the results that a voter knows. */
+    public CompletableFuture<TargetsReply> targets() {
+        return service.targets(TargetsRequest.getDefaultInstance());
     }
 
     /** Closed windows of the targets that this node probes, as links to their {@link #historyId}. Published on the API loop. */

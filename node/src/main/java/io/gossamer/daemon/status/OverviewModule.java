@@ -1,0 +1,81 @@
+package io.gossamer.daemon.status;
+
+import io.gossamer.alerting.AlertingModule;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.network.links.LinksModule;
+import io.gossamer.network.targets.TargetsModule;
+import io.gossamer.proto.Alert;
+import io.gossamer.proto.AlertsRequest;
+import io.gossamer.proto.LinkStatus;
+import io.gossamer.proto.LinksRequest;
+import io.gossamer.proto.OverviewReply;
+import io.gossamer.proto.OverviewsGrpc;
+import io.gossamer.proto.StatusReply;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves the home page's overview, and names the worst incident in {@code status}, from the same list. */
+@NullMarked
+public final class OverviewModule implements NodeModule {
+    private final StatusModule status;
+    private final ReplicationModule replication;
+    private final LinksModule links;
+    private final TargetsModule targets;
+    private final AlertingModule alerting;
+    private final DiagnosisModule diagnosis;
+
+    public OverviewModule(
+            StatusModule status,
+            ReplicationModule replication,
+            LinksModule links,
+            TargetsModule targets,
+            AlertingModule alerting,
+            DiagnosisModule diagnosis) {
+        this.status = status;
+        this.replication = replication;
+        this.links = links;
+        this.targets = targets;
+        this.alerting = alerting;
+        this.diagnosis = diagnosis;
+    }
+
+    @Override
+    public void register(Registry registry) {
+        registry.rpcs()
+                .unary(OverviewsGrpc.getOverviewMethod(), Permission.READ, (request, caller) -> overview(registry));
+        registry.rpcs()
+                .async(OverviewsGrpc.getTargetOverviewMethod(), Permission.READ, (request, caller) -> targets.targets()
+                        .thenApply(OverviewMapper::targets));
+        registry.addStatusFields(this::nameWorst);
+    }
+
+    private OverviewReply overview(Registry registry) {
+        StatusReply own = status.localStatus(registry);
+        List<Alert> alerts = own.getAlertsPending() == 0
+                ? List.of()
+                : alerting.service()
+                        .localAlerts(AlertsRequest.newBuilder().setBrief(true).build())
+                        .getAlertsList();
+        List<LinkStatus> bad = own.getLinks().getDown() + own.getLinks().getDegraded() == 0
+                ? List.of()
+                : links.service()
+                        .localLinks(LinksRequest.newBuilder().setBadOnly(true).build())
+                        .getLinksList();
+        return OverviewMapper.overview(
+                own, diagnosis.incidents(true), alerts, replication.members().getMembersList(), bad);
+    }
+
+    private void nameWorst(StatusReply.Builder reply) {
+        if (reply.getAlertsFiring() == 0) {
+            return;
+        }
+        diagnosis.incidents(false).stream()
+                .filter(incident -> !OverviewMapper.everyFiring(incident, Alert::getSilenced))
+                .findFirst()
+                .ifPresent(worst -> reply.setWorstIncident(worst.getSeverity() + ": " + worst.getSummary()));
+    }
+}

@@ -1,0 +1,47 @@
+package io.gossamer.network.targets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.daemon.EmbeddedNode;
+import io.gossamer.proto.AddTargetRequest;
+import io.gossamer.proto.ProbeOptions;
+import io.gossamer.proto.TargetAdminGrpc;
+import io.gossamer.proto.TargetRecord;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class EditTargetTest {
+    @Test
+    void anEditKeepsCredentialsButNeverSendsThemToAnotherUrl(@TempDir Path directory) throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
+            String site = "http://127.0.0.1:" + node.ports().http();
+            ProbeOptions options = ProbeOptions.newBuilder().putHeaders("X-Key", "k").build();
+            String shown = node.mesh()
+                    .addTarget(AddTargetRequest.newBuilder()
+                            .setName("shop")
+                            .setUrl(site + "/livez?token=hidden")
+                            .setOptions(options)
+                            .build())
+                    .getTarget()
+                    .getUrl();
+            var targets = TargetAdminGrpc.newBlockingStub(node.channel());
+            AddTargetRequest.Builder edit = AddTargetRequest.newBuilder().setName("shop").setEverySeconds(30);
+
+            assertThat(targets.editTarget(edit.setUrl(shown).build()).getUpdatedList()).containsExactly("shop");
+            assertThatThrownBy(() -> targets.editTarget(edit.setUrl(site + "/other?token=***").build()))
+                    .hasMessageContaining("masked value");
+            assertThatThrownBy(() -> targets.editTarget(edit.setUrl(site + "/other").build()))
+                    .hasMessageContaining("not sent to a new URL");
+
+            assertThat(node.module(ReplicationModule.class).control().view().targets().values())
+                    .singleElement()
+                    .returns(site + "/livez?token=hidden", TargetRecord::getFullUrl)
+                    .returns(options, TargetRecord::getOptions)
+                    .returns(30_000_000_000L, TargetRecord::getEveryNanos);
+        }
+    }
+}
