@@ -4,6 +4,7 @@ import { lossAt } from "./matrix-model.js";
 import { patterns } from "./patterns.js";
 import { linkTo, nodeTo } from "./route.js";
 import { Badge, State } from "./parts.js";
+import { Term } from "./terms.js";
 import { count, duration, percent, span } from "./words.js";
 
 const SHOWN_MAX = 12;
@@ -25,7 +26,7 @@ export function BadLinks({ matrix: m }) {
     return { ...one, rows: bad.filter((at) => links.has(m.nodes[m.from[at]].name + " → " + m.nodes[m.to[at]].name)) };
   });
   const grouped = new Set(groups.flatMap((one) => one.rows));
-  return html`<section class="card">
+  return html`<section class="card stack">
     <h2>Links that are not up</h2>
     ${[...gone].map(([node, links]) => html`<p key=${node.id}><${State} name=${node.state} /> <a href=${nodeTo(node.name)}>${node.name}</a>
       <span class="soft">: its ${count(links, "link")} cannot be measured</span></p>`)}
@@ -37,7 +38,7 @@ export function BadLinks({ matrix: m }) {
 function Rows({ m, bad, label }) {
   return html`<div>
     ${bad.length > 0 && html`<div class="scroll" tabindex="0" role="region" aria-label=${label}><table>
-      <thead><tr><th>link</th><th>state</th><th class="number">loss</th><th class="number">RTT p50</th><th class="number">age</th></tr></thead>
+      <thead><tr><th>Link</th><th>State</th><th class="number">Loss</th><th class="number"><${Term} name="RTT" /> p50</th><th class="number">Age</th></tr></thead>
       <tbody>${bad.slice(0, SHOWN_MAX).map((at) => html`<${Line} key=${at} m=${m} at=${at} />`)}</tbody></table></div>`}
     ${bad.length > SHOWN_MAX && html`<p class="small soft">and ${bad.length - SHOWN_MAX} more, in the matrix</p>`}
   </div>`;

@@ -1,5 +1,6 @@
-// uPlot, dressed for link histories: a band with loss as smoke behind it, marks for events, cursor and zoom shared by all charts.
+// uPlot in this theme, with bands and marks. All charts share the cursor, and dragging over one sets the time range.
 import { html, loadScript, useEffect, useRef, useState } from "./ui.js";
+import { zoomTo } from "./time-range.js";
 import { clock } from "./words.js";
 
 const SYNC = "link";
@@ -20,13 +21,12 @@ function addStyle() {
 }
 
 /**
- * @param series [{label, values, colour, width?, dash?, hidden?}], values beside times, null where not known
+ * @param series [{label, values, colour, width?, dash?, fill?}], values beside times, null where not known
  * @param bands [[upper, lower, colour]], by place in series
- * @param smoke the share lost at each time; drawn behind
- * @param marks [{time, level}], vertical lines
- * @param onZoom called with start and end in seconds
+ * @param marks [{time, level, shape, label?}], vertical lines
  */
-export function Chart({ title, times, series, bands = [], smoke, marks = [], range, words, height = 180, onZoom }) {
+export function Chart({ title, times, series, bands = [], marks = [], range, words, height = 170 }) {
+  const content = JSON.stringify([times, series, marks, range]);
   const place = useRef();
   const plot = useRef(null);
   const [theme, setTheme] = useState(0);
@@ -41,48 +41,49 @@ export function Chart({ title, times, series, bands = [], smoke, marks = [], ran
     addStyle();
     loadScript("uPlot.iife.min.js").then(() => {
       if (gone || !place.current) return;
-      const options = optionsOf({ series, bands, smoke, marks, range, words, height, onZoom, times, width: place.current.clientWidth });
+      const options = optionsOf({ series, bands, marks, range, words, height, width: place.current.clientWidth });
+      plot.current?.destroy();
       plot.current = new globalThis.uPlot(options, [times, ...series.map((one) => one.values)], place.current);
     });
-    return () => {
-      gone = true;
-      if (plot.current) plot.current.destroy();
-      plot.current = null;
-    };
-  }, [times, theme]);
+    return () => (gone = true);
+  }, [content, theme]);
   useEffect(() => {
-    const watch = new ResizeObserver(() => plot.current && plot.current.setSize({ width: place.current.clientWidth, height }));
+    const watch = new ResizeObserver(() => plot.current && place.current && plot.current.setSize({ width: place.current.clientWidth, height }));
     watch.observe(place.current);
-    return () => watch.disconnect();
+    return () => {
+      watch.disconnect();
+      plot.current?.destroy();
+    };
   }, []);
-  return html`<div class="chart"><div class="title">${title}</div><div ref=${place} role="img" aria-label=${title + ", " + times.length + " points"}></div></div>`;
+  return html`<figure class="chart"><figcaption class="title">${title}</figcaption>
+    <div ref=${place} role="img" aria-label=${"Chart of " + series.map((one) => one.label).join(", ")} style=${{ minHeight: height + 18 + "px" }}></div></figure>`;
 }
 
-function optionsOf({ series, bands, smoke, marks, range, words, height, onZoom, times, width }) {
-  const axis = { stroke: colour("soft"), grid: { stroke: colour("line"), width: 1 }, ticks: { stroke: colour("line"), width: 1 }, font: "12px system-ui, sans-serif" };
+function optionsOf({ series, bands, marks, range, words, height, width }) {
+  const axis = { stroke: colour("soft"), grid: { stroke: colour("line"), width: 1 }, ticks: { show: false }, font: "11px Inter, system-ui, sans-serif" };
   return {
     width, height, ms: 1e-3,
     cursor: { sync: { key: SYNC, setSeries: false }, drag: { x: true, y: false, setScale: false } },
     scales: { x: { time: true, range: () => range }, y: { range: (_, low, high) => [0, high > 0 ? high * 1.1 : 0.01] } },
     axes: [
-      { ...axis, space: 84, values: (_, ticks, __, ___, step) => ticks.map((tick) => tickOf(tick, step)) },
-      { ...axis, size: 74, values: (_, ticks) => ticks.map((tick) => words(tick)) },
+      { ...axis, space: 76, size: 24, values: (_, ticks, __, ___, step) => ticks.map((tick) => tickOf(tick, step)) },
+      { ...axis, size: 58, space: 32, values: (_, ticks) => ticks.map((tick) => words(tick)) },
     ],
     series: [
       { label: "time", value: (_, at) => (at === null ? "" : clock(at * 1000)) },
       ...series.map((one) => ({
-        label: one.label, stroke: colour(one.colour), width: one.width ?? 1.6, dash: one.dash, spanGaps: one.continuous, points: { show: !one.continuous && times.length < 40, size: 4 },
+        label: one.label, stroke: colour(one.colour), width: one.width ?? 1.6, dash: one.dash, spanGaps: one.continuous,
+        fill: one.fill ? alpha(colour(one.colour), 0.1) : undefined, points: { show: !one.continuous && one.values.filter(Number.isFinite).length < 12, size: 4 },
         value: (_, value, __, at) => (at === null || at === undefined ? "" : value === null || value === undefined ? "unknown" : words(value)),
       })),
     ],
     bands: bands.map(([upper, lower, name]) => ({ series: [upper + 1, lower + 1], fill: alpha(colour(name), 0.16) })),
     hooks: {
-      drawClear: [(plot) => drawSmoke(plot, smoke)],
       draw: [(plot) => drawMarks(plot, marks)],
       setSelect: [(plot) => {
-        if (!onZoom || plot.select.width < 8) return;
+        if (plot.select.width < 8) return;
         const at = (x) => plot.posToVal(x, "x");
-        onZoom(at(plot.select.left), at(plot.select.left + plot.select.width));
+        zoomTo(at(plot.select.left), at(plot.select.left + plot.select.width));
         plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
       }],
     },
@@ -98,24 +99,6 @@ function tickOf(tick, step) {
   return step < 86400 && at.getHours() + at.getMinutes() > 0 ? hm : two(at.getMonth() + 1) + "-" + two(at.getDate());
 }
 
-/** Loss as colour behind the delay, so that both are read at once. */
-function drawSmoke(plot, smoke) {
-  if (!smoke) return;
-  const { ctx: pen, bbox: box } = plot;
-  const times = plot.data[0];
-  const step = times.length > 1 ? Math.min(...times.slice(1).map((time, n) => time - times[n])) : 10;
-  pen.save();
-  smoke.forEach((share, n) => {
-    if (!(share > 0.001)) return;
-    const left = plot.valToPos(times[n], "x", true), right = plot.valToPos(times[n] + step, "x", true);
-    if (right < box.left || left > box.left + box.width) return;
-    pen.fillStyle = colour(share < 0.05 ? "smoke1" : share < 0.2 ? "smoke2" : "smoke3");
-    const from = Math.max(left, box.left);
-    pen.fillRect(from, box.top, Math.max(1, Math.min(right, box.left + box.width) - from), box.height);
-  });
-  pen.restore();
-}
-
 function drawMarks(plot, marks) {
   const { ctx: pen, bbox: box } = plot;
   pen.save();
@@ -129,9 +112,9 @@ function drawMarks(plot, marks) {
     pen.moveTo(x, box.top);
     pen.lineTo(x, box.top + box.height);
     pen.stroke();
-    pen.font = "600 " + 12 * devicePixelRatio + "px system-ui, sans-serif";
-    pen.textAlign = "center";
-    pen.fillText(mark.shape, x, box.top + 11 * devicePixelRatio);
+    pen.font = "600 " + 11 * devicePixelRatio + "px Inter, system-ui, sans-serif";
+    pen.textAlign = mark.label ? "right" : "center";
+    pen.fillText(mark.label ? mark.label + " " : mark.shape, x, box.top + 11 * devicePixelRatio);
   }
   pen.restore();
 }

@@ -1,6 +1,9 @@
 // What happened, newest first; runs of the same kind and subject are one line with a count.
-import { html } from "./ui.js";
-import { linkTo, nodeTo, setQuery, alertTo } from "./route.js";
+import { html, useSignals } from "./ui.js";
+import { events as recorded } from "./live.js";
+import { Card, Empty, Filter, Heading } from "./parts.js";
+import { isFixed, rangeOf } from "./time-range.js";
+import { href as viewTo, linkTo, nodeTo, setQuery, alertTo } from "./route.js";
 import { clock, count } from "./words.js";
 
 const SHAPES = [
@@ -21,13 +24,13 @@ function hrefOf(event) {
   return event.kind.startsWith("member.") ? nodeTo(event.subject) : undefined;
 }
 
-export function EventLine({ event, times = 1 }) {
+export function EventLine({ event, times = 1, brief = false }) {
   const { shape, level } = shapeOf(event.kind);
   const href = hrefOf(event);
   return html`<div class="event">
-    <time datetime=${event.at} title=${event.at}>${clock(event.at)}</time>
+    <time datetime=${event.at}>${clock(event.at)}</time>
     <span class=${level} aria-hidden="true">${shape}</span>
-    <span>${href ? html`<a href=${href}>${event.subject}</a>` : event.subject}${" "}
+    <span class=${brief ? "clamp" : undefined}>${href ? html`<a href=${href}>${event.subject}</a>` : event.subject}${" "}
       <span class="soft">${event.kind.split(".")[1]} · ${event.text}${times > 1 ? " · " + times + " times" : ""}</span></span>
   </div>`;
 }
@@ -42,34 +45,33 @@ function runs(events) {
   return lines;
 }
 
-export function RecentEvents({ events, most }) {
-  const lines = runs(events.filter((event) => event.kind !== "member.changed")).slice(0, most);
-  if (!lines.length) return null;
-  return html`<section class="card side" aria-labelledby="events-title">
-    <div class="row apart"><h2 id="events-title">Recent events</h2><a href="#/events">all events</a></div>
-    <div style=${{ marginTop: "8px" }}>${lines.map(({ event, times }) => html`<${EventLine} key=${event.sequence + event.at} event=${event} times=${times} />`)}</div>
-  </section>`;
+/** The latest events that pass a test. */
+export function RecentEvents({ most, only = () => true }) {
+  useSignals(recorded);
+  const lines = runs(recorded.value.filter((event) => event.kind !== "member.changed" && only(event))).slice(0, most);
+  return html`<${Card} title="Recent events" aside=${html`<a href=${viewTo("events")}>All events</a>`}>
+    <div>${lines.map(({ event, times }) => html`<${EventLine} key=${event.sequence + event.at} event=${event} times=${times} brief />`)}</div>
+    ${!lines.length && html`<p class="soft small">None since this daemon started.</p>`}
+  <//>`;
 }
 
-const KINDS = { "": "all", alert: "alerts", member: "members", link: "links", raft: "Raft", node: "this node" };
+const KINDS = { "": "All kinds", alert: "Alerts", member: "Hosts", link: "Links", raft: "Voters", node: "This host" };
 
-export function EventsView({ events, query }) {
+export function EventsView({ query }) {
+  useSignals(recorded);
   const kind = query.kind || "";
   const words = (query.filter || "").toLowerCase();
+  const { start, end } = rangeOf(query);
+  const events = recorded.value.filter((event) => event.time >= start * 1000 && (!isFixed(query) || event.time <= end * 1000));
   const chosen = events.filter(
     (event) => event.kind.startsWith(kind ? kind + "." : "") && (event.subject + " " + event.kind + " " + event.text).toLowerCase().includes(words),
   );
-  const lines = runs(chosen);
-  return html`<section class="card">
-    <div class="bar">
-      <h1>Events <span class="soft small">recorded by this node</span></h1>
-      <select aria-label="kind" value=${kind} onChange=${(event) => setQuery({ kind: event.target.value })}>
+  return html`<${Heading} title="Events" note=${count(chosen.length, "event") + " seen by this host" + (chosen.length < events.length ? "; the filter hides " + (events.length - chosen.length) : "")}>
+      <select aria-label="Kind" value=${kind} onChange=${(event) => setQuery({ kind: event.target.value })}>
         ${Object.entries(KINDS).map(([value, label]) => html`<option key=${value} value=${value}>${label}</option>`)}
       </select>
-      <input id="search" type="search" placeholder="filter  ( / )" aria-label="filter events" value=${query.filter || ""}
-        onInput=${(event) => setQuery({ filter: event.target.value })} />
-      <span class="soft small">${count(chosen.length, "event")}${chosen.length < events.length ? "; the filter hides " + (events.length - chosen.length) : ""}</span>
-    </div>
-    <div style=${{ marginTop: "12px" }} id="timeline">${lines.slice(0, 400).map(({ event, times }) => html`<${EventLine} key=${event.sequence + event.at} event=${event} times=${times} />`)}</div>
-  </section>`;
+      <${Filter} label="Filter events" query=${query} />
+    <//>
+    ${chosen.length ? html`<div class="card" id="timeline">${runs(chosen).slice(0, 400).map(({ event, times }) => html`<${EventLine} key=${event.sequence + event.at} event=${event} times=${times} />`)}</div>`
+      : html`<${Empty} title="No matching events">The <a href=${viewTo("timeline")}>timeline</a> has older ones, from all hosts.<//>`}`;
 }

@@ -60,7 +60,7 @@ export function GraphView({ matrix }) {
   };
   const bad = matrix.state.filter((state) => state >= 3).length, unknown = matrix.state.filter((state) => state < 2).length;
   return html`<section class="card graph">
-    <div class="bar apart"><h1>Graph</h1><span class="soft small">${bad ? count(bad, "link") + " degraded or down" : unknown ? count(unknown, "link") + " unknown, the others up" : "every link is up"}; point at a node to see its neighbours</span></div>
+    <div class="bar apart"><h2>Hosts by zone</h2><span class="soft small">${bad ? count(bad, "link") + " degraded or down" : unknown ? count(unknown, "link") + " unknown, the others up" : "every link is up"}; point at a node to see its neighbours</span></div>
     <canvas ref=${canvas} role="img" aria-label=${"graph of " + count(matrix.nodes.length, "node") + " in " + count(graph.zones.length, "zone") + ", " + bad + " links not up; use the matrix for keyboard access"}
       onPointerMove=${(event) => setOver(find(event))} onPointerLeave=${() => setOver(-1)}
       onClick=${(event) => find(event) >= 0 && go("node", [graph.places[find(event)].node.name])}></canvas>

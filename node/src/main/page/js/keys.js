@@ -24,7 +24,7 @@ export function listen() {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const typing = event.target.closest("input, select, textarea, dialog");
     if (event.key === "Escape" && event.target.id === "search") event.target.blur();
-    if (typing) return;
+    if (typing || (event.key === "Enter" && event.target.closest("a, button, summary"))) return;
     const own = [...ofView].map((view) => view(event.key)).find(Boolean);
     if (own) own();
     else if (event.key === "/") document.getElementById("search")?.focus();
@@ -36,11 +36,11 @@ export function listen() {
 }
 
 const KEYS = [
-  [SHORTCUTS.map((view) => view.key).join(" "), SHORTCUTS.map((view) => view.label.toLowerCase()).join(", ")],
+  [SHORTCUTS.map((view) => view.key).join(" "), SHORTCUTS.map((view) => (view.tab ?? view.name).toLowerCase()).join(", ")],
   ["/", "filter the view"],
-  ["j k", "next and previous alert or node"],
-  ["a", "acknowledge the selected alert"],
-  ["s", "silence the selected alert"],
+  ["j k Enter", "select and open an alert or host"],
+  ["a", "on an incident: acknowledge"],
+  ["s", "on an incident: silence"],
   ["← → ↑ ↓ Enter", "select a matrix cell, open its link"],
   ["[ ]", "one step back or forward in time, when not live"],
   ["x", "on a link: swap the direction"],

@@ -1,34 +1,21 @@
 // @ts-check
 // Loads registered views and panels on first use.
-import { html, useEffect, useState } from "./ui.js";
+import { html, useEffect, useErrorBoundary, useState } from "./ui.js";
 import { PANELS } from "./views.js";
 
 /** @typedef {import("./views.js").Part} Part */
 
-/** @type {Map<string, Promise<unknown>>} */
-const sheets = new Map();
 /** @type {Map<Part, Function>} */
 const components = new Map();
-
-/** @param {string} name relative to index.html */
-function loadStyle(name) {
-  if (!sheets.has(name)) {
-    const sheet = document.createElement("link");
-    sheet.rel = "stylesheet";
-    sheet.href = new URL("../" + name, import.meta.url).href;
-    sheets.set(name, new Promise((resolve, reject) => Object.assign(sheet, { onload: resolve, onerror: reject })));
-    document.head.append(sheet);
-  }
-  return sheets.get(name);
-}
 
 /** @param {{part: Part, props?: object}} properties */
 export function Lazy({ part, props = {} }) {
   const [outcome, setOutcome] = useState(null);
+  const [crash] = useErrorBoundary((/** @type {Error} */ error) => console.error(error));
   useEffect(() => {
     if (components.has(part)) return;
-    Promise.all([part.load?.(), part.css && loadStyle(part.css)]).then(
-      ([module]) => {
+    part.load().then(
+      (module) => {
         components.set(part, module[part.component || "default"]);
         setOutcome({});
       },
@@ -39,9 +26,9 @@ export function Lazy({ part, props = {} }) {
     );
   }, [part]);
   const component = components.get(part);
-  if (component) return html`<${component} ...${props} />`;
-  if (outcome?.failed !== part) return null;
-  return html`<div class="refused" role="alert">Failed to load this view from the node. <button onClick=${() => location.reload()}>Reload</button></div>`;
+  if (component && !crash) return html`<${component} ...${props} />`;
+  if (!crash && outcome?.failed !== part) return null;
+  return html`<div class="refused" role="alert">${crash ? "Failed to draw this view: " + crash.message : "Failed to load this view from the node"}. <button onClick=${() => location.reload()}>Reload</button></div>`;
 }
 
 /** @param {{slot: string, props?: object}} properties */

@@ -12,7 +12,11 @@ const BACKLOG = 300;
 const STALE_MILLIS = 9000;
 const RETRY_MILLIS_MAX = 30000;
 
-export const status = signal(null);
+export const overview = signal(null);
+export const status = computed(() => overview.value?.status ?? null);
+/** Names of the lists that have arrived and are being kept fresh. */
+export const loaded = signal(new Set());
+export const staleParts = signal([]);
 export const members = signal([]);
 export const matrix = signal(null);
 export const alerts = signal([]);
@@ -54,37 +58,47 @@ export async function refresh() {
   }
 }
 
-/** What is asked beside the status, and who takes the answer. */
-const PARTS = [
-  ["the nodes", () => get("members"), (mesh) => (members.value = mesh.members)],
-  ["the alerts", () => get("alerts", { include_resolved: true, brief: true }), (book) => {
+/** Lists that grow with the mesh. Each is requested only while a view needs it. */
+const PARTS = {
+  hosts: [() => get("members"), (mesh) => (members.value = mesh.members)],
+  alerts: [() => get("alerts", { include_resolved: true, brief: true }), (book) => {
     alerts.value = book.alerts;
     alertsAge.value = book.ageSeconds;
   }],
-  ["the silences", () => get("silences"), (quiet) => (silences.value = quiet.silences)],
-  ["the links", () => get("matrix-columns", { local_only: true }).then(readColumns), takeMatrix],
-];
+  silences: [() => get("silences"), (quiet) => (silences.value = quiet.silences)],
+  links: [() => get("matrix-columns", { local_only: true }).then(readColumns), takeMatrix],
+};
+
+let needed = [];
+
+/** Sets the names of the lists that the current view needs. */
+export function need(names) {
+  const more = names.some((name) => !needed.includes(name));
+  needed = names;
+  loaded.value = new Set([...loaded.value].filter((name) => names.includes(name)));
+  if (more) refresh();
+}
 
 async function round() {
-  const asked = PARTS.map(([, ask]) => ask());
-  const links = Promise.allSettled(asked);
-  const others = Promise.allSettled(asked.slice(0, -1));
+  const names = needed;
+  const parts = Promise.allSettled(names.map((name) => PARTS[name][0]()));
   try {
-    const state = await get("status");
+    const reply = await get("overview");
     // at first what is there is shown at once; later one drawing a round is enough
-    if (!answeredAt.value) take(state, await others);
-    take(state, await links);
+    if (!answeredAt.value) take(reply, [], []);
+    take(reply, names, await parts);
   } catch (refused) {
     failure.value = refused;
   }
 }
 
-/** A part that was refused stays as it was, and the verdict says so: the others are as good as ever. */
-function take(state, replies) {
-  const refused = replies.flatMap(({ reason }, at) => (reason ? [PARTS[at][0] + " are stale: " + reason.message] : []));
+/** A list that was refused stays as it was and is marked as stale; the others are updated. */
+function take(reply, names, replies) {
   batch(() => {
-    status.value = { ...state, problems: [...state.problems, ...refused] };
-    replies.forEach(({ reason, value }, at) => reason || PARTS[at][2](value));
+    overview.value = reply;
+    replies.forEach(({ reason, value }, at) => reason || PARTS[names[at]][1](value));
+    staleParts.value = replies.flatMap(({ reason }, at) => (reason ? [`The ${names[at]} are stale: ${reason.message}`] : []));
+    loaded.value = new Set([...loaded.value, ...names.filter((_, at) => !replies[at].reason)]);
     answeredAt.value = now.value = Date.now();
     failure.value = null;
   });

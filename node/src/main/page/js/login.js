@@ -1,7 +1,7 @@
 // @ts-check
-// The sign-in dialog, and the account shown in the top bar. The node keeps the token in a cookie that scripts cannot read.
-import { html, useEffect, useRef, useSignals, useState } from "./ui.js";
-import { headers, post, unauthorized, useGet } from "./api.js";
+// The sign-in dialog, and what the signed-in user may do. The session is in a cookie that scripts cannot read.
+import { html, signal, useEffect, useRef, useSignals, useState } from "./ui.js";
+import { get, headers, post, unauthorized } from "./api.js";
 
 const AUTH = "../../auth/";
 
@@ -10,10 +10,11 @@ export function Login() {
   useSignals(unauthorized);
   const dialog = useRef(null);
   const [error, setError] = useState("");
+  const open = unauthorized.value;
   useEffect(() => {
-    if (unauthorized.value) dialog.current.showModal();
-  }, [unauthorized.value]);
-  if (!unauthorized.value) return null;
+    if (open) dialog.current.showModal();
+  }, [open]);
+  if (!open) return null;
 
   /** @param {SubmitEvent} event */
   async function signIn(event) {
@@ -48,10 +49,20 @@ export function Login() {
   </dialog>`;
 }
 
-/** Shows who is signed in. */
-export function Account() {
-  const { data } = useGet(location.protocol === "https:" ? "session" : null);
-  if (!data?.principal) return null;
-  const signOut = () => post(AUTH + "logout", {}).finally(() => location.reload());
-  return html`<span class="account small">${data.principal.replace(/^token:/, "")} (${data.role}) <button onClick=${signOut}>Sign out</button></span>`;
+export const signOut = () => post(AUTH + "logout", {}).finally(() => location.reload());
+
+/** The caller's principal and role; null until the node has answered. */
+export const session = signal(null);
+
+export function loadSession() {
+  get("session").then((reply) => (session.value = reply), () => setTimeout(loadSession, 5000));
 }
+
+/** Whether to offer a change. The node checks again. @param {"operator" | "admin"} role the least role that may make it */
+export function may(role) {
+  const caller = session.value;
+  return Boolean(caller) && (!caller.authenticationRequired || caller.role === "admin" || caller.role === role);
+}
+
+/** The name of who is signed in, or empty. */
+export const userName = () => (session.value?.authenticationRequired ? session.value.principal.replace(/^token:/, "") : "");

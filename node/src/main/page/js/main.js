@@ -1,135 +1,105 @@
-// Puts the page together: the bar on top, the verdict, and the view that the URL names.
-import { html, render, useEffect, useMemo, useSignals, useState } from "./ui.js";
+// @ts-check
+// The shell: navigation, the time range, and the view that the URL names.
+import { html, render, useEffect, useSignals } from "./ui.js";
 import * as live from "./live.js";
-import { href, route } from "./route.js";
-import { Verdict, firingOf, judge } from "./verdict.js";
-import { MatrixCard } from "./matrix.js";
-import { BadLinks } from "./bad-links.js";
-import { AlertList, AlertsView } from "./alerts.js";
-import { EventsView, RecentEvents } from "./events.js";
-import { LinkView } from "./link.js";
-import { NodeView, NodesView } from "./node.js";
-import { TravelBar, useTime } from "./travel.js";
+import { Icon } from "./icons.js";
 import { Keys, listen } from "./keys.js";
-import { clock, span } from "./words.js";
 import { Lazy, Panels } from "./lazy.js";
-import { VIEWS, viewNamed } from "./views.js";
-
-const NAVIGATION = VIEWS.filter((view) => view.label);
+import { Login, loadSession, session, signOut, userName } from "./login.js";
+import { Empty, Facts, Menu, SHAPES } from "./parts.js";
+import { href, route } from "./route.js";
+import { TimePicker } from "./time-picker.js";
+import { SECTIONS, VIEWS, viewNamed } from "./views.js";
+import { clock, count, span } from "./words.js";
+import { judge } from "./incidents/summary.js";
+// Someone who was just paged opens one of these two, so they load with the shell.
+import "./home.js";
+import "./incidents/page.js";
 
 function Page() {
-  useSignals(route, live.status, live.members, live.matrix, live.alerts, live.silences, live.events, live.failure, live.staleSince, live.streaming);
-  const status = live.status.value;
-  const verdict = useMemo(() => status && judge(status, live.alerts.value, live.matrix.value), [status, live.alerts.value, live.matrix.value]);
+  useSignals(route, session, live.overview, live.failure, live.staleSince, live.staleParts, live.loaded);
+  const { view, args, query } = route.value;
+  const entry = viewNamed(view);
+  const verdict = live.overview.value && judge(live.overview.value);
+  useEffect(() => live.need(entry?.needs ?? []), [entry]);
   useEffect(() => {
-    const sign = live.staleSince.value ? "◌ stale" : verdict ? { ok: "●", warn: "◐", bad: "▲", unknown: "?" }[verdict.level] + " " + verdict.title : "";
+    const sign = live.staleSince.value ? "◌ Stale" : verdict && SHAPES[verdict.level] + " " + verdict.title;
     document.title = (sign ? sign + " · " : "") + "Gossamer";
   });
+  const skip = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    document.getElementById("main").focus();
+  };
   return html`<div>
-    <a class="skip" href="#main" onClick=${(event) => (event.preventDefault(), document.getElementById("main").focus())}>Skip to content</a>
-    <${Top} status=${status} />
+    <header class="top">
+      <a class="skip" href="#main" onClick=${skip}>Skip to content</a>
+      <a class="brand" href=${href("home")} aria-label="Gossamer"><${Icon} name="logo" /><span>Gossamer</span></a>
+      <${Navigation} section=${entry?.section} level=${verdict?.level} />
+      <div class="tools"><${TimePicker} query=${query} /><${Connection} /></div>
+    </header>
     <${Stale} />
     <main id="main" tabindex="-1">
-      <${Content} verdict=${verdict} />
+      ${entry?.tab && html`<${Tabs} current=${entry} />`}
+      ${live.staleParts.value.map((/** @type {string} */ text) => html`<p class="partial" role="status">◐ ${text}</p>`)}
+      <${Content} key=${[view, ...args].join("/")} entry=${entry} />
     </main>
     <${Keys} />
-    <${Panels} slot="overlay" />
+    <${Login} />
   </div>`;
 }
 
-function Content({ verdict }) {
+/** @param {{entry: ReturnType<typeof viewNamed>}} props */
+function Content({ entry }) {
   const { view, args, query } = route.value;
-  const entry = viewNamed(view);
-  if (!verdict && !entry?.standalone) return html`<${Waiting} />`;
-  return html`
-    ${!entry?.standalone && html`<${Verdict} verdict=${verdict} beside=${view !== "mesh"} />`}
-    ${entry?.load ? html`<${Lazy} key=${href(view, args)} part=${entry} props=${{ args, query }} />` : html`<${View} />`}
-    <${Panels} slot=${view} props=${{ args, query }} />`;
+  if (!entry) return html`<h1>Not found</h1><${Empty} title=${`There is no view “${view}”`} action=${html`<a class="button" href="#/">Go home</a>`} />`;
+  const waiting = entry.name === "home" ? !live.overview.value : entry.needs?.some((name) => !live.loaded.value.has(name)) && !live.staleParts.value.length;
+  if (waiting) return live.failure.value ? html`<p class="partial">◐ ${live.failure.value.message}; retrying every few seconds.</p>` : html`<p class="soft">Loading…</p>`;
+  return html`<${Lazy} part=${entry} props=${{ args, query }} /><${Panels} slot=${view} props=${{ args, query }} />`;
 }
 
-function Top({ status }) {
-  const view = viewNamed(route.value.view)?.under || route.value.view;
-  const firing = firingOf(live.alerts.value).length;
-  return html`<header class="top">
-    <a class="brand" href="#/">Gossamer</a>
-    <nav aria-label="views">${NAVIGATION.map(({ name, label, group }, index) => html`<a key=${name} href=${href(name)}
-      class=${index > 0 && NAVIGATION[index - 1].group !== group ? "group-start" : undefined} aria-current=${view === name ? "page" : undefined}>
-      ${label}${name === "alerts" && firing > 0 ? html` <b class="bad">▲ ${firing}</b>` : ""}</a>`)}</nav>
-    <div class="live">
-      ${status && html`<span>${status.cluster} via <b>${status.node.name}</b></span>`}
-      <${Age} />
-      <${Panels} slot="header" />
-      <button class="help" aria-label="keyboard" title="keyboard ( ? )" onClick=${() => dispatchEvent(new CustomEvent("show-keys"))}>?</button>
-    </div>
-  </header>`;
+/** @param {{section?: string, level?: string}} props */
+function Navigation({ section, level }) {
+  const open = live.overview.value?.incidentsOpen;
+  return html`<nav aria-label="Sections">${Object.entries(SECTIONS).map(([name, label]) => html`
+    <a key=${name} href=${href(name)} aria-current=${name === section ? "true" : undefined}><${Icon} name=${name} />${label}
+      ${name === "incidents" && open > 0 && html`<b class=${"count is-" + level} title=${count(open, "open incident")}>${open}</b>`}</a>`)}</nav>`;
 }
 
-function Age() {
-  useSignals(live.now, live.answeredAt, live.streaming);
-  if (!live.answeredAt.value || live.staleSince.value) return null;
-  return html`<span title=${live.streaming.value ? "events arrive as they happen" : "the event stream is unavailable; polling every 5 s"}>
-    ${live.streaming.value ? "● live" : "◐ polling"}, ${span((live.now.value - live.answeredAt.value) / 1000)} ago</span>`;
+/** @param {{current: (typeof VIEWS)[0]}} props */
+function Tabs({ current }) {
+  return html`<nav class="tabs" aria-label=${SECTIONS[current.section]}>${VIEWS.filter((view) => view.tab && view.section === current.section).map((view) => html`
+    <a key=${view.name} href=${href(view.name)} aria-current=${view === current ? "page" : undefined}>${view.tab}</a>`)}</nav>`;
+}
+
+/** Which node serves this page, how fresh its data is, and who is signed in. */
+function Connection() {
+  useSignals(live.streaming);
+  const status = live.status.value;
+  if (!status) return null;
+  const stale = live.staleSince.value;
+  const label = html`<b class=${stale ? "warn" : "ok"} aria-hidden="true">${stale ? "◌" : "•"}</b><span>${status.node.name}</span>`;
+  const panel = (/** @type {() => void} */ close) => html`<${Facts} list=${[
+      ["Mesh", status.cluster],
+      ["Served by", `${status.node.name}, version ${status.version}`],
+      ["Updated", clock(live.answeredAt.value) + (live.streaming.value ? ", live" : ", every 5 s")],
+      ["Signed in as", userName() && html`<span class="account">${userName()} (${session.value.role})</span>`],
+    ]} />
+    <div class="row"><button onClick=${() => (close(), dispatchEvent(new CustomEvent("show-keys")))}>Keyboard shortcuts</button>
+      ${userName() && html`<button id="sign-out" onClick=${signOut}>Sign out</button>`}</div>`;
+  return html`<${Menu} id="connection" label=${label} panel=${panel} />`;
 }
 
 function Stale() {
   useSignals(live.now, live.staleSince, live.failure);
   const since = live.staleSince.value;
   if (!since) return null;
-  return html`<div class="stale" role="status" id="stale">◌ <b>Stale since ${clock(since)}</b> (${span((live.now.value - since) / 1000)}):
-    ${live.failure.value ? live.failure.value.message : "this node is not responding"}. Showing the last data received and retrying every few seconds.</div>`;
-}
-
-function Waiting() {
-  useSignals(live.failure);
-  return live.failure.value ? html`<p class="warn">◐ ${live.failure.value.message}; retrying every few seconds.</p>` : html`<p class="soft">Loading…</p>`;
-}
-
-function View() {
-  const { view, args, query } = route.value;
-  const matrix = useTime(live.matrix.value, query), events = live.events.value, alerts = live.alerts.value;
-  const key = args.join("/");
-  switch (view) {
-    case "link":
-      return html`<${LinkView} key=${key} from=${args[0]} to=${args[1]} query=${query} />`;
-    case "node":
-      return html`<${NodeView} key=${key} name=${args[0]} />`;
-    case "nodes":
-      return html`<${NodesView} query=${query} />`;
-    case "alerts":
-      return html`<${AlertsView} chosen=${args[0]} query=${query} />`;
-    case "events":
-      return html`<${EventsView} events=${events} query=${query} />`;
-    case "graph":
-      return matrix && html`<div class="stack"><${Graph} matrix=${matrix} /><${TravelBar} matrix=${live.matrix.value} query=${query} /></div>`;
-    case "mesh":
-      return html`<${Mesh} matrix=${matrix} query=${query} />`;
-    default:
-      return html`<p>There is no view “${view}”. <a href="#/">Go to the matrix</a></p>`;
-  }
-}
-
-/** Its library is fetched when the graph is looked at first. */
-function Graph({ matrix }) {
-  const [view, setView] = useState(null);
-  useEffect(() => {
-    import("./graph.js").then((module) => setView({ of: module.GraphView }));
-  }, []);
-  return view && html`<${view.of} matrix=${matrix} />`;
-}
-
-/** Each part is drawn anew only when what it shows has changed: in a large mesh the matrix is most of the work. */
-function Mesh({ matrix, query }) {
-  const events = live.events.value, alerts = live.alerts.value;
-  const card = useMemo(() => matrix && matrix.from.length > 0 && html`<${MatrixCard} matrix=${matrix} query=${query} />`, [matrix, query]);
-  const bad = useMemo(() => matrix && html`<${BadLinks} matrix=${matrix} />`, [matrix]);
-  const told = useMemo(() => html`<${RecentEvents} events=${events} most=${14} />`, [events]);
-  return html`<div class="glance">
-    <div class="stack">${card}${matrix && html`<${TravelBar} matrix=${live.matrix.value} query=${query} />`}${bad}</div>
-    <div class="stack"><${AlertList} alerts=${alerts} />${told}</div>
-  </div>`;
+  return html`<div class="stale" role="status" id="stale">◌ <b>Stale since ${clock(since)}</b> (${span((live.now.value - since) / 1000)}):${" "}
+    ${live.failure.value?.message ?? "this node is not responding"}. Showing the last data received. Any other host serves the same pages.</div>`;
 }
 
 listen();
+loadSession();
+live.need(viewNamed(route.value.view)?.needs ?? []);
 live.start();
 const place = document.getElementById("page");
 place.replaceChildren();

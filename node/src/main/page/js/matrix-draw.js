@@ -11,7 +11,7 @@ export function colours() {
   return Object.fromEntries(NAMES.map((name) => [name, style.getPropertyValue("--" + name).trim()]));
 }
 
-export const FONT = "system-ui, 'Noto Sans', 'DejaVu Sans', sans-serif";
+export const FONT = "Inter, system-ui, 'Noto Sans', 'DejaVu Sans', sans-serif";
 const ZONE_GAP = 8;
 /** A square so wide has its value in words. */
 const WORDS_FROM = 52;

@@ -98,9 +98,9 @@ export const METRICS = {
 export const METRIC_NOTES = {
   health: "link state, loss and latency alerts together",
   loss: "round trips lost in the last window",
-  p50: "median round trip of the last window",
+  p50: "median round-trip time (RTT) of the last window",
   p99: "99th percentile of the round trip; the maximum if there are fewer than 100 probes",
-  ipdv: "difference between successive delays (RFC 3393), median",
+  ipdv: "IPDV, or jitter: the median difference between the delays of consecutive probes (RFC 3393)",
   direction: "forward loss minus return loss",
   age: "age of the value on this node",
 };

@@ -31,6 +31,7 @@ export function MatrixCard({ matrix: measured, query }) {
     </div>
     ${(matrix.nodes.length > 8 || query.filter) && html`<${Filter} query=${query} rolled=${rolled} matrix=${matrix} />`}
     <${Grid} matrix=${matrix} items=${rolled.items} metric=${metric} open=${open} />
+    <p class="soft small">${METRIC_NOTES[metric][0].toUpperCase() + METRIC_NOTES[metric].slice(1)}.</p>
     <${Legend} matrix=${matrix} metric=${metric} />
     ${matrix.unreached.map(([name, reason]) => html`<p class="small warn" key=${name}>◐ ${name} did not return its latest measurements: ${reason}</p>`)}
     ${matrix.leftOut > 0 && html`<p class="small warn">◐ ${count(matrix.leftOut, "link")} left out: too many for one page</p>`}

@@ -3,10 +3,12 @@
 import { html } from "./ui.js";
 import { useGet } from "./api.js";
 import { EventLine } from "./events.js";
-import { Refusal } from "./parts.js";
-import { Choice, PERIODS, Unreached } from "./reports.js";
-import { setQuery } from "./route.js";
-import { span } from "./words.js";
+import { Severity, withoutTraceId } from "./incidents/summary.js";
+import { Heading, Refusal, Unreached } from "./parts.js";
+import { Choice } from "./reports.js";
+import { alertTo, setQuery } from "./route.js";
+import { rangeOf, sinceUntil } from "./time-range.js";
+import { clock, span } from "./words.js";
 
 const KINDS = { "": "All", "alert.": "Alerts", "link.": "Links", "member.": "Members", "raft.": "Raft" };
 const INCIDENTS_MAX = 50;
@@ -19,34 +21,35 @@ function lasted({ firingAt, resolvedAt, resolveReason }) {
 
 /** @param {{incidents: any[]}} props */
 function Incidents({ incidents }) {
-  if (!incidents.length) return html`<p class="soft">No incidents in this period.</p>`;
+  if (!incidents.length) return html`<p class="soft">No alerts in this period.</p>`;
   return html`<div class="scroll" tabindex="0"><table id="incidents">
-    <thead><tr><th>Start</th><th>Duration</th><th>Severity</th><th>Subject</th><th>Summary</th></tr></thead>
+    <thead><tr><th>Start</th><th>Duration</th><th>Severity</th><th>Subject</th><th class="optional">Summary</th></tr></thead>
     <tbody>${incidents.map((each) => html`<tr key=${each.id} class=${each.inhibited ? "soft" : ""}>
-      <td>${new Date(each.firingAt).toLocaleString()}</td><td>${lasted(each)}</td><td>${each.severity}</td><td>${each.subject}</td>
-      <td style=${{ whiteSpace: "normal" }}>${each.summary}${each.inhibited ? " (inhibited)" : ""}</td></tr>`)}</tbody>
+      <td class="nowrap">${clock(each.firingAt)}</td><td class="nowrap">${lasted(each)}</td><td><${Severity} severity=${each.severity} /></td>
+      <td class="nowrap"><a href=${alertTo(each.id)}>${each.subject}</a></td>
+      <td class="wrap optional">${withoutTraceId(each.summary)}${each.inhibited ? " (inhibited)" : ""}</td></tr>`)}</tbody>
   </table></div>`;
 }
 
 /** @param {{query: Record<string, string>}} props */
 export default function MeshTimeline({ query }) {
-  const since = query.since || "7d";
-  const incidents = useGet("incidents", { since, limit: INCIDENTS_MAX });
-  const events = useGet("timeline", { since, until: query.until, kind_prefix: query.kind });
+  const { since, until } = sinceUntil(rangeOf(query));
+  const incidents = useGet("incidents", { since, until, limit: INCIDENTS_MAX });
+  const events = useGet("timeline", { since, until: query.until ?? until, kind_prefix: query.kind });
   /** @type {any[]} */
   const entries = events.data?.entries || [];
   return html`<div class="stack">
+    <${Heading} title="Timeline" note="From the archives of all hosts" />
     <section class="card stack">
-      <div class="bar"><h1>Timeline</h1><${Choice} label="Period" name="since" value=${since} options=${PERIODS} /></div>
       <${Refusal} failure=${incidents.failure || events.failure} />
       <${Unreached} nodes=${events.data?.unreached} />
-      <h2>Incidents</h2>
+      <h2>Alerts</h2>
       ${incidents.data && html`<${Incidents} incidents=${incidents.data.incidents || []} />`}
       ${incidents.data?.nextPageToken && html`<p class="soft small">The newest ${INCIDENTS_MAX}. Export alerts under Reports to get all.</p>`}
     </section>
     <section class="card stack">
       <div class="bar">
-        <h2>Events on all nodes</h2>
+        <h2>Events on all hosts</h2>
         <${Choice} label="Kind" name="kind" value=${query.kind || ""} options=${KINDS} />
         ${query.until && html`<button onClick=${() => setQuery({ until: "" })}>Newest</button>`}
         ${events.data?.nextUntil && html`<button onClick=${() => setQuery({ until: events.data.nextUntil })}>Older</button>`}

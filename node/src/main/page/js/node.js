@@ -1,135 +1,153 @@
-// One node, and the list of all: health and lateness in its own words, links out and in.
-import { html, useEffect, useState, useSignals } from "./ui.js";
-import { get } from "./api.js";
-import { alerts, matrix, memberIndex, members, events, status } from "./live.js";
-import { lossAt } from "./matrix-model.js";
-import { go, linkTo, nodeTo, setQuery } from "./route.js";
-import { Badge, Facts, State, When } from "./parts.js";
-import { AlertLine } from "./alerts.js";
-import { EventLine } from "./events.js";
+// @ts-check
+// The list of hosts, and one host: its pressure, services and links, with the daemon's internals folded away.
+import { html, useSignals, useState } from "./ui.js";
+import { RelatedAlerts } from "./alerts.js";
+import { post, useGet } from "./api.js";
+import { RecentEvents } from "./events.js";
+import { DURATIONS, DialogButton, FormDialog, Select } from "./forms.js";
+import { HostCharts } from "./host-charts.js";
 import { onKeys } from "./keys.js";
+import { lossOf } from "./link-charts.js";
+import { memberIndex, members } from "./live.js";
+import { Card, Empty, Facts, Filter, Heading, Refusal, State, Table, When, number, optional } from "./parts.js";
+import { go, href, linkTo, nodeTo } from "./route.js";
+import { Term } from "./terms.js";
+import { rangeOf, refreshOf, startEnd } from "./time-range.js";
+import { ErrorRate, Service, rate } from "./tracing/shared.js";
 import { bytes, clock, count, duration, percent, span, stateOf } from "./words.js";
 
+const ROWS_MAX = 500;
+const LEVELS = ["bad", "warn", "unknown", "ok"];
+
+/** @param {string | undefined} state of a host or link; none sorts last */
+const rank = (state) => (state ? LEVELS.indexOf(stateOf(state).level) : LEVELS.length);
+/** @param {any} host */
+const isAnswering = (host) => host.state === "ALIVE" || host.state === "SUSPECT";
+/** @param {{host: any}} props */
+const Role = ({ host }) => html`<${Term} name=${host.leader ? "leader" : host.voter ? "voter" : "non-voter"} />`;
+
+/** @param {import("./views.js").ViewProps} props */
 export function NodesView({ query }) {
-  useSignals(members, matrix);
-  const [at, setAt] = useState(-1);
-  const words = (query.filter || "").toLowerCase();
+  useSignals(members);
+  const [cursor, setCursor] = useState(-1);
+  const { data: shortages } = useGet("host-findings", { since: "5m" }, { refreshSeconds: 30 });
+  /** @type {Map<string, any>} */
+  const findings = new Map([...(shortages?.findings ?? [])].reverse().map((one) => [one.node, one]));
+  const words = (query.filter ?? "").toLowerCase();
+  /** @type {any[]} */
   const all = members.value;
-  const list = all.filter((one) => (one.name + " " + one.zone + " " + stateOf(one.state).word).toLowerCase().includes(words));
+  const list = all.filter((one) => [one.name, one.zone, stateOf(one.state).word].join(" ").toLowerCase().includes(words))
+    .sort((a, b) => rank(a.state) - rank(b.state) || Number(findings.has(b.name)) - Number(findings.has(a.name)));
   onKeys({
-    j: () => setAt((now) => Math.min(list.length - 1, now + 1)),
-    k: () => setAt((now) => Math.max(0, now - 1)),
-    Enter: () => list[at] && go("node", [list[at].name]),
+    j: () => setCursor(Math.min(list.length - 1, cursor + 1)),
+    k: () => setCursor(Math.max(0, cursor - 1)),
+    Enter: () => list[cursor] && go("node", [list[cursor].name]),
   });
-  return html`<section class="card">
-    <div class="bar"><h1>Nodes</h1>
-      <input id="search" type="search" placeholder="filter  ( / )" aria-label="filter nodes" value=${query.filter || ""} onInput=${(event) => setQuery({ filter: event.target.value })} />
-      <span class="soft small">${count(list.length, "node")}${list.length < all.length ? "; the filter hides " + (all.length - list.length) : ""}</span></div>
-    <div class="scroll" tabindex="0" role="region" aria-label="nodes"><table style=${{ marginTop: "10px" }}>
-      <thead><tr><th>name</th><th>state</th><th>for</th><th>role</th><th>zone</th><th>address</th><th>version</th></tr></thead>
-      <tbody>${list.slice(0, 500).map((one, n) => html`<tr key=${one.id} aria-selected=${n === at}>
-        <td><a href=${nodeTo(one.name)}>${n === at ? "▸ " : ""}${one.name}</a> ${one.self && html`<${Badge}>this node<//>`}</td>
-        <td><${State} name=${one.state} /></td><td>${span(one.stateAgeSeconds)}</td>
-        <td>${roleOf(one)}</td><td>${one.zone || "none"}</td><td>${one.address}</td><td>${one.version}</td></tr>`)}</tbody></table></div>
-  </section>`;
+  const rows = list.slice(0, ROWS_MAX).map((one, at) => ({ key: one.id, class: at === cursor ? "chosen" : "", cells: [
+    html`<a class="nowrap" href=${nodeTo(one.name)}><b>${one.name}</b></a> ${one.drainedUntil && html`<span class="badge">drained</span>`}`,
+    html`<${State} name=${one.state} /> <span class="soft nowrap">for ${span(one.stateAgeSeconds)}</span>`,
+    findings.has(one.name) && html`<span class="tag warn" title=${findings.get(one.name).summary}>${findings.get(one.name).kind.replace("_", " ")}</span>`,
+    html`<${Role} host=${one} />`, one.zone, one.address, one.version] }));
+  return html`<${Heading} title="Hosts" note=${`${all.filter((one) => one.state === "ALIVE").length} of ${all.length} alive`}>
+      <${Filter} label="Filter hosts" query=${query} /><a class="button main" href=${href("add-host")}>Add a host</a><//>
+    ${rows.length ? html`<${Card}><${Table} label="Hosts" id="hosts" rows=${rows}
+        columns=${["Host", "State", "Short of", optional("Role"), optional(html`<${Term} name="zone">Zone<//>`), optional("Address"), optional("Version")]} />
+      ${list.length > ROWS_MAX && html`<p class="soft small">The first ${ROWS_MAX} of ${list.length}. Use the filter to find others.</p>`}<//>` : html`<${Empty} title="No host matches" />`}`;
 }
 
-const roleOf = (one) => (one.leader ? "leader" : one.voter ? "voter" : "non-voter");
+/** @param {import("./views.js").ViewProps} props */
+export function NodeView({ args: [name], query }) {
+  useSignals(members);
+  const host = memberIndex.value.get(name);
+  if (!host) return html`<h1>Host</h1><${Empty} title=${`No member is named “${name}”`} action=${html`<a class="button" href=${href("nodes")}>All hosts</a>`} />`;
+  const range = rangeOf(query);
+  return html`<${Heading} title=${host.name} note=${html`<${State} name=${host.state} /> for ${span(host.stateAgeSeconds)} · ${[host.zone, host.address].filter(Boolean).join(" · ")} · <${Role} host=${host} />`}>
+      <${Drain} host=${host} />${!isAnswering(host) && html`<${Forget} host=${host} />`}<//>
+    ${host.drainedUntil && html`<p class="partial">Drained until ${clock(host.drainedUntil)}: this host raises no alerts.</p>`}
+    <div class="glance">
+      <div class="stack">
+        <${Card} title="Resources" id="resources">${isAnswering(host) ? html`<${HostCharts} node=${host.id} range=${range} />`
+          : html`<p class="soft">${host.name} stores its own history, which cannot be read while it is ${stateOf(host.state).word}.</p>`}<//>
+        <${Links} host=${host} />
+        <${Daemon} host=${host} />
+      </div>
+      <div class="stack">
+        <${RelatedAlerts} only=${(/** @type {any} */ { labels }) => [labels.node, labels.from, labels.to].includes(host.name)} />
+        <${Services} host=${host} range=${range} />
+        <${RecentEvents} most=${10} only=${(/** @type {any} */ event) => event.subject.split(" → ").includes(host.name)} />
+      </div>
+    </div>`;
+}
 
-export function NodeView({ name }) {
-  useSignals(members, matrix, alerts, events, status);
-  const node = memberIndex.value.get(name);
-  if (!node) {
-    return html`<section class="card" role="alert">No member is named “${name}”. <a href="#/nodes">All nodes</a></section>`;
+/** @param {{host: any}} props */
+function Drain({ host }) {
+  const label = host.drainedUntil ? "End drain" : "Drain";
+  const send = (/** @type {{seconds?: string}} */ { seconds }) => post("drain", { node: host.id, forSeconds: Number(seconds ?? 0) });
+  return html`<${DialogButton} role="operator" id="drain" label=${label} dialog=${(/** @type {() => void} */ close) => html`
+    <${FormDialog} title=${`${label}: ${host.name}`} action=${label} send=${send} close=${close}>
+      <p class="soft">A drained host is still measured, but raises no alerts. Use it for maintenance.</p>
+      ${!host.drainedUntil && html`<${Select} label="For" name="seconds" value="3600" options=${DURATIONS} />`}<//>`} />`;
+}
+
+/** @param {{host: any}} props */
+function Forget({ host }) {
+  const send = () => post("forget", { node: host.id }).then(() => go("nodes"));
+  return html`<${DialogButton} role="admin" id="forget" class="danger" label="Forget" dialog=${(/** @type {() => void} */ close) => html`
+    <${FormDialog} title=${`Forget ${host.name}?`} action="Forget" danger send=${send} close=${close}>
+      <p>Do this only if the host is gone permanently. It leaves the mesh and its alerts resolve.</p><//>`} />`;
+}
+
+/** @param {{host: any, range: import("./time-range.js").Range}} props */
+function Services({ host, range }) {
+  const { data, failure } = useGet("services", startEnd(range), refreshOf(range));
+  const running = (data?.services ?? []).filter((/** @type {any} */ row) => row.nodes.includes(host.name))
+    .map((/** @type {any} */ row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} />`, rate(row.perSecond), html`<${ErrorRate} row=${row} />`, duration(row.p95Seconds)] }));
+  const lost = (data?.unavailable ?? []).filter((/** @type {any} */ one) => one.downNodes.includes(host.name))
+    .map((/** @type {any} */ one) => ({ key: one.name, cells: [html`<${Service} name=${one.name} />`, html`<span class="bad">no data</span>`, "", ""] }));
+  const rows = [...lost, ...running];
+  return html`<${Card} title="Services" id="host-services" aside=${running.length > 0 && html`<span class="soft small">figures over all their hosts</span>`}><${Refusal} failure=${failure} />
+    ${rows.length ? html`<${Table} label="Services on this host" rows=${rows} columns=${["Service", number("Rate"), number("Errors"), number("p95")]} />`
+      : data && html`<p class="soft small">No service reported requests from this host. <a href=${href("connect")}>Connect an application</a>.</p>`}<//>`;
+}
+
+/** @param {{host: any}} props */
+function Links({ host }) {
+  const { data, failure } = useGet("links", { node: host.id }, { refreshSeconds: 10 });
+  /** @type {Map<string, {out?: any, in?: any}>} */
+  const peers = new Map();
+  for (const link of data?.links ?? []) {
+    const [peer, direction] = link.from.id === host.id ? [link.to.name, "out"] : [link.from.name, "in"];
+    peers.set(peer, { ...peers.get(peer), [direction]: link });
   }
-  const own = alerts.value.filter((one) => one.labels.node === node.name || one.labels.from === node.name || one.labels.to === node.name);
-  const told = events.value.filter((one) => one.subject.split(" → ").includes(node.name) && one.kind !== "member.changed").slice(0, 20);
-  return html`<div class="glance">
-    <div class="stack">
-      <section class="card stack"><div class="row"><h1>${node.name}</h1> <${State} name=${node.state} /> <span class="soft">for ${span(node.stateAgeSeconds)}</span></div>
-        <${Health} node=${node} />
-      </section>
-      ${matrix.value && html`<${OwnLinks} matrix=${matrix.value} node=${node} />`}
-    </div>
-    <div class="stack">
-      ${own.length > 0 && html`<section class="card"><h2>Alerts for this node</h2><ul class="list">${own.slice(0, 8).map((one) => html`<li key=${one.id}><${AlertLine} alert=${one} /></li>`)}</ul></section>`}
-      ${told.length > 0 && html`<section class="card side"><h2>Node events</h2>${told.map((one) => html`<${EventLine} key=${one.sequence + one.at} event=${one} />`)}</section>`}
-    </div>
-  </div>`;
+  const worst = (/** @type {any} */ pair) => Math.min(rank(pair.out?.state), rank(pair.in?.state));
+  const half = (/** @type {any} */ link) => (link ? [html`<a href=${linkTo(link.from.name, link.to.name)}><${State} name=${link.state} /></a>`,
+    lossOf(link) === undefined ? "" : percent(lossOf(link)), link.measures?.rttP50Seconds === undefined ? "" : duration(link.measures.rttP50Seconds)] : [html`<span class="soft">not probed</span>`, "", ""]);
+  const figures = [number(html`<${Term} name="loss">Loss<//>`, "optional"), number(html`<${Term} name="RTT" />`, "optional")];
+  const rows = [...peers].sort((a, b) => worst(a[1]) - worst(b[1])).slice(0, ROWS_MAX)
+    .map(([peer, pair]) => ({ key: peer, cells: [html`<a href=${nodeTo(peer)}>${peer}</a>`, ...half(pair.out), ...half(pair.in)] }));
+  return html`<${Card} title=${html`Links <span class="soft">to ${count(peers.size, "peer")}, worst first</span>`}><${Refusal} failure=${failure} />
+    ${rows.length ? html`<${Table} label="Links" rows=${rows} columns=${["Peer", "Outbound", ...figures, "Inbound", ...figures]} />`
+      : data && html`<p class="soft small">Links are measured between hosts. <a href=${href("add-host")}>Add a host</a>.</p>`}<//>`;
 }
 
-const OWN_WORD_MILLIS = 5000;
-
-/** What only the node itself knows: {status}, or {failure} where it does not answer; the last answer stays, with its time. */
-function useOwnWord(node) {
-  const [word, setWord] = useState({});
-  useEffect(() => {
-    if (node.self) return undefined;
-    let over = false;
-    const ask = () => !document.hidden && get("status", { node: node.id }, 6).then(
-      (answer) => over || setWord({ status: answer, at: Date.now() }),
-      (failure) => over || setWord((before) => ({ ...before, failure })),
-    );
-    ask();
-    const timer = setInterval(ask, OWN_WORD_MILLIS);
-    return () => {
-      over = true;
-      clearInterval(timer);
-    };
-  }, [node.id]);
-  return node.self ? { status: status.value, at: Date.now() } : word;
-}
-
-function Health({ node }) {
-  const { status: own, at, failure } = useOwnWord(node);
-  const self = own && own.self;
-  const host = node.address.includes(":") ? "[" + node.address + "]" : node.address;
-  const page = "http://" + host + ":" + node.ports.http + "/#/node/" + encodeURIComponent(node.name);
-  return html`<${Facts} list=${[
-    ["zone", node.zone || "none"],
-    ["address", node.address + ", gossip " + node.ports.gossip + ", STAMP " + node.ports.stamp + ", HTTP " + node.ports.http],
-    ["role", roleOf(node) + (own && own.raft.role !== "none" ? ", self-reported " + own.raft.role + " of term " + own.raft.term : "")],
-    ["version", node.version],
-    ["tags", Object.entries(node.tags).map(([tag, value]) => tag + "=" + value).join(", ")],
-    ["started", node.startedAt && html`<${When} time=${node.startedAt} />`],
-    ["drained until", node.drainedUntil && clock(node.drainedUntil)],
-    ["reported by", node.accusers.length > 0 && node.accusers.map((one) => one.name).join(", ") + " (" + node.accusersNeeded + " needed)"],
-    ["probe loop lag", self && duration(self.loopLagP99Seconds) + " p99 of the last minute" + (self.localHealth ? ", local health " + self.localHealth + " of 7" : "")],
-    ["resident memory", self && Number(self.rssBytes) > 0 && bytes(self.rssBytes) + ", heap " + bytes(self.heapUsedBytes)],
-    ["disk free", self && bytes(self.diskFreeBytes) + (self.diskWritable ? "" : ", not writable")],
-    ["CPU since start", self && span(self.cpuSeconds)],
-    ["id", html`<code>${node.id}</code>`],
-    ["self-reported status", !own && !failure ? "loading…" : failure && html`<span class="warn" id="own-word">◐ ${failure.message}${own ? "; the values above are as of " + clock(at) : "; its loop lag and memory are unavailable"}</span>`],
-    ["direct view", !node.self && node.state === "ALIVE" && html`<a href=${page}>open its web UI</a>`],
-  ]} />`;
-}
-
-function OwnLinks({ matrix: m, node }) {
-  const n = m.nodes.findIndex((one) => one.id === node.id);
-  const rows = [];
-  for (let at = 0; at < m.nodes.length; at++) {
-    const out = m.find(n, at), into = m.find(at, n);
-    if (at !== n && (out !== undefined || into !== undefined)) rows.push({ other: m.nodes[at], out, into });
-  }
-  if (n < 0 || !rows.length) return null;
-  const bad = (row) => Math.max(row.out === undefined ? 0 : m.state[row.out], row.into === undefined ? 0 : m.state[row.into]);
-  rows.sort((a, b) => bad(b) - bad(a));
-  return html`<section class="card"><h2>Links <span class="soft">${rows.length} neighbours, worst first</span></h2>
-    <div class="scroll" tabindex="0" role="region" aria-label="links"><table>
-    <thead><tr><th>peer</th><th>zone</th><th>from ${node.name}</th><th class="number">loss</th><th class="number">RTT p50</th><th>to ${node.name}</th><th class="number">loss</th><th class="number">RTT p50</th></tr></thead>
-    <tbody>${rows.slice(0, 200).map(({ other, out, into }) => html`<tr key=${other.id}>
-      <td><a href=${nodeTo(other.name)}>${other.name}</a></td><td>${other.zone || "none"}</td>
-      ${half(m, out, linkTo(node.name, other.name))}${half(m, into, linkTo(other.name, node.name))}</tr>`)}</tbody></table></div>
-  </section>`;
-}
-
-const NAMES = ["", "LINK_UNKNOWN", "LINK_UP", "LINK_DEGRADED", "LINK_DOWN"];
-
-function half(m, at, target) {
-  if (at === undefined) return [html`<td key="s" class="soft">not probed</td>`, html`<td key="l"></td>`, html`<td key="r"></td>`];
-  return [
-    html`<td key="s"><a href=${target}><${State} name=${NAMES[m.state[at]]} /></a></td>`,
-    html`<td key="l" class="number">${m.state[at] > 1 ? percent(lossAt(m, at)) : ""}</td>`,
-    html`<td key="r" class="number">${m.state[at] > 1 ? duration(m.p50[at]) : ""}</td>`,
-  ];
+/** What only the daemon itself knows is requested while this is open. @param {{host: any}} props */
+function Daemon({ host }) {
+  const [open, setOpen] = useState(false);
+  const { data, failure } = useGet(open ? "status" : null, { node: host.id }, { refreshSeconds: 5, timeoutSeconds: 6 });
+  const self = data?.self;
+  const address = host.address.includes(":") ? `[${host.address}]` : host.address;
+  return html`<details class="card" id="daemon" onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}><summary><h2>Daemon</h2> <span class="soft small">version ${host.version}</span></summary>
+    <div class="stack inset">${failure && html`<p class="partial" id="own-word">◐ ${failure.message}</p>`}<${Facts} list=${[
+      ["Started", host.startedAt && html`<${When} time=${host.startedAt} />`],
+      ["Ports", html`gossip ${host.ports.gossip}, <${Term} name="STAMP" /> ${host.ports.stamp}, HTTP ${host.ports.http}`],
+      ["Tags", Object.entries(host.tags).map((pair) => pair.join("=")).join(", ")],
+      ["Raft", data && data.raft.role !== "none" && `${data.raft.role} in term ${data.raft.term}`],
+      ["Reported silent by", host.accusers.length > 0 && `${host.accusers.map((/** @type {any} */ one) => one.name).join(", ")} (${host.accusersNeeded} needed)`],
+      [html`<${Term} name="loop lag">Probe loop lag<//>`, self && duration(self.loopLagP99Seconds) + " p99 of the last minute"],
+      ["Resident memory", self && Number(self.rssBytes) > 0 && `${bytes(self.rssBytes)}, heap ${bytes(self.heapUsedBytes)}`],
+      ["Disk free", self && bytes(self.diskFreeBytes) + (self.diskWritable ? "" : ", not writable")],
+      ["CPU since start", self && span(self.cpuSeconds)],
+      ["Id", html`<code>${host.id}</code>`],
+      ["Its own web UI", !host.self && host.state === "ALIVE" && html`<a href=${`${location.protocol}//${address}:${host.ports.http}/${nodeTo(host.name)}`}>${address}:${host.ports.http}</a>`],
+    ]} /></div></details>`;
 }

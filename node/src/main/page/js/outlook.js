@@ -19,10 +19,10 @@ const seconds = (time) => Date.parse(time) / 1000;
 export function Outlook({ from, to, windows, reply }) {
   const chart = useMemo(() => reply?.forecast && chartOf(reply, windows), [reply, windows]);
   if (!reply) return null;
-  return html`<section class="card" id="outlook">
+  return html`<section class="card stack" id="outlook">
     <h2>Baseline and forecast <span class="soft">${from} → ${to}</span></h2>
     <p class="small">${chart ? summaryOf(reply) : "No baseline yet: it takes a minute of measurements."}</p>
-    ${chart && html`<div class="charts"><${Chart} ...${chart} title="RTT p50; ▲ and ▼ mark change points" words=${duration} height=${200} /></div>`}
+    ${chart && html`<div class="charts"><${Chart} ...${chart} title="RTT p50; ▲ and ▼ mark change points" words=${duration} height=${170} /></div>`}
     ${reply.changes.slice(-CHANGES_SHOWN).reverse().map((change) => html`<p class="small" key=${change.onset + change.text}>
       <span class="soft">${clock(Date.parse(change.onset))}</span> ${change.text}</p>`)}
   </section>`;

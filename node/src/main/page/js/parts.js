@@ -1,5 +1,7 @@
 // Small pieces that several views draw.
-import { html } from "./ui.js";
+import { html, useEffect, useRef, useState } from "./ui.js";
+import { Icon } from "./icons.js";
+import { setQuery } from "./route.js";
 import { clock, ago, stateOf } from "./words.js";
 
 /** A state as shape and word; the colour only repeats it. */
@@ -19,12 +21,86 @@ export function When({ time }) {
 
 export function Refusal({ failure }) {
   return failure
-    ? html`<div class="refused" role="alert">${failure.message}${failure.hint ? ". " + failure.hint[0].toUpperCase() + failure.hint.slice(1) : ""}.</div>`
+    ? html`<div class="refused" role="alert">${failure.message.replace(/\.$/, "")}${failure.hint ? ". " + failure.hint[0].toUpperCase() + failure.hint.slice(1) : ""}.</div>`
     : null;
 }
 
 /** Names and values; those that are not known are left out. */
 export function Facts({ list }) {
   const shown = list.filter(([, value]) => value !== undefined && value !== null && value !== false && value !== "");
-  return html`<dl class="facts-list">${shown.map(([name, value]) => [html`<dt key=${name}>${name}</dt>`, html`<dd key=${name + "="}>${value}</dd>`])}</dl>`;
+  return html`<dl class="facts-list">${shown.map(([name, value]) => [html`<dt>${name}</dt>`, html`<dd>${value}</dd>`])}</dl>`;
+}
+
+export const SHAPES = { ok: "●", warn: "◐", bad: "▲", unknown: "○" };
+
+/** A short status on a tinted background. */
+export function Tag({ level = "unknown", children }) {
+  return html`<span class=${"tag " + level}><span aria-hidden="true">${SHAPES[level]} </span>${children}</span>`;
+}
+
+/** A view's title, with its controls at the right. */
+export function Heading({ title, note, children }) {
+  return html`<div class="bar apart"><div class="bar"><h1>${title}</h1>${note && html`<span class="soft">${note}</span>`}</div><div class="row">${children}</div></div>`;
+}
+
+export function Card({ title, aside, id, children }) {
+  return html`<section class="card stack" id=${id}>${title && html`<div class="bar apart"><h2>${title}</h2>${aside}</div>`}${children}</section>`;
+}
+
+/** A column is a label, or {label, class}; the class is "number" or "optional", which a phone leaves out. A row is {key, cells} and attributes. */
+export function Table({ label, id, columns, rows }) {
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table id=${id}>
+    <thead><tr>${columns.map((column) => html`<th class=${column.class}>${column.label ?? column}</th>`)}</tr></thead>
+    <tbody>${rows.map(({ cells, ...attributes }) => html`<tr ...${attributes}>${cells.map((cell, at) => html`<td class=${columns[at].class}>${cell}</td>`)}</tr>`)}</tbody>
+  </table></div>`;
+}
+
+export const number = (label, more = "") => ({ label, class: "number " + more });
+export const optional = (label) => ({ label, class: "optional" });
+export const wrapping = (label, more = "") => ({ label, class: "wrap " + more });
+export const ACTIONS = number(html`<span class="hidden">Actions</span>`);
+
+/** Large figures in a row: [label, value, note?]. */
+export function Figures({ list }) {
+  return html`<div class="figures">${list.map(([label, value, note]) => html`<div class="card"><span class="soft small">${label}</span><b>${value}</b>${note && html`<span class="soft small">${note}</span>`}</div>`)}</div>`;
+}
+
+/** What a view shows without data: why, and the next step. */
+export function Empty({ title, action, children }) {
+  return html`<div class="empty"><h2>${title}</h2>${children && html`<p>${children}</p>`}${action}</div>`;
+}
+
+/** A search box bound to one URL parameter. */
+export function Filter({ label, name = "filter", query }) {
+  return html`<input id="search" type="search" placeholder=${label + "  ( / )"} aria-label=${label} value=${query[name] ?? ""} onInput=${(event) => setQuery({ [name]: event.target.value })} />`;
+}
+
+/** A button that opens a panel below it. `panel` gets the function that closes it. */
+export function Menu({ id, label, panel }) {
+  const [open, setOpen] = useState(false);
+  const root = useRef();
+  useEffect(() => {
+    const dismiss = (event) => (event.type === "keydown" ? event.key === "Escape" : !root.current.contains(event.target)) && setOpen(false);
+    const types = open ? ["pointerdown", "focusin", "keydown"] : [];
+    types.forEach((type) => addEventListener(type, dismiss));
+    return () => types.forEach((type) => removeEventListener(type, dismiss));
+  }, [open]);
+  return html`<div class="menu" id=${id} ref=${root}><button aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>${label}<${Icon} name="down" /></button>
+    ${open && html`<div class="menu-panel">${panel(() => setOpen(false))}</div>`}</div>`;
+}
+
+/** Text to paste elsewhere. Browsers offer the clipboard only to secure origins; otherwise the text is selected. */
+export function Snippet({ text, id }) {
+  const [copied, setCopied] = useState(null);
+  const place = useRef();
+  const select = () => getSelection().selectAllChildren(place.current);
+  const copy = () => (navigator.clipboard ? navigator.clipboard.writeText(text).then(() => setCopied(text), select) : select());
+  return html`<div class="snippet"><pre id=${id} ref=${place}>${text}</pre><button type="button" onClick=${copy}>${copied === text ? "Copied" : "Copy"}</button></div>`;
+}
+
+/** Names the nodes that did not answer a query. */
+export function Unreached({ nodes = [] }) {
+  if (!nodes.length) return null;
+  const shown = nodes.slice(0, 5).map((each) => `${each.node.name} (${each.reason})`).join(", ");
+  return html`<p class="partial" role="status">◐ <b>Partial result.</b> No answer from ${shown}${nodes.length > 5 ? ` and ${nodes.length - 5} more` : ""}.</p>`;
 }

@@ -32,7 +32,7 @@ export function PathCard({ from, to }) {
     return () => { asking.current++; clearInterval(timer); };
   }, [from, to]);
   const tracing = path && (path.tracing || path.busy);
-  return html`<section class="card" id="path">
+  return html`<section class="card stack" id="path">
     <div class="bar apart"><h2>Path ${from} → ${to}</h2>
       <button disabled=${Boolean(tracing)} onClick=${() => ask(true)}>${tracing ? "Tracing …" : "Trace now"}</button></div>
     <${Refusal} failure=${failure} />
@@ -47,7 +47,7 @@ function Known({ path, from }) {
     ${!latest && !path.unreached.length && html`<p class="soft">${from} has not traced it yet; links are traced automatically, one at a time.</p>`}
     ${latest && html`<p class="small soft">traced ${span(latest.ageSeconds)} ago from port ${latest.sourcePort}</p>
       <div class="scroll" tabindex="0" role="region" aria-label="path hops"><table>
-        <thead><tr><th>hop</th><th>who</th><th>answered</th><th>RTT</th></tr></thead>
+        <thead><tr><th>Hop</th><th>Router</th><th>Answered</th><th>RTT</th></tr></thead>
         <tbody>${latest.hops.map((hop) => html`<tr key=${hop.ttl}><th scope="row">${hop.ttl}</th>
           <td>${hop.from.length ? hop.from.join(", ") : html`<span class="soft">silent</span>`}${hop.target ? " (target)" : ""}</td>
           <td>${hop.answered} of ${hop.sent}</td><td>${hop.rttSeconds === undefined ? "" : duration(hop.rttSeconds)}</td></tr>`)}</tbody></table></div>

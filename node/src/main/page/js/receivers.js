@@ -1,53 +1,51 @@
 // @ts-check
-// Notification receivers: their delivery status, and a button that sends a test message.
+// Notification receivers: their delivery status, a test message, and adding, editing and removing them.
 import { html, useState } from "./ui.js";
 import { post, useGet } from "./api.js";
-import { Refusal, When } from "./parts.js";
+import { DialogButton, FormDialog } from "./forms.js";
+import { may } from "./login.js";
+import { ACTIONS, Card, Empty, Heading, Refusal, Table, Tag, When, number, optional, wrapping } from "./parts.js";
+import { href } from "./route.js";
+import { useAlertingConfig } from "./settings/alerting-config.js";
+import { ReceiverForm } from "./settings/receiver-form.js";
 
 /** @typedef {{name: string, type: string, state: string, error: string, queued: number, sent: string, failed: string, lastSentAt?: string}} Receiver */
 
-/** @type {Record<string, string>} */
 const LEVELS = { ok: "ok", failing: "bad" };
 
 export default function Receivers() {
-  const { data, failure, reload } = useGet("receivers", {}, { refreshSeconds: 5 });
+  const { data, failure, reload } = useGet("receivers", {}, { refreshSeconds: 2 });
+  const config = useAlertingConfig();
   /** @type {Receiver[]} */
   const receivers = data?.receivers ?? [];
-  /** @type {string[]} */
-  const warnings = data?.warnings ?? [];
-  return html`<section class="card stack" id="receivers">
-    <h1>Receivers</h1>
-    <${Refusal} failure=${failure} />
-    ${warnings.map((warning) => html`<p class="warn" key=${warning}>${warning}</p>`)}
-    ${data && !receivers.length && html`<p class="soft">Alerts go only to the log. Add e-mail, SMS, chat or a pager under <code>alerting.receivers</code> in the configuration.</p>`}
-    ${receivers.length > 0 && html`<div class="scroll"><table>
-      <thead><tr><th>Name</th><th>Type</th><th>State</th><th class="number">Queued</th><th class="number">Sent</th><th class="number">Failed</th><th>Last sent</th><th>Test</th></tr></thead>
-      <tbody>${receivers.map((receiver) => html`<${Row} key=${receiver.name} receiver=${receiver} reload=${reload} />`)}</tbody>
-    </table></div>
-    <p class="soft small">Counted on ${data.source} since it started.</p>`}
-  </section>`;
+  const rows = receivers.map((one) => ({ key: one.name, "data-receiver": one.name, cells: [
+    html`<b>${one.name}</b> <span class="soft">${one.type}</span>`, html`<${Tag} level=${LEVELS[one.state]}>${one.state}<//> <span class="wrap">${one.error}</span>`,
+    one.queued, one.sent, one.failed, one.lastSentAt ? html`<${When} time=${one.lastSentAt} />` : "–",
+    html`<${Actions} name=${one.name} config=${config} reload=${reload} />`] }));
+  return html`<${Heading} title="Receivers" note="Where notifications go">
+      ${config.data && html`<${DialogButton} role="admin" id="add-receiver" class="main" label="Add a receiver" dialog=${(/** @type {() => void} */ close) => html`<${ReceiverForm} config=${config} close=${close} />`} />`}<//>
+    <${Refusal} failure=${failure ?? config.failure} />
+    ${data?.warnings.map((/** @type {string} */ warning) => html`<p class="partial" key=${warning}>◐ ${warning}</p>`)}
+    ${data && (rows.length ? html`<${Card} id="receivers"><${Table} label="Receivers" rows=${rows}
+        columns=${[wrapping("Receiver"), "State", number("Queued", "optional"), number("Sent", "optional"), number("Failed", "optional"), optional("Last sent"), ACTIONS]} />
+      <p class="soft small">Counted on ${data.source} since it started. <a href=${href("routes")}>Routes</a> decide which alerts each one gets.</p><//>`
+      : html`<${Empty} title="Nobody is notified">Alerts go only to the log. An admin can add e-mail, SMS, chat, a pager or a webhook here; the whole mesh then uses it.<//>`)}`;
 }
 
-/** @param {{receiver: Receiver, reload: () => void}} props */
-function Row({ receiver, reload }) {
+/** @param {{name: string, config: import("./settings/alerting-config.js").Config, reload: () => void}} props */
+function Actions({ name, config, reload }) {
   const [test, setTest] = useState({ busy: false, result: "" });
+  const receiver = config.receivers.find((one) => one.name === name);
   const send = async () => {
     setTest({ busy: true, result: "Sending…" });
-    const result = await post("test-receiver", { name: receiver.name }).then(
-      (reply) => (reply.delivered ? "Delivered" : "Failed: " + reply.error),
-      (refused) => refused.message,
-    );
+    const result = await post("test-receiver", { name }).then((reply) => (reply.delivered ? "Delivered" : "Failed: " + reply.error), (refused) => refused.message);
     setTest({ busy: false, result });
     reload();
   };
-  return html`<tr data-receiver=${receiver.name}>
-    <td><b>${receiver.name}</b></td>
-    <td>${receiver.type}</td>
-    <td style=${{ whiteSpace: "normal" }}><span class="badge"><b class=${LEVELS[receiver.state]}>${receiver.state}</b></span> ${receiver.error}</td>
-    <td class="number">${receiver.queued}</td>
-    <td class="number">${receiver.sent}</td>
-    <td class="number">${receiver.failed}</td>
-    <td>${receiver.lastSentAt ? html`<${When} time=${receiver.lastSentAt} />` : "–"}</td>
-    <td style=${{ whiteSpace: "normal" }}><button disabled=${test.busy} aria-label="Send test to ${receiver.name}" onClick=${send}>Send test</button> <span role="status">${test.result}</span></td>
-  </tr>`;
+  const remove = () => config.save({ receivers: config.receivers.filter((one) => one.name !== name) }, "remove receiver " + name);
+  return html`<div class="row end"><span class="wrap" role="status">${test.result}</span>
+    ${may("operator") && html`<button disabled=${test.busy} aria-label=${"Send test to " + name} onClick=${send}>Send test</button>`}
+    ${receiver && html`<${DialogButton} role="admin" class="edit" label="Edit" dialog=${(/** @type {() => void} */ close) => html`<${ReceiverForm} config=${config} receiver=${receiver} close=${close} />`} />
+      <${DialogButton} role="admin" class="danger" label="Remove" dialog=${(/** @type {() => void} */ close) => html`
+        <${FormDialog} title=${`Remove ${name}?`} action="Remove" danger send=${remove} close=${close}><p>It gets no further notifications from any host.</p><//>`} />`}</div>`;
 }

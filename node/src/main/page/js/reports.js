@@ -2,13 +2,14 @@
 // Availability over a past period, with links to the report and the exports of the same selection.
 import { html } from "./ui.js";
 import { url, useGet } from "./api.js";
-import { Refusal } from "./parts.js";
+import { Heading, Refusal, Unreached } from "./parts.js";
 import { setQuery } from "./route.js";
+import { Term } from "./terms.js";
+import { rangeOf, sinceUntil } from "./time-range.js";
 import { duration } from "./words.js";
 
 /** @typedef {Record<string, string>} Query */
 
-export const PERIODS = { "1h": "Last hour", "24h": "Last 24 hours", "7d": "Last 7 days", "30d": "Last 30 days", "90d": "Last 90 days", "365d": "Last 365 days" };
 const GROUPS = { zone: "Zone", site: "Site", region: "Region", node: "Node" };
 const FORMATS = { csv: "CSV", jsonl: "JSON Lines", parquet: "Parquet" };
 const ROWS_MAX = 200;
@@ -24,19 +25,12 @@ export function Choice({ label, name, value, options }) {
   </select></label>`;
 }
 
-/** @param {{nodes?: {node: {name: string}, reason: string}[]}} props */
-export function Unreached({ nodes = [] }) {
-  if (!nodes.length) return null;
-  const shown = nodes.slice(0, 5).map((each) => `${each.node.name} (${each.reason})`).join(", ");
-  return html`<p class="warn" role="status">Incomplete. No answer from ${shown}${nodes.length > 5 ? ` and ${nodes.length - 5} more` : ""}.</p>`;
-}
-
 /**
  * A percentage that never rounds a fault away to 0% or 100%.
  * @param {number | undefined} ratio
  * @param {number} decimals
  */
-function share(ratio, decimals) {
+export function share(ratio, decimals) {
   if (ratio === undefined) return "no data";
   if (ratio === 0 || ratio === 1) return ratio * 100 + "%";
   const scale = 10 ** decimals;
@@ -49,7 +43,7 @@ function Groups({ groups }) {
   if (!groups.length) return html`<p class="soft">No measurements match in this period.</p>`;
   const worst = [...groups].sort((a, b) => (a.total.availabilityRatio ?? 0) - (b.total.availabilityRatio ?? 0)).slice(0, ROWS_MAX);
   return html`<div class="scroll" tabindex="0"><table id="availability">
-    <thead><tr><th>From</th><th>To</th>${["Links", "Availability", "Loss", "RTT p50", "RTT p99", "Coverage"].map((text) => html`<th class="number">${text}</th>`)}</tr></thead>
+    <thead><tr><th>From</th><th>To</th>${["Links", "Availability", "Loss", html`<${Term} name="RTT" /> p50`, "RTT p99", html`<${Term} name="coverage">Coverage<//>`].map((text) => html`<th class="number">${text}</th>`)}</tr></thead>
     <tbody>${worst.map(({ from, to, links, total }) => html`<tr key=${from + " " + to}><td>${from}</td><td>${to}</td>
       ${[links, share(total.availabilityRatio, 3), share(total.lossRatio, 3), duration(total.rttP50Seconds), duration(total.rttP99Seconds), share(total.coverageRatio, 1)]
         .map((text) => html`<td class="number">${text}</td>`)}</tr>`)}</tbody>
@@ -59,19 +53,17 @@ function Groups({ groups }) {
 
 /** @param {{query: Query}} props */
 export default function Reports({ query }) {
-  const period = { since: query.since || "30d", until: query.until };
+  const period = { ...sinceUntil(rangeOf(query)), ...(query.until && { until: query.until }) };
   const selection = { ...period, from: query.from, to: query.to };
   const { data, failure, loading } = useGet("aggregate", { ...selection, by: query.by }, { timeoutSeconds: 300 });
   const tables = { Links: selection, Targets: selection, Alerts: period, Spans: period };
   return html`<div class="stack">
+    <${Heading} title="Reports" note="Availability of links">
+      <a class="button" href=${url("report", selection)} target="_blank" rel="noopener">Open full report</a>
+      <a class="button" href=${url("report", { ...selection, format: "pdf" })} download="">Download PDF</a>
+    <//>
     <section class="card stack">
-      <div class="bar">
-        <h1>Reports</h1>
-        <a href=${url("report", selection)} target="_blank" rel="noopener">Open full report</a>
-        <a href=${url("report", { ...selection, format: "pdf" })} download="">Download PDF</a>
-      </div>
-      <div class="bar">
-        <${Choice} label="Period" name="since" value=${period.since} options=${PERIODS} />
+      <div class="filters">
         <${Choice} label="Group by" name="by" value=${query.by || "zone"} options=${GROUPS} />
         ${Object.entries({ from: "From ", to: "To " }).map(([name, label]) => html`<label>${label}<input type="text" name=${name} key=${query[name]} defaultValue=${query[name] || ""}
           placeholder="zone=eu, tag=role=db" onChange=${(/** @type {any} */ event) => setQuery({ [name]: event.target.value })} /></label>`)}
@@ -80,7 +72,7 @@ export default function Reports({ query }) {
       ${loading && html`<p class="soft" role="status">Reading history…</p>`}
       ${data && !failure && html`<${Unreached} nodes=${data.unreached} /><${Groups} groups=${data.groups || []} />`}
     </section>
-    <section class="card">
+    <section class="card stack">
       <h2>Export this period</h2>
       <table><tbody>${Object.entries(tables).map(([table, parameters]) => html`<tr><td>${table}</td>
         ${Object.entries(FORMATS).map(([extension, text]) => html`<td>

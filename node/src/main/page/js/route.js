@@ -1,10 +1,26 @@
 // The URL's hash is the view: #/link/n1/n2?range=1h. Whoever gets the URL sees the same.
 import { signal } from "./ui.js";
 
+const MATRIX_KEYS = ["metric", "filter", "zones", "back"];
+
+/** The part of a query that is the time range. */
+export const timeOf = ({ range, start, end, compare }) => ({ range, start, end, compare });
+
+/** Spread into a link's query to leave the time range behind. */
+export const NO_TIME = timeOf({});
+
 function parse() {
   const [path, query = ""] = location.hash.replace(/^#\/?/, "").split("?");
   const parts = path.split("/").map(decode);
-  return { view: parts[0] || "mesh", args: parts.slice(1), query: Object.fromEntries(new URLSearchParams(query)) };
+  return upgrade({ view: parts[0] || "home", args: parts.slice(1), query: Object.fromEntries(new URLSearchParams(query)) });
+}
+
+/** Maps the URLs of earlier releases to today's views. */
+function upgrade({ view, args, query: { since, ...query } }) {
+  if (since) query.range ??= since;
+  if (view === "mesh" || (view === "home" && MATRIX_KEYS.some((key) => key in query))) return { view: "network", args, query };
+  if (view === "alerts" && args.length) return { view: "incident", args, query };
+  return { view: view === "traces" ? "explore" : view, args, query };
 }
 
 function decode(text) {
@@ -18,28 +34,30 @@ function decode(text) {
 export const route = signal(parse());
 
 addEventListener("hashchange", () => {
+  const before = route.value;
   route.value = parse();
-  scrollTo(0, 0);
+  if (before.view !== route.value.view || String(before.args) !== String(route.value.args)) scrollTo(0, 0);
 });
 
+/** A link to a view. It keeps the current time range unless the query sets its own. */
 export function href(view, args = [], query = {}) {
-  const kept = Object.entries(query).filter(([, value]) => value !== undefined && value !== null && value !== "");
+  const kept = Object.entries({ ...timeOf(route.value.query), ...query }).filter(([, value]) => value !== undefined && value !== null && value !== "");
   const text = new URLSearchParams(kept).toString();
-  return "#/" + [view === "mesh" ? "" : view, ...args.map(encodeURIComponent)].filter(Boolean).join("/") + (text ? "?" + text : "");
+  return "#/" + [view === "home" ? "" : view, ...args.map(encodeURIComponent)].filter(Boolean).join("/") + (text ? "?" + text : "");
 }
 
 export function go(view, args, query) {
   location.hash = href(view, args, query);
 }
 
-/** Changes parts of the query of the view that is shown, without a new entry in the browser's history. */
-export function setQuery(changes) {
+/** Changes parts of the query of the view that is shown, and adds an entry to the browser's history only if asked to. */
+export function setQuery(changes, { undoable = false } = {}) {
   const now = route.value;
   const query = { ...now.query, ...changes };
-  history.replaceState(null, "", href(now.view, now.args, query));
+  history[undoable ? "pushState" : "replaceState"](null, "", href(now.view, now.args, query));
   route.value = parse();
 }
 
 export const linkTo = (from, to, query) => href("link", [from, to], query);
-export const nodeTo = (name) => href("node", [name]);
-export const alertTo = (id) => href("alerts", [id]);
+export const nodeTo = (name, query) => href("node", [name], query);
+export const alertTo = (id) => href("incident", [id], NO_TIME);

@@ -2,10 +2,12 @@
 // The Targets view: every probed service, and one target with its results per node and its history.
 import { html } from "./ui.js";
 import { useGet } from "./api.js";
-import { href, nodeTo, setQuery } from "./route.js";
-import { Facts, Refusal } from "./parts.js";
-import { TargetHistory } from "./target-history.js";
-import { clock, count, duration, span } from "./words.js";
+import { href, nodeTo } from "./route.js";
+import { Card, Empty, Facts, Filter, Heading, Refusal, Table, Tag, Unreached, number, optional, wrapping } from "./parts.js";
+import { RemoveTarget, TargetButton } from "./target-form.js";
+import { TargetHistory, Uptime, UptimeBars, useUptime } from "./target-history.js";
+import { rangeOf } from "./time-range.js";
+import { ago, clock, count, duration, span } from "./words.js";
 
 /**
  * @typedef {object} Vantage One node's result.
@@ -26,6 +28,7 @@ import { clock, count, duration, span } from "./words.js";
  * @property {string} url
  * @property {string} from
  * @property {string} verdict
+ * @property {string} text
  * @property {string} expectStatus
  * @property {number} everySeconds
  * @property {number} timeoutSeconds
@@ -35,68 +38,67 @@ import { clock, count, duration, span } from "./words.js";
  * @property {Vantage[]} vantages
  */
 
-const UP = { text: "● up", tone: "ok", rank: 3 };
-const DOWN = { text: "✗ down", tone: "bad", rank: 0 };
-const UNKNOWN = { text: "? unknown", tone: "soft", rank: 2 };
+const UP = { text: "up", tone: "ok", rank: 3 };
+const DOWN = { text: "down", tone: "bad", rank: 0 };
+const UNKNOWN = { text: "unknown", tone: "unknown", rank: 2 };
 /** Verdicts of targets and results of single nodes. @type {Record<string, typeof UP>} */
-const STATES = { TARGET_ANSWERS: UP, answers: UP, TARGET_DOWN: DOWN, fails: DOWN, TARGET_PARTLY: { text: "◐ partial", tone: "warn", rank: 1 } };
+const STATES = { TARGET_ANSWERS: UP, answers: UP, TARGET_DOWN: DOWN, fails: DOWN, TARGET_PARTLY: { text: "partly down", tone: "warn", rank: 1 } };
 const PHASES = { lookup: "Lookup", connect: "Connect", proxy: "Proxy", tls: "TLS", first_byte: "First byte", body: "Body" };
 const EXPIRY_WARNING_DAYS = 14;
 
 /** @param {string} name */
 const stateOf = (name) => STATES[name] ?? UNKNOWN;
 /** @param {{name: string}} props */
-const Status = ({ name }) => html`<span class=${"target-state " + stateOf(name).tone}>${stateOf(name).text}</span>`;
+const Status = ({ name }) => html`<${Tag} level=${stateOf(name).tone}>${stateOf(name).text}<//>`;
 /** @param {number | undefined} seconds */
-const timeCell = (seconds) => html`<td class="number">${seconds === undefined ? "–" : duration(seconds)}</td>`;
+const timeText = (seconds) => (seconds === undefined ? "–" : duration(seconds));
 /** @param {Target} target */
 const labelsOf = (target) => Object.entries(target.labels).map((pair) => pair.join("=")).sort().join(", ");
 
-/** @param {{args: string[], query: Record<string, string>}} props */
+/** When the failing hosts became a majority; for a target that is partly down, the first failure. @param {Target} target */
+function downSince({ verdict, vantages }) {
+  const failing = vantages.filter((one) => one.reach === "fails" && one.since).map((one) => Date.parse(one.since)).sort((a, b) => a - b);
+  if (stateOf(verdict).rank >= UNKNOWN.rank || !failing.length) return undefined;
+  return failing[verdict === "TARGET_DOWN" ? Math.min(failing.length - 1, vantages.length >> 1) : 0];
+}
+
+/** @param {import("./views.js").ViewProps} props */
 export default function Targets({ args: [name], query }) {
-  const { data, failure } = useGet("targets", { name }, { refreshSeconds: 5 });
+  const { data, failure, reload } = useGet("targets", { name }, { refreshSeconds: 5 });
+  const range = rangeOf(query);
   return html`<div class="stack targets">
-    <${Refusal} failure=${failure} />
-    ${data?.unreached.map((/** @type {any} */ one) => html`<p class="small warn">${one.node.name} did not respond, so results may be incomplete: ${one.reason}</p>`)}
-    ${data && !name && html`<${TargetList} targets=${data.targets} filter=${query.q ?? ""} />`}
-    ${name && data?.targets[0] && html`<${TargetDetail} target=${data.targets[0]} query=${query} />`}
+    ${!data && html`<h1>Targets</h1>`}
+    ${data && !name && html`<${TargetList} targets=${data.targets} ...${{ query, range, reload }} />`}
+    ${name && data?.targets[0] && html`<${TargetDetail} target=${data.targets[0]} ...${{ query, range, reload }} />`}
+    <${Refusal} failure=${failure} /><${Unreached} nodes=${data?.unreached} />
   </div>`;
 }
 
-/** @param {{targets: Target[], filter: string}} props */
-function TargetList({ targets, filter }) {
-  const shown = targets
-    .filter((target) => [target.name, target.url, labelsOf(target)].join(" ").toLowerCase().includes(filter.toLowerCase()))
-    .sort((a, b) => stateOf(a.verdict).rank - stateOf(b.verdict).rank);
-  const failing = targets.filter((target) => stateOf(target.verdict).rank < UNKNOWN.rank).length;
-  return html`<section class="card stack">
-    <div class="bar"><h1>Targets</h1>
-      <input type="search" aria-label="Filter targets" placeholder="Name, URL or label" value=${filter}
-        onInput=${(/** @type {{target: HTMLInputElement}} */ event) => setQuery({ q: event.target.value })} />
-      <span class="soft">${count(targets.length, "target")}, ${failing} failing</span>
-    </div>
-    ${targets.length === 0 && html`<p>No targets yet. Add one with <code>gossamer target add URL</code>.</p>`}
-    ${targets.length > 0 && shown.length === 0 && html`<p>No target matches the filter.</p>`}
-    ${shown.length > 0 && html`<div class="scroll" tabindex="0" role="region" aria-label="Targets"><table>
-      <thead><tr><th>Target</th><th>State</th><th class="number">Up from</th><th class="number">Response</th><th>Certificate</th><th>Labels</th><th>Error</th></tr></thead>
-      <tbody>${shown.map((target) => html`<${TargetRow} key=${target.name} target=${target} />`)}</tbody>
-    </table></div>`}
-  </section>`;
-}
+/** @typedef {{query: Record<string, string>, range: import("./time-range.js").Range, reload: () => void}} Context */
 
-/** @param {{target: Target}} props */
-function TargetRow({ target }) {
-  const times = target.vantages.flatMap((one) => responseTime(one) ?? []).sort((a, b) => a - b);
-  const certificate = firstToExpire(target);
-  return html`<tr>
-    <td class="target-text"><a href=${href("targets", [target.name])}>${target.name}</a>${target.url !== target.name && html`<div class="small soft">${target.url}</div>`}</td>
-    <td><${Status} name=${target.verdict} /></td>
-    <td class="number">${target.vantages.filter((one) => one.reach === "answers").length} of ${target.vantages.length}</td>
-    ${timeCell(times[(times.length - 1) >> 1])}
-    <td>${certificate && html`<${Expiry} ends=${certificate.certificateEnds} />`}</td>
-    <td class="small">${labelsOf(target)}</td>
-    <td class="target-text">${target.vantages.find((one) => one.error)?.error}</td>
-  </tr>`;
+/** @param {{targets: Target[]} & Context} props */
+function TargetList({ targets, query, range, reload }) {
+  const uptime = useUptime(targets.length > 0, range);
+  const shown = targets
+    .filter((target) => [target.name, target.url, labelsOf(target)].join(" ").toLowerCase().includes((query.q ?? "").toLowerCase()))
+    .sort((a, b) => stateOf(a.verdict).rank - stateOf(b.verdict).rank);
+  const rows = shown.map((target) => {
+    const times = target.vantages.flatMap((one) => responseTime(one) ?? []).sort((a, b) => a - b);
+    const certificate = firstToExpire(target), since = downSince(target);
+    return { key: target.name, cells: [
+      html`<a href=${href("targets", [target.name])}><b>${target.name}</b></a> <span class="soft small">${labelsOf(target)}</span>${target.url !== target.name && html`<div class="small soft">${target.url}</div>`}`,
+      html`<${Status} name=${target.verdict} />${since && html`<span class="small nowrap">since ${clock(since)}</span>`}<div class="small soft">${target.vantages.find((one) => one.error)?.error}</div>`,
+      html`<${UptimeBars} uptime=${uptime} name=${target.name} />`, html`<${Uptime} uptime=${uptime} name=${target.name} />`,
+      timeText(times[(times.length - 1) >> 1]), certificate && html`<${Expiry} ends=${certificate.certificateEnds} />`] };
+  });
+  const up = targets.filter((target) => stateOf(target.verdict) === UP).length;
+  return html`<${Heading} title="Targets" note=${targets.length > 0 && `${up} of ${targets.length} up`}>
+      <${Filter} label="Name, URL or label" name="q" query=${query} /><${TargetButton} onChange=${reload} /><//>
+    ${rows.length > 0 ? html`<${Card}><${Table} label="Targets" rows=${rows}
+        columns=${[wrapping("Target"), "State", { label: "History", class: "optional uptime-column" }, number("Uptime"), number("Response", "optional"), optional("Certificate")]} /><//>`
+      : targets.length > 0 ? html`<${Empty} title="No target matches" />`
+        : html`<${Empty} title="No targets yet">A target is a URL, port or DNS name that several hosts probe. Choose “Add a target”, or run <code>gossamer target add URL</code>.<//>`}
+    <${Refusal} failure=${uptime.failure} />`;
 }
 
 /** The latest probe, which the phases describe too; for kinds without a total, the recent median. @param {Vantage} vantage */
@@ -112,34 +114,36 @@ function firstToExpire(target) {
 /** @param {{ends: string}} props */
 function Expiry({ ends }) {
   const left = (Date.parse(ends) - Date.now()) / 1000;
-  if (left < 0) return html`<span class="bad" title=${ends}>expired ${span(-left)} ago</span>`;
-  return html`<span class=${left < EXPIRY_WARNING_DAYS * 86400 ? "warn" : ""} title=${ends}>expires in ${span(left)}</span>`;
+  if (left < 0) return html`<span class="bad" title=${clock(ends)}>expired ${span(-left)} ago</span>`;
+  return html`<span class=${left < EXPIRY_WARNING_DAYS * 86400 ? "warn" : ""} title=${clock(ends)}>expires in ${span(left)}</span>`;
 }
 
-/** @param {{target: Target, query: Record<string, string>}} props */
-function TargetDetail({ target, query }) {
-  const certificate = firstToExpire(target);
+/** @param {{target: Target} & Context} props */
+function TargetDetail({ target, query, range, reload }) {
+  const uptime = useUptime(true, range, target.name);
+  const certificate = firstToExpire(target), since = downSince(target), state = stateOf(target.verdict);
   const phases = Object.entries(PHASES).filter(([phase]) => target.vantages.some((one) => phase in one.phaseSeconds));
-  return html`<section class="card stack">
-      <div class="bar"><h1 class="target-text"><a href=${href("targets")}>Targets</a> / ${target.name}</h1><${Status} name=${target.verdict} /></div>
-      <${Facts} list=${[
-        ["URL", target.url],
-        ["Probed from", `${target.from.replace(/^1 +any$/, "any node").replace(/^(\d+) +any$/, "any $1 nodes")}, every ${span(target.everySeconds)}, timeout ${duration(target.timeoutSeconds)}`],
-        ["Certificate", certificate && html`${certificate.certificateSubject}${" "}<${Expiry} ends=${certificate.certificateEnds} />${target.anyCertificate && " (not verified)"}`],
-        ["Expected status", target.expectStatus],
-        ["Labels", labelsOf(target)],
-        ...Object.entries(target.options).sort(),
-      ]} />
-      <div class="scroll" tabindex="0" role="region" aria-label="Results by node"><table>
-        <thead><tr><th>Node</th><th>State</th><th>Since</th><th class="number">Response</th>${phases.map(([, label]) => html`<th class="number">${label}</th>`)}<th>Error</th></tr></thead>
-        <tbody>${target.vantages.map((one) => html`<tr key=${one.node.id}>
-          <td><a href=${nodeTo(one.node.name)}>${one.node.name}</a> <span class="small soft">${one.zone}</span></td>
-          <td><${Status} name=${one.reach} />${one.selfImpaired && " (node overloaded)"}</td>
-          <td>${one.since && clock(one.since)}</td>
-          ${timeCell(responseTime(one))}${phases.map(([phase]) => timeCell(one.reach === "answers" ? one.phaseSeconds[phase] : undefined))}
-          <td class="target-text">${one.error || one.note}</td>
-        </tr>`)}</tbody>
-      </table></div>
+  const rows = target.vantages.map((one) => ({ key: one.node.id, cells: [
+    html`<a class="nowrap" href=${nodeTo(one.node.name)}>${one.node.name}</a> <span class="small soft">${one.zone}</span>`,
+    html`<${Status} name=${one.reach} />${one.selfImpaired && " (host overloaded)"}`, one.since && clock(one.since), timeText(responseTime(one)),
+    ...phases.map(([phase]) => timeText(one.reach === "answers" ? one.phaseSeconds[phase] : undefined)), one.error || one.note] }));
+  return html`<${Heading} title=${target.name} note=${target.url !== target.name && html`<span class="wrap">${target.url}</span>`}>
+      <${TargetButton} target=${target} onChange=${reload} /><${RemoveTarget} name=${target.name} /><//>
+    <section class=${"card stack banner is-" + state.tone} id="target-state">
+      <div class="bar apart"><h2><${Status} name=${target.verdict} /> ${since && html`${state === DOWN ? "Down" : "Failing"} since ${clock(since)} <span class="soft">(${ago(since)})</span>`}</h2>
+        <p><strong><${Uptime} uptime=${uptime} name=${target.name} /></strong> uptime from ${count(target.vantages.length, "host")}</p></div>
+      <p class="soft wrap">${target.text}</p>
+      <${UptimeBars} uptime=${uptime} name=${target.name} tall />
+      <div class="bar apart soft small"><span>${clock(range.start * 1000)}</span><span>${range.live ? "now" : clock(range.end * 1000)}</span></div>
     </section>
-    ${target.vantages.length > 0 && html`<${TargetHistory} name=${target.name} nodes=${target.vantages.map((one) => one.node)} query=${query} />`}`;
+    <${Card} title="Latest probes"><${Table} label="Results by host" rows=${rows}
+      columns=${["Host", "State", optional("Since"), number("Response"), ...phases.map(([, label]) => number(label, "optional")), "Error"]} /><//>
+    ${target.vantages.length > 0 && html`<${TargetHistory} target=${target} query=${query} range=${range} />`}
+    <${Card} title="Settings"><${Facts} list=${[
+      ["Probed from", `${target.from.replace(/^1 +any$/, "any host").replace(/^(\d+) +any$/, "any $1 hosts")}, every ${span(target.everySeconds)}, timeout ${duration(target.timeoutSeconds)}`],
+      ["Certificate", certificate && html`${certificate.certificateSubject}${" "}<${Expiry} ends=${certificate.certificateEnds} />${target.anyCertificate && " (not verified)"}`],
+      ["Expected status", target.expectStatus],
+      ["Labels", labelsOf(target)],
+      ...Object.entries(target.options).sort(),
+    ]} /><//>`;
 }

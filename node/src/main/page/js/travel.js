@@ -6,10 +6,11 @@ import { readPast } from "./matrix-model.js";
 import { setQuery } from "./route.js";
 import { onKeys } from "./keys.js";
 import { Refusal } from "./parts.js";
+import { isFixed, rangeOf } from "./time-range.js";
 import { clock, count, span } from "./words.js";
 
 const POINTS = 120;
-const BACK = { "15m": 900, "1h": 3600, "6h": 21600, "24h": 86400, "7d": 604800 };
+const STEP_SECONDS_MAX = 7200;
 /** Looks that are kept, so that a slider that is moved back and forth asks nobody twice. */
 const LOOKS_KEPT_MAX = 40;
 /** A slider that is dragged passes many times; only where it rests is asked for. */
@@ -25,24 +26,25 @@ const asking = signal(null);
 /** Since when the slider reaches back: fixed while somebody travels, so that it does not move under the hand. */
 let range = null;
 
-const stepOf = (back) => Math.max(10, Math.ceil(BACK[back] / POINTS / 10) * 10);
-
-function rangeOf(back) {
-  if (!range || range.back !== back) {
-    const step = stepOf(back);
-    const end = Math.floor((Date.now() / 1000 - WRITTEN_AFTER_SECONDS) / step) * step;
-    range = { back, step, start: end - BACK[back], end };
+/** The shared time range in whole steps. Links of earlier releases name it in `back`. */
+function stepsOf(query) {
+  const key = [query.back, query.range, query.start, query.end].join();
+  if (range?.key !== key) {
+    const shared = rangeOf({ ...query, range: query.back ?? query.range });
+    const step = Math.min(STEP_SECONDS_MAX, Math.max(10, Math.ceil((shared.end - shared.start) / POINTS / 10) * 10));
+    const whole = (time) => Math.floor(time / step) * step;
+    range = { key, step, start: whole(shared.start), end: whole(Math.min(shared.end, Date.now() / 1000 - WRITTEN_AFTER_SECONDS)) };
   }
   return range;
 }
 
 /** Null: live. A time from a link that was passed on may lie outside of today's range: the slider then begins there. */
 function placeOf(query) {
-  if (!BACK[query.back]) {
+  if (!query.back && !query.at && !isFixed(query)) {
     range = null;
     return null;
   }
-  const { step, start, end } = rangeOf(query.back);
+  const { step, start, end } = stepsOf(query);
   const wished = Number(query.at) > 0 ? Math.floor(Number(query.at) / step) * step : end;
   const at = Math.min(end, wished);
   return { step, start: Math.min(start, at), end, at, key: step + "@" + at };
@@ -81,17 +83,14 @@ export function TravelBar({ matrix, query }) {
   }, [key]);
   const move = (steps) => place && setQuery({ at: Math.max(place.start, Math.min(place.end, place.at + steps * place.step)) });
   onKeys({ "[": () => move(-1), "]": () => move(1) });
-  const choose = html`<select aria-label="go back in time" id="travel" value=${place ? query.back : ""} onChange=${(event) => setQuery({ back: event.target.value, at: "" })}>
-    <option value="">Live</option>${Object.keys(BACK).map((name) => html`<option key=${name} value=${name}>the last ${name}</option>`)}</select>`;
-  if (!place) return html`<div class="travel"><label class="small soft">Time ${choose}</label></div>`;
+  if (!place) return html`<div><button id="travel" onClick=${() => setQuery({ at: Math.floor(Date.now() / 1000) })}>◂ Replay the time range</button></div>`;
   return html`<div class="card travel">
-    ${choose}
     <button aria-label="one step back" title="one step back ( [ )" onClick=${() => move(-1)}>◂</button>
     <input type="range" aria-label="time" min=${place.start} max=${place.end} step=${place.step} value=${place.at}
       aria-valuetext=${clock(place.at * 1000)} onInput=${(event) => setQuery({ at: event.target.value })} />
     <button aria-label="one step forward" title="one step forward ( ] )" onClick=${() => move(1)}>▸</button>
     <b id="travel-time">${clock(place.at * 1000)}</b> <span class="soft">${span(Date.now() / 1000 - place.at)} ago</span>
-    <button id="travel-live" onClick=${() => setQuery({ back: "", at: "" })}>Live</button>
+    <button id="travel-live" onClick=${() => setQuery({ back: "", at: "", start: "", end: "" })}>Live</button>
     <${Told} place=${place} />
   </div>`;
 }
@@ -103,7 +102,7 @@ function Told({ place }) {
   if (failure) return html`<${Refusal} failure=${failure} />`;
   if (!past) return html`<span class="soft small">loading history from all nodes…</span>`;
   const silent = past.silent.map(([name]) => name);
-  return html`<span class="soft small" id="travel-told">${count(past.from.length, "link")}, the worst of ${span(place.step)}; the status banner shows the present</span>
+  return html`<span class="soft small" id="travel-told">${count(past.from.length, "link")}, the worst of ${span(place.step)}</span>
     ${silent.length > 0 && html`<span class="warn small" title=${past.silent.map(([name, reason]) => name + ": " + reason).join("\n")}>◐ no response, so what ${
       silent.length === 1 ? "it" : "they"} measured is unknown: ${silent.slice(0, 5).join(", ")}${silent.length > 5 ? " and " + (silent.length - 5) + " more" : ""}</span>`}`;
 }

@@ -1,8 +1,8 @@
 // The one place that names the vendored view libraries, so that a change of version is a change here.
-import { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo } from "../vendor/htm-preact.js";
+import { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary } from "../vendor/htm-preact.js";
 import { signal, computed, batch } from "../vendor/signals-core.mjs";
 
-export { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo, signal, computed, batch };
+export { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary, signal, computed, batch };
 
 /** Draws the component anew whenever one of the signals changes. The list must be the same at every call. */
 export function useSignals(...signals) {

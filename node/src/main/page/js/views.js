@@ -1,54 +1,65 @@
 // @ts-check
-// The registry of views and panels. A feature adds one line here; its script and style sheet load on first use.
+// The registry of views and panels. A feature adds one line here; its script loads on first use.
 
 /**
  * @typedef {object} Part A lazily loaded component.
- * @property {() => Promise<any>} [load] imports the module; absent for the views that main.js draws itself
+ * @property {() => Promise<any>} load imports the module
  * @property {string} [component] name of the export to draw; the default export if absent
- * @property {string} [css] style sheet, relative to index.html
  *
  * @typedef {object} Route
  * @property {string} name first segment of the URL's hash; the component receives the rest as `{args, query}`
- * @property {string} [label] text in the navigation bar; a view without one is reached by links only
- * @property {string} [group] adjacent entries of one group are shown together
- * @property {string} [under] the navigation entry to highlight for a view without a label
+ * @property {string} section the navigation entry that it belongs to
+ * @property {string} [tab] its label within the section; a view without one is reached by links only
  * @property {string} [key] keyboard shortcut
- * @property {boolean} [standalone] drawn without the mesh summary, even if the node's status cannot be read
+ * @property {string[]} [needs] the lists of live.js that it reads
+ * @property {string} [range] its time range when the URL has none; one hour if absent
+ *
+ * @typedef {Record<string, string>} Query
+ * @typedef {{args: string[], query: Query}} ViewProps
  */
+
+/** The navigation bar. Each entry opens the view of the same name. */
+export const SECTIONS = { home: "Home", incidents: "Incidents", explore: "Explore", services: "Services", nodes: "Hosts", receivers: "Settings" };
 
 /** @type {(Route & Part)[]} */
 export const VIEWS = [
-  { name: "mesh", label: "Matrix", group: "Network", key: "m" },
-  { name: "link", under: "mesh" },
-  { name: "graph", label: "Graph", group: "Network", key: "g" },
-  { name: "targets", label: "Targets", group: "Network", load: () => import("./targets.js"), css: "targets.css" },
-  { name: "nodes", label: "Nodes", group: "Network", key: "n" },
-  { name: "node", under: "nodes" },
+  { name: "home", section: "home", key: "h", load: () => import("./home.js") },
 
-  { name: "traces", label: "Traces", group: "Applications", key: "t", load: () => import("./tracing/search.js"), css: "tracing.css", standalone: true },
-  { name: "trace", under: "traces", load: () => import("./tracing/trace.js"), css: "tracing.css", standalone: true },
-  { name: "services", label: "Services", group: "Applications", key: "v", load: () => import("./tracing/services.js"), component: "Services", css: "tracing.css", standalone: true },
-  { name: "service", under: "services", load: () => import("./tracing/services.js"), component: "ServicePage", css: "tracing.css", standalone: true },
-  { name: "logs", label: "Logs", group: "Applications", key: "o", load: () => import("./tracing/logs.js"), css: "tracing.css", standalone: true },
-  { name: "metrics", label: "Metrics", group: "Applications", load: () => import("./tracing/metrics.js"), css: "tracing.css", standalone: true },
+  { name: "incidents", section: "incidents", tab: "Incidents", key: "i", range: "7d", load: () => import("./incidents/list.js") },
+  { name: "incident", section: "incidents", range: "onset", load: () => import("./incidents/page.js") },
+  { name: "alerts", section: "incidents", tab: "Alerts", key: "l", needs: ["alerts", "silences"], load: () => import("./alerts.js"), component: "AlertsView" },
+  { name: "events", section: "incidents", tab: "Events", key: "e", load: () => import("./events.js"), component: "EventsView" },
+  { name: "timeline", section: "incidents", tab: "Timeline", range: "7d", load: () => import("./mesh-timeline.js") },
+  { name: "reports", section: "incidents", tab: "Reports", range: "30d", load: () => import("./reports.js") },
 
-  { name: "alerts", label: "Alerts", group: "Operations", key: "l" },
-  { name: "receivers", label: "Receivers", group: "Operations", load: () => import("./receivers.js") },
-  { name: "events", label: "Events", group: "Operations", key: "e" },
-  { name: "timeline", label: "Timeline", group: "Operations", load: () => import("./mesh-timeline.js") },
-  { name: "reports", label: "Reports", group: "Operations", load: () => import("./reports.js") },
+  { name: "explore", section: "explore", tab: "Traces", key: "t", load: () => import("./tracing/search.js") },
+  { name: "trace", section: "explore", load: () => import("./tracing/trace.js") },
+  { name: "compare", section: "explore", load: () => import("./tracing/compare.js") },
+  { name: "logs", section: "explore", tab: "Logs", key: "o", load: () => import("./tracing/logs.js") },
+  { name: "metrics", section: "explore", tab: "Metrics", load: () => import("./tracing/metrics.js") },
+
+  { name: "services", section: "services", tab: "Services", key: "v", needs: ["links", "alerts"], load: () => import("./tracing/services.js"), component: "Services" },
+  { name: "service", section: "services", needs: ["links", "alerts"], load: () => import("./tracing/services.js"), component: "ServicePage" },
+  { name: "targets", section: "services", tab: "Targets", load: () => import("./targets.js") },
+
+  { name: "nodes", section: "nodes", tab: "Hosts", key: "n", needs: ["hosts"], load: () => import("./node.js"), component: "NodesView" },
+  { name: "node", section: "nodes", needs: ["hosts", "alerts"], load: () => import("./node.js"), component: "NodeView" },
+  { name: "network", section: "nodes", tab: "Network", key: "m", needs: ["links", "alerts"], load: () => import("./network.js") },
+  { name: "graph", section: "nodes", tab: "Graph", key: "g", needs: ["links"], load: () => import("./network.js"), component: "Graph" },
+  { name: "link", section: "nodes", needs: ["hosts", "alerts"], load: () => import("./link.js"), component: "LinkView" },
+
+  { name: "receivers", section: "receivers", tab: "Receivers", load: () => import("./receivers.js") },
+  { name: "routes", section: "receivers", tab: "Routes", load: () => import("./settings/routes.js") },
+  { name: "tokens", section: "receivers", tab: "Tokens", load: () => import("./settings/tokens.js") },
+  { name: "add-host", section: "receivers", tab: "Add a host", needs: ["hosts"], load: () => import("./settings/add-host.js") },
+  { name: "connect", section: "receivers", tab: "Connect an application", load: () => import("./settings/connect.js") },
 ];
 
 /**
- * Panels add to a place that another feature owns. `header` is the right end of the top bar and `overlay` is always mounted.
- * Any other slot names a view: the panel is drawn below it and receives the same `{args, query}`.
+ * A panel is drawn below the view that its slot names, and receives the same `{args, query}`.
  * @type {({slot: string} & Part)[]}
  */
-export const PANELS = [
-  { slot: "overlay", load: () => import("./login.js"), component: "Login", css: "login.css" },
-  { slot: "header", load: () => import("./login.js"), component: "Account" },
-  { slot: "link", load: () => import("./tracing/link-impact.js"), css: "tracing.css" },
-];
+export const PANELS = [{ slot: "link", load: () => import("./tracing/link-impact.js") }];
 
 /** @param {string} name */
 export const viewNamed = (name) => VIEWS.find((view) => view.name === name);

@@ -40,11 +40,11 @@ function digits(value) {
   return value.toFixed(size < 10 ? 2 : size < 100 ? 1 : 0);
 }
 
-/** A share as a percentage: 0 %, 0.3 %, 18 %. */
+/** A share as a percentage: 0%, 0.3%, 18%. */
 export function percent(ratio) {
   if (!known(ratio)) return "unknown";
   const value = ratio * 100;
-  return (value === 0 || Math.abs(value) >= 10 ? value.toFixed(0) : value.toFixed(1)) + " %";
+  return (value === 0 || Math.abs(value) >= 10 ? value.toFixed(0) : value.toFixed(1)) + "%";
 }
 
 /** How long: 4 s, 12 min, 3 h 5 min, 2 d 4 h. */
@@ -70,11 +70,11 @@ export function bytes(value) {
 export function clock(time) {
   const at = new Date(time);
   if (Number.isNaN(at.getTime())) return "unknown";
-  const hms = at.toLocaleTimeString("en-GB");
+  const hms = at.toTimeString().slice(0, 8);
   return at.toDateString() === new Date().toDateString() ? hms : day(at) + " " + hms;
 }
 
-const day = (at) =>
+export const day = (at) =>
   at.getFullYear() + "-" + String(at.getMonth() + 1).padStart(2, "0") + "-" + String(at.getDate()).padStart(2, "0");
 
 export const ago = (time) => span((Date.now() - new Date(time).getTime()) / 1000) + " ago";

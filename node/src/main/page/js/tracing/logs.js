@@ -3,8 +3,10 @@
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
 import { href } from "../route.js";
+import { Empty } from "../parts.js";
+import { rangeOf, startEnd } from "../time-range.js";
 import { clock } from "../words.js";
-import { Attributes, Choice, Field, Outcome, RangeSelect, rangeOf, usePages } from "./shared.js";
+import { Attributes, Choice, Field, Outcome, usePages } from "./shared.js";
 
 const SEVERITY_WARN = 13;
 const SEVERITY_ERROR = 17;
@@ -12,19 +14,20 @@ const SEVERITY_ERROR = 17;
 /** @param {import("./shared.js").ViewProps} properties */
 export default function Logs({ query }) {
   const names = useGet("service-names");
-  const result = usePages("logs", { ...rangeOf(query), service: query.service, severity: query.severity, text: query.text, trace_id: query.trace }, "logs");
+  const result = usePages("logs", { ...startEnd(rangeOf(query)), attributes: query.attributes, service: query.service, severity: query.severity, text: query.text, trace_id: query.trace }, "logs");
   const services = [...(names.data?.services ?? []), ...result.items.map((log) => log.service)].sort();
   return html`<div class="stack tracing"><h1>Logs</h1>
     <form class="card filters" onSubmit=${(/** @type {Event} */ event) => (event.preventDefault(), result.reload())}>
       <${Choice} label="Service" name="service" query=${query} options=${services} />
       <${Choice} label="Minimum severity" name="severity" query=${query} options=${["debug", "info", "warn", "error", "fatal"]} />
       <${Field} label="Text" name="text" id="search" wide query=${query} />
+      <${Field} label="Attributes" name="attributes" wide query=${query} placeholder="user.id=7 and status>499" />
       <${Field} label="Trace id" name="trace" query=${query} />
-      <${RangeSelect} query=${query} /><button class="main">Search</button>
+      <button class="main">Search</button>
     </form>
     <${Outcome} of=${result} />
     ${result.items.length > 0 ? html`<section class="card"><${LogLines} logs=${result.items} /></section>`
-      : result.data && html`<div class="empty"><h2>No matching logs</h2><p>Applications send logs by OTLP, to the same address as their traces.</p></div>`}
+      : result.data && html`<${Empty} title="No matching logs">Applications send logs to the same address as their traces. <a href=${href("connect")}>Connect an application</a>.<//>`}
     ${result.more}
   </div>`;
 }

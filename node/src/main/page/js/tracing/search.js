@@ -1,104 +1,147 @@
 // @ts-check
-// Trace search: filters, a scatter plot of duration over time, and the results.
-import { html } from "../ui.js";
+// Explore: a TraceQL query or the builder, a heat map of the whole range, what sets a selection apart, and the matching traces.
+import { html, useMemo, useState } from "../ui.js";
 import { useGet } from "../api.js";
+import { Card, Empty, Heading, Refusal, Table, number, optional, wrapping } from "../parts.js";
 import { go, href, setQuery } from "../route.js";
+import { Term } from "../terms.js";
+import { TimeChart } from "../time-chart.js";
+import { rangeOf, startEnd, zoomTo } from "../time-range.js";
 import { clock, count, duration } from "../words.js";
-import { Choice, Field, GettingStarted, Outcome, RangeSelect, Service, faultyLink, rangeOf, usePages, useWidth } from "./shared.js";
+import { Differences } from "./differences.js";
+import { HeatMap, cellsOf, secondsOfPower } from "./heat-map.js";
+import { QueryBox } from "./query-box.js";
+import { Choice, Field, GettingStarted, Outcome, Service, compact, faultyLink, paletteName, usePages } from "./shared.js";
+import { BUILDER_KEYS, build, chartedSpans, narrow } from "./traceql.js";
 
+/** @typedef {import("../views.js").Query} Query */
+/** @typedef {import("../time-range.js").Range} Range */
+/** @typedef {import("./heat-map.js").Region} Region */
+
+const PAGE_SIZE = 50;
 const SERVICES_SHOWN = 4;
+const LINES_MAX = 20;
+const SLOW_SHARE = 0.05;
+const NO_FIELDS = Object.fromEntries(BUILDER_KEYS.map((key) => [key, ""]));
 
-/** A long but healthy link is not highlighted. @param {any} trace */
-const hasFault = (trace) => trace.networkCall && trace.networkCall.cause !== "distance";
+/** @param {string} [text] the URL's `select` @returns {Region | undefined} */
+function regionOf(text = "") {
+  const [start, end, low, high] = text.split("_").map(Number);
+  return start > 0 && end > start && end < 1e10 && high > low && high < 63 ? { start: Math.floor(start), end: Math.ceil(end), low: Math.round(low), high: Math.round(high) } : undefined;
+}
 
-/** @param {import("./shared.js").ViewProps} properties */
-export default function TraceSearch({ query }) {
+/** @param {Region} region */
+const select = ({ start, end, low, high }) => setQuery({ select: [start, end, low, high].join("_") }, { undoable: true });
+/** @param {Region} region */
+const durationCondition = ({ low, high }) => `duration > ${Math.floor(2 ** low)}ns && duration <= ${2 ** high}ns`;
+/** @param {string} text */
+const runQuery = (text) => setQuery({ ...NO_FIELDS, q: text === "{}" ? "" : text, select: "" }, { undoable: true });
+
+/** @param {import("../views.js").ViewProps} props */
+export default function Explore({ query }) {
+  const [round, setRound] = useState(0);
+  const text = query.q || build(query), range = rangeOf(query), region = regionOf(query.select);
   const names = useGet("service-names", { service: query.service });
-  const { service, operation, attributes, verdict, link } = query;
-  const result = usePages("traces", {
-    ...rangeOf(query), service, operation, attributes, verdict, link, limit: 100,
-    errors: query.status ? true : undefined,
-    min_duration_seconds: query.min && Number(query.min) / 1000,
-    max_duration_seconds: query.max && Number(query.max) / 1000,
-  }, "traces");
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    result.reload();
+  const selected = region ? { q: narrow(chartedSpans(text), durationCondition(region)), start: region.start, end: region.end }
+    : { q: query.select === "errors" ? narrow(chartedSpans(text), "status = error") : text, ...startEnd(range) };
+  const result = usePages("traceql", { ...selected, limit: PAGE_SIZE }, "traces");
+  const type = result.data?.type ?? (query.select ? "search" : "");
+  const run = (/** @type {string} */ typed) => {
+    if ((typed || "{}") !== text) return runQuery(typed);
+    setRound(round + 1);
     names.reload();
+    return result.reload();
   };
   const open = (/** @type {any} */ event) => {
     event.preventDefault();
     go("trace", [event.target.elements.trace.value.trim()]);
   };
-  return html`<div class="stack tracing">
-    <div class="row apart"><h1>Traces</h1>
-      <form class="row" onSubmit=${open}><input name="trace" required size="28" placeholder="Trace id" aria-label="Trace id" /><button>Open</button></form></div>
-    <form class="card filters" onSubmit=${submit}>
-      <${Choice} label="Service" name="service" query=${query} options=${names.data?.services} resets=${{ operation: "" }} />
-      <${Choice} label="Operation" name="operation" query=${query} options=${names.data?.operations} />
-      <${Field} label="Attributes" name="attributes" id="search" wide query=${query} placeholder="http.route=/cart and user.id" />
-      <${Field} label="Min (ms)" name="min" query=${query} type="number" min="0" step="any" />
-      <${Field} label="Max (ms)" name="max" query=${query} type="number" min="0" step="any" />
-      <${Choice} label="Status" name="status" query=${query} options=${["error"]} />
-      <${Choice} label="Verdict" name="verdict" query=${query} options=${["network", "fault", "application", "unknown"]} />
-      ${link && html`<${Choice} label="Link" name="link" query=${query} />`}
-      <${RangeSelect} query=${query} />
-      <button class="main">Search</button>
-    </form>
+  return html`<${Heading} title="Traces" note=${html`Type a <${Term} name="TraceQL" /> query or use the fields`}>
+      <form class="row" onSubmit=${open}><input name="trace" required size="24" placeholder="Trace id" aria-label="Trace id" /><button>Open</button></form><//>
+    <${Card}><${QueryBox} query=${text === "{}" ? "" : text} period=${startEnd(range)} errorAt=${Number(/at character (\d+)/.exec(result.failure?.message)?.[1])} onRun=${run} />
+      ${query.q ? html`<div><button onClick=${() => runQuery("")}>Clear and use the fields</button></div>` : html`<${Builder} query=${query} names=${names.data} />`}<//>
     <${Outcome} of=${result} />
-    ${result.items.length > 0 ? html`<${Scatter} traces=${result.items} /><${Results} traces=${result.items} query=${query} />`
-      : result.data && (names.data?.services.length === 0 ? html`<${GettingStarted} signal="traces" />`
-        : html`<div class="empty"><h2>No matching traces</h2><p>Remove a filter or choose a longer time range.</p></div>`)}
-    ${result.more}
-  </div>`;
+    ${type === "search" && html`<${Distribution} key=${round} text=${text} range=${range} region=${region} errors=${query.select === "errors"} />`}
+    ${type === "metrics" && html`<${Series} reply=${result.data} range=${range} />`}
+    ${type === "compare" && html`<${Card} title="What sets the selection apart"><${Differences} comparison=${result.data.comparison} onFilter=${(/** @type {string} */ condition) => runQuery(`{ ${condition} }`)} /><//>`}
+    ${result.data?.type === "search" && (result.items.length ? html`<${Results} matches=${result.items} query=${query} filtered=${text !== "{}"} />`
+      : names.data?.services.length === 0 ? html`<${GettingStarted} signal="traces" />` : html`<${Empty} title="No matching traces">Remove a condition or choose a longer time range.<//>`)}
+    ${result.more}`;
 }
 
-/** Duration is on a logarithmic axis, so one outlier does not flatten the rest. @param {{traces: any[]}} properties */
-function Scatter({ traces }) {
-  const [ref, width] = useWidth();
-  const left = 66, top = 12, bottom = 160;
-  const times = traces.map((trace) => Date.parse(trace.start));
-  const powers = traces.map((trace) => Math.log10(Math.max(1e-6, trace.durationSeconds)));
-  const first = Math.min(...times) - 1000, last = Math.max(...times) + 1000;
-  const low = Math.floor(Math.min(...powers)), high = Math.floor(Math.max(...powers)) + 1;
-  const x = (/** @type {number} */ time) => left + 8 + ((time - first) / (last - first)) * (width - left - 16);
-  const y = (/** @type {number} */ power) => bottom - ((power - low) / (high - low)) * (bottom - top);
-  return html`<section class="card"><div ref=${ref}>
-    <svg id="scatter" width="100%" height="184" role="img" aria-label="Trace duration over time">
-      ${Array.from({ length: high - low + 1 }, (_, step) => low + step).map((power) => html`
-        <line x1=${left} x2=${width} y1=${y(power)} y2=${y(power)} /><text x=${left - 8} y=${y(power) + 4} text-anchor="end">${duration(Number("1e" + power))}</text>`)}
-      ${["start", "middle", "end"].map((anchor, step) => {
-        const time = first + ((last - first) * step) / 2;
-        return html`<text x=${x(time)} y="180" text-anchor=${anchor}>${clock(time)}</text>`;
-      })}
-      ${traces.map((trace, at) => html`<path key=${trace.traceId} transform=${`translate(${x(times[at])} ${y(powers[at])})`}
-        class=${trace.errors ? "bad" : hasFault(trace) ? "warn" : "there"} onClick=${() => go("trace", [trace.traceId])}
-        d=${trace.errors ? "M0-6 6 5H-6Z" : hasFault(trace) ? "M0-6 6 0 0 6-6 0Z" : "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0"}>
-        <title>${trace.service} ${trace.operation}: ${duration(trace.durationSeconds)}</title></path>`)}
-    </svg></div>
-    <div class="legend"><span><b class="there">●</b> Trace</span><span><b class="bad">▲</b> With errors</span><span><b class="warn">◆</b> Slowed by a network fault</span></div>
-  </section>`;
+/** @param {{query: Query, names: any}} props */
+function Builder({ query, names }) {
+  return html`<form class="filters" id="builder" onSubmit=${(/** @type {Event} */ event) => event.preventDefault()}>
+    <${Choice} label="Service" name="service" query=${query} options=${names?.services} resets=${{ operation: "" }} />
+    <${Choice} label="Operation" name="operation" query=${query} options=${names?.operations} />
+    <${Choice} label="Status" name="status" query=${query} options=${["error"]} />
+    <${Field} label="Min (ms)" name="min" query=${query} type="number" min="0" step="any" />
+    <${Field} label="Max (ms)" name="max" query=${query} type="number" min="0" step="any" />
+    <${Choice} label="Verdict" name="verdict" query=${query} options=${["network", "fault", "application", "unknown"]} />
+    ${query.link && html`<${Choice} label="Link" name="link" query=${query} />`}
+    <${Field} label="Attributes" name="attributes" wide query=${query} placeholder="http.route=/cart and user.id" />
+  </form>`;
 }
 
-/** @param {{traces: any[], query: import("./shared.js").Query}} properties */
-function Results({ traces, query }) {
-  const longest = Math.max(1e-9, ...traces.map((trace) => trace.durationSeconds));
-  const sorted = query.sort ? [...traces].sort((a, b) => b.durationSeconds - a.durationSeconds) : traces;
-  return html`<section class="card scroll">
-    <div class="row apart"><h2>${count(traces.length, "trace")}</h2><div class="metrics">
-      <button aria-pressed=${String(!query.sort)} onClick=${() => setQuery({ sort: "" })}>Newest</button>
-      <button aria-pressed=${String(Boolean(query.sort))} onClick=${() => setQuery({ sort: "duration" })}>Longest</button></div></div>
-    <table id="traces"><thead><tr><th>Start</th><th>Request</th><th>Duration</th><th class="number">Spans</th><th>Services</th><th>Findings</th></tr></thead>
-      <tbody>${sorted.map((trace) => html`<tr key=${trace.traceId}>
-        <td class="soft state">${clock(trace.start)}</td>
-        <td class="wrap"><a href=${href("trace", [trace.traceId])}><b>${trace.service}</b> ${trace.operation || "(unnamed)"}</a></td>
-        <td><div class="meter"><i style=${{ width: (100 * trace.durationSeconds) / longest + "%" }}></i><span>${duration(trace.durationSeconds)}</span></div></td>
-        <td class="number">${trace.spans}</td>
-        <td class="small">${trace.services.slice(0, SERVICES_SHOWN).map((/** @type {string} */ name) => html`<${Service} name=${name} query=${query} /> `)}
-          ${trace.services.length > SERVICES_SHOWN && "+" + (trace.services.length - SERVICES_SHOWN)}</td>
-        <td>${trace.errors > 0 && html`<span class="tag bad">▲ ${count(trace.errors, "error")}</span>`}
-          ${trace.networkCall && html`<span class=${hasFault(trace) ? "tag warn" : "tag"}>${hasFault(trace) && "◆ "}${trace.networkCall.cause} ${faultyLink(trace.networkCall)}</span>`}
-          ${trace.missingParents > 0 && html`<span class="tag">incomplete</span>`}</td>
-      </tr>`)}</tbody></table>
-  </section>`;
+/** The rows that hold the slowest spans. @param {any[]} cells @param {Range} range @returns {Region} */
+function slowest(cells, { start, end }) {
+  const sorted = [...cells].sort((a, b) => b.power - a.power);
+  let left = SLOW_SHARE * cells.reduce((sum, cell) => sum + cell.spans, 0);
+  return { start, end, low: sorted.find((cell) => (left -= cell.spans) <= 0).power - 1, high: sorted[0].power };
+}
+
+/** @param {{text: string, range: Range, region?: Region, errors: boolean}} props */
+function Distribution({ text, range, region, errors }) {
+  const spans = chartedSpans(text);
+  const histogram = useGet("traceql", { q: spans + " | histogram_over_time(duration)", exemplars: 0, ...startEnd(range) });
+  const selection = region ? `{ ${durationCondition(region)} }, 5, ${region.start}000000000, ${region.end}000000000` : errors && "{ status = error }, 5";
+  const compared = useGet(selection ? "traceql" : null, { q: `${spans} | compare(${selection})`, ...startEnd(range) });
+  const cells = useMemo(() => (histogram.data ? cellsOf(histogram.data) : []), [histogram.data]);
+  if (!cells.length) return html`<${Refusal} failure=${histogram.failure} />`;
+  const shortcuts = html`<div class="row"><span class="soft small">Explain</span><div class="metrics">
+    <button id="explain-slow" onClick=${() => select(slowest(cells, range))}>the slowest</button>
+    <button id="explain-errors" aria-pressed=${String(errors)} onClick=${() => setQuery({ select: "errors" }, { undoable: true })}>the errors</button></div></div>`;
+  const what = region ? `${duration(secondsOfPower(region.low))} to ${duration(secondsOfPower(region.high))}, ${clock(region.start * 1000)} to ${clock(region.end * 1000)}` : "failed spans";
+  const controls = html`<div class="row">${region && html`<button onClick=${() => zoomTo(region.start, region.end)}>Zoom to this time</button>`}
+    <button onClick=${() => setQuery({ select: "" })}>Clear selection</button></div>`;
+  return html`<${Card} title=${spans === text ? "Duration of matching spans" : "Duration of requests"} aside=${shortcuts}>
+      ${histogram.data.coverage.warnings.map((/** @type {string} */ warning) => html`<p class="partial">◐ ${warning}</p>`)}
+      <${HeatMap} cells=${cells} step=${histogram.data.stepSeconds} range=${range} selected=${region} onSelect=${select} /><//>
+    ${selection && html`<${Card} id="differences" title=${html`What sets the selection apart <span class="soft">${what}</span>`} aside=${controls}><${Outcome} of=${compared} />
+      ${compared.data && html`<${Differences} comparison=${compared.data.comparison} onFilter=${(/** @type {string} */ condition) => runQuery(narrow(text, condition))} />`}<//>`}`;
+}
+
+/** @param {{reply: any, range: Range}} props */
+function Series({ reply: { series, stepSeconds, unit }, range }) {
+  const lines = series.slice(0, LINES_MAX).map((/** @type {any} */ { labels, points }, /** @type {number} */ at) => ({
+    label: labels.map((/** @type {any} */ label) => (label.field === "p" ? "p" + label.text * 100 : label.text)).join(" ") || "all",
+    colour: paletteName(at), rows: points, value: (/** @type {any} */ point) => point.value }));
+  return html`<${Card} id="plot" title=${series.length > LINES_MAX ? `The largest ${LINES_MAX} of ${series.length} series` : count(series.length, "series", "series")}>
+    <${TimeChart} title=${unit} range=${range} step=${stepSeconds} lines=${lines} height=${300} format=${unit === "seconds" ? duration : compact} /><//>`;
+}
+
+/** @param {{matches: any[], query: Query, filtered: boolean}} props */
+function Results({ matches, query, filtered }) {
+  const [picked, setPicked] = useState([]);
+  const longest = Math.max(1e-9, ...matches.map(({ summary }) => summary.durationSeconds));
+  const sorted = query.sort ? [...matches].sort((a, b) => b.summary.durationSeconds - a.summary.durationSeconds) : matches;
+  const toggle = (/** @type {string} */ id) => setPicked(picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id].slice(-2));
+  const rows = sorted.map(({ summary: trace, spanSets }) => {
+    const call = trace.networkCall, fault = call && call.cause !== "distance";
+    return { key: trace.traceId, cells: [
+      html`<input type="checkbox" aria-label=${"Compare trace " + trace.traceId} checked=${picked.includes(trace.traceId)} onChange=${() => toggle(trace.traceId)} />`,
+      html`<time class="soft nowrap">${clock(trace.start)}</time>`,
+      html`<a href=${href("trace", [trace.traceId], { span: filtered ? spanSets[0]?.spans[0]?.spanId : "" })}><b>${trace.service}</b> ${trace.operation || "(unnamed)"}</a>${" "}
+        ${trace.errors > 0 && html`<span class="tag bad">▲ ${count(trace.errors, "error")}</span>`}
+        ${call && html`<span class=${fault ? "tag warn" : "tag"}>${fault && "◆ "}${call.cause} ${faultyLink(call)}</span>`}
+        ${trace.missingParents > 0 && html`<span class="tag">incomplete</span>`}`,
+      html`<div class="meter"><i style=${{ width: (100 * trace.durationSeconds) / longest + "%" }}></i><span>${duration(trace.durationSeconds)}</span></div>`,
+      trace.spans,
+      html`${trace.services.slice(0, SERVICES_SHOWN).map((/** @type {string} */ name) => html`<${Service} name=${name} /> `)}${trace.services.length > SERVICES_SHOWN && "+" + (trace.services.length - SERVICES_SHOWN)}`] };
+  });
+  const controls = html`<div class="row"><button id="compare" disabled=${picked.length < 2} onClick=${() => go("compare", picked)}>Compare ${picked.length < 2 ? "two" : "these two"}</button>
+    <div class="metrics"><button aria-pressed=${String(!query.sort)} onClick=${() => setQuery({ sort: "" })}>By time</button>
+      <button aria-pressed=${String(Boolean(query.sort))} onClick=${() => setQuery({ sort: "duration" })}>By duration</button></div></div>`;
+  return html`<${Card} title=${"The newest " + count(matches.length, "trace")} aside=${controls}><${Table} id="traces" label="Traces" rows=${rows}
+    columns=${[html`<span class="hidden">Compare</span>`, optional("Start"), wrapping("Request"), "Duration", number("Spans", "optional"), optional("Services")]} /><//>`;
 }

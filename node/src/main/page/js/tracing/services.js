@@ -1,75 +1,92 @@
 // @ts-check
 // The list of services, and one service's rate, errors, latency, operations and neighbours.
-import { html, useMemo } from "../ui.js";
+import { html } from "../ui.js";
 import { useGet } from "../api.js";
-import { Chart } from "../chart.js";
-import { href } from "../route.js";
-import { duration, percent } from "../words.js";
+import { Card, Empty, Figures, Heading, Table, Tag, number, optional, wrapping } from "../parts.js";
+import { href, nodeTo } from "../route.js";
+import { Term } from "../terms.js";
+import { rangeOf, refreshOf, startEnd, useRanged } from "../time-range.js";
+import { clock, duration, percent } from "../words.js";
+import { SeriesCharts } from "./service-charts.js";
 import { ServiceMap } from "./service-map.js";
-import { GettingStarted, Outcome, RangeSelect, Service, TraceLink, compact, keepRange, rangeOf, rate, timeAxis, whole, zoomTo } from "./shared.js";
+import { Choice, ErrorRate, GettingStarted, Outcome, Service, TraceLink, rate, whole } from "./shared.js";
 
-const REFRESH = { refreshSeconds: 30 };
+/** @typedef {import("../views.js").Query} Query */
 
-/** @param {import("./shared.js").ViewProps} properties */
+const FILTERS = { environment: "Environment", namespace: "Namespace", version: "Version", zone: "Zone" };
+const HOSTS_NAMED_MAX = 3;
+
+/** @param {Query} query */
+const filtersOf = (query) => Object.fromEntries(Object.keys(FILTERS).map((name) => [name, query[name]]));
+
+/** Offers the filters that would change the result. @param {{values?: Record<string, string[]>, query: Query}} props */
+function Filters({ values, query }) {
+  return html`<div class="filters">${Object.entries(FILTERS).filter(([name]) => query[name] || values?.[name + "s"].length > 1)
+    .map(([name, label]) => html`<${Choice} key=${name} label=${label} name=${name} query=${query} options=${values?.[name + "s"]} />`)}</div>`;
+}
+
+/** @param {{node: any}} props a ServiceMapNode that is not up */
+const Availability = ({ node }) => html`<${Tag} level=${{ down: "bad", degraded: "warn" }[node.state]}>${node.state}<//>`;
+
+/** @param {import("../views.js").ViewProps} props */
 export function Services({ query }) {
-  const stats = useGet("services", rangeOf(query), REFRESH);
-  const graph = useGet("dependencies", rangeOf(query), REFRESH);
-  return html`<div class="stack tracing">
-    <div class="row apart"><h1>Services</h1><div class="filters"><${RangeSelect} query=${query} /></div></div>
+  const range = rangeOf(query);
+  const stats = useRanged("services", filtersOf(query), range);
+  const graph = useGet("dependencies", { ...startEnd(range), ...filtersOf(query) }, refreshOf(range));
+  /** @type {any[]} */
+  const unavailable = stats.data?.unavailable ?? [], measured = stats.data?.services ?? [];
+  const rows = [
+    ...unavailable.filter((node) => !measured.some((row) => row.service === node.name)).map((node) => ({ service: node.name, nodes: node.downNodes })),
+    ...[...measured].sort((a, b) => b.errors / b.count - a.errors / a.count || b.count - a.count),
+  ];
+  const name = (/** @type {any} */ { service }) => html`<${Service} name=${service} query=${filtersOf(query)} />
+    ${unavailable.filter((node) => node.name === service).map((node) => html`<${Availability} node=${node} />`)}`;
+  return html`<${Heading} title="Services"><${Filters} values=${stats.data?.filterValues} query=${query} /><//>
     <${Outcome} of=${graph.failure ? graph : stats} />
-    ${stats.data && graph.data && html`<${ServiceMap} dependencies=${graph.data.dependencies} services=${stats.data.services} query=${query} />`}
-    ${stats.data && (stats.data.services.length ? html`<${StatsTable} heading="Service" rows=${stats.data.services}
-      name=${(/** @type {any} */ row) => html`<${Service} name=${row.service} query=${query} />`} />` : html`<${GettingStarted} signal="requests in this time range" />`)}
-  </div>`;
+    ${stats.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${measured} />`}
+    ${stats.data && (rows.length ? html`<${StatsTable} heading="Service" rows=${rows} earlier=${stats.earlier?.services} name=${name} />` : html`<${GettingStarted} signal="requests in this time range" />`)}`;
 }
 
-/** @param {import("./shared.js").ViewProps} properties */
+/** @param {import("../views.js").ViewProps} props */
 export function ServicePage({ args: [service], query }) {
-  const stats = useGet("services", { ...rangeOf(query), service }, REFRESH);
-  const all = useGet("services", rangeOf(query), REFRESH);
-  const graph = useGet("dependencies", { ...rangeOf(query), service }, REFRESH);
-  const total = stats.data?.services[0];
-  const scope = { ...keepRange(query), service };
-  return html`<div class="stack tracing">
-    <div class="row apart"><h1 class="wrap">${service}</h1><div class="filters">
-      ${["Traces", "Logs", "Metrics"].map((view) => html`<a class="button" href=${href(view.toLowerCase(), [], scope)}>${view}</a>`)}<${RangeSelect} query=${query} /></div></div>
+  const range = rangeOf(query), scope = { ...startEnd(range), ...filtersOf(query) };
+  const stats = useRanged("services", { ...filtersOf(query), service }, range);
+  const all = useGet("services", scope, refreshOf(range));
+  const graph = useGet("dependencies", { ...scope, service }, refreshOf(range));
+  const total = stats.data?.services[0], before = stats.earlier?.services[0];
+  const node = graph.data?.nodes.find((/** @type {any} */ one) => one.name === service);
+  const outside = node && node.type !== "service";
+  const figure = (/** @type {any} */ label, /** @type {(row: any) => string} */ text) => [label, text(total), before && "was " + text(before)];
+  const operation = (/** @type {any} */ row) => html`<a href=${href("explore", [], { service, operation: row.operation })}>${row.operation || "(unnamed)"}</a>`;
+  return html`<${Heading} title=${service} note=${outside && `${node.type}, known from its callers' spans`}><${Filters} values=${stats.data?.filterValues} query=${query} />
+      ${!outside && Object.entries({ explore: "Traces", logs: "Logs", metrics: "Metrics" }).map(([view, label]) => html`<a class="button" href=${href(view, [], { service })}>${label}</a>`)}<//>
+    ${node?.downNodes.length > 0 && html`<p class=${"card banner is-" + (node.state === "down" ? "bad" : "warn")}><${Availability} node=${node} />${" "}
+      No answer from <${Hosts} names=${node.downNodes} />${node.lastSeen && `, where it was last seen at ${clock(node.lastSeen)}`}.</p>`}
     <${Outcome} of=${graph.failure ? graph : stats} />
-    ${stats.data && !total && html`<div class="empty"><h2>This service reported no requests in this time range</h2></div>`}
-    ${total && html`<div class="figures">${[["Requests", whole(total.count)], ["Rate", rate(total.perSecond)], ["Errors", percent(total.errors / total.count)],
-      ["Median", duration(total.p50Seconds)], ["p99", duration(total.p99Seconds)]].map(([label, value]) => html`<div class="card"><span class="soft small">${label}</span><b>${value}</b></div>`)}</div>
-      <${History} series=${stats.data.series} step=${stats.data.stepSeconds} end=${Number(query.end) || Date.now() / 1000} />
-      <${StatsTable} heading="Operation" rows=${stats.data.operations}
-        name=${(/** @type {any} */ row) => html`<a href=${href("traces", [], { ...scope, operation: row.operation })}>${row.operation || "(unnamed)"}</a>`} />`}
-    ${all.data && graph.data && html`<${ServiceMap} dependencies=${graph.data.dependencies} services=${all.data.services} query=${query} />`}
-  </div>`;
+    ${stats.data && graph.data && !total && !outside && html`<${Empty} title="This service reported no requests in this time range">Choose a longer time range at the top.<//>`}
+    ${total && html`<${Figures} list=${[figure("Requests", (row) => whole(row.count)), figure("Rate", (row) => rate(row.perSecond)), figure("Errors", (row) => percent(row.errors / row.count)),
+        ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row[name + "Seconds"])))]} />
+      <${Card}><${SeriesCharts} result=${stats} range=${range} /><//>
+      <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
+    ${all.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${all.data.services} detailed />`}`;
 }
 
-/** @param {{series: any[], step: number, end: number}} properties */
-function History({ series, step, end }) {
-  const points = new Map(series.map((point) => [Date.parse(point.start) / 1000, point]));
-  // The axis reaches the last complete step, so a service that has stopped drops to zero.
-  /** @type {number[]} */
-  const times = useMemo(() => timeAxis([...points.keys(), (Math.floor(end / step) - 1) * step], step), [series]);
-  const line = (/** @type {string} */ label, /** @type {string} */ colour, /** @type {(point: any) => number} */ read, /** @type {number | null} */ gap) =>
-    ({ label, colour, values: times.map((time) => (points.has(time) ? read(points.get(time)) : gap)) });
-  const common = { times, range: [times[0] - step / 5, times[times.length - 1] + step / 5], onZoom: zoomTo };
-  return html`<section class="card pair">
-    <${Chart} ...${common} title="Requests and errors per second" words=${compact}
-      series=${[line("requests", "there", (point) => point.perSecond, 0), line("errors", "bad", (point) => (point.perSecond * point.errors) / point.count, 0)]} />
-    <${Chart} ...${common} title="Latency" words=${duration}
-      series=${["p50", "p95", "p99"].map((name, index) => line(name, "series" + index, (point) => point[name + "Seconds"], null))} />
-  </section>`;
+/** @param {{names: string[]}} props */
+function Hosts({ names }) {
+  return html`${names.slice(0, HOSTS_NAMED_MAX).map((name, at) => html`${at > 0 && ", "}<a class="nowrap" href=${nodeTo(name)}>${name}</a>`)}${names.length > HOSTS_NAMED_MAX && ` and ${names.length - HOSTS_NAMED_MAX} more`}`;
 }
 
-/** @param {{heading: string, rows: any[], name: (row: any) => any}} properties */
-function StatsTable({ heading, rows, name }) {
-  return html`<section class="card scroll"><table id="stats">
-    <thead><tr><th>${heading}</th>${["Count", "Rate", "Errors", "p50", "p95", "p99", "Slowest"].map((label) => html`<th class="number">${label}</th>`)}<th>Hosts</th></tr></thead>
-    <tbody>${rows.map((row) => html`<tr key=${row.service + "\n" + row.operation}><td class="wrap">${name(row)}</td>
-      <td class="number">${whole(row.count)}</td><td class="number">${rate(row.perSecond)}</td>
-      <td class="number">${row.errorTraceId ? html`<${TraceLink} id=${row.errorTraceId}><span class="bad">▲ ${percent(row.errors / row.count)}</span><//>` : percent(0)}</td>
-      ${[row.p50Seconds, row.p95Seconds, row.p99Seconds].map((seconds) => html`<td class="number">${duration(seconds)}</td>`)}
-      <td class="number"><${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//></td>
-      <td class="soft" title=${row.nodes.join(", ")}>${row.nodes.length > 4 ? row.nodes.length + " hosts" : row.nodes.join(", ")}</td></tr>`)}</tbody>
-  </table></section>`;
+/** @param {{heading: string, rows: any[], earlier?: any[], name: (row: any) => any}} props a row without a count has no figures */
+function StatsTable({ heading, rows, earlier = [], name }) {
+  const keyOf = (/** @type {any} */ row) => row.service + "\n" + row.operation;
+  const before = new Map(earlier.map((row) => [keyOf(row), row]));
+  /** @type {((row: any) => any)[]} */
+  const figures = [(row) => rate(row.perSecond), (row) => html`<${ErrorRate} row=${row} />`, ...["p50", "p95", "p99"].map((field) => (/** @type {any} */ row) => duration(row[field + "Seconds"])),
+    (row) => html`<${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//>`];
+  const cell = (/** @type {any} */ row, /** @type {(row: any) => any} */ text) => (row.count === undefined ? "–"
+    : html`${text(row)}${before.has(keyOf(row)) && html`<div class="soft small">was ${text(before.get(keyOf(row)))}</div>`}`);
+  return html`<${Card}><${Table} id="stats" label=${heading + " statistics"}
+    columns=${[wrapping(heading), number("Rate"), number("Errors"), number(html`<${Term} name="p50" />`, "optional"), number(html`<${Term} name="p95" />`),
+      number(html`<${Term} name="p99" />`, "optional"), number("Slowest", "optional"), optional("Hosts")]}
+    rows=${rows.map((row) => ({ key: keyOf(row), cells: [name(row), ...figures.map((text) => cell(row, text)), html`<${Hosts} names=${row.nodes} />`] }))} /><//>`;
 }

@@ -2,46 +2,18 @@
 // Controls and formatting that the tracing views share.
 import { html, useEffect, useRef, useState } from "../ui.js";
 import { get, useGet } from "../api.js";
-import { Refusal } from "../parts.js";
+import { Empty, Refusal } from "../parts.js";
 import { href, setQuery } from "../route.js";
-import { clock, count } from "../words.js";
+import { count, percent } from "../words.js";
 
 /** @typedef {Record<string, string>} Query */
 /** @typedef {{args: string[], query: Query}} ViewProps */
 
-/** @type {Record<string, [string, number]>} */
-const RANGES = {
-  "5m": ["Last 5 minutes", 300],
-  "15m": ["Last 15 minutes", 900],
-  "1h": ["Last hour", 3600],
-  "6h": ["Last 6 hours", 21600],
-  "24h": ["Last 24 hours", 86400],
-  "7d": ["Last 7 days", 604800],
-  "30d": ["Last 30 days", 2592000],
-  all: ["All retained", 4e9],
-};
 const PALETTE_SIZE = 10;
+const MISSING_NAMED_MAX = 5;
 
-/** The API parameters for the time range in a view's URL. @param {Query} query */
-export function rangeOf(query) {
-  return query.start && query.end ? { start: query.start, end: query.end } : { lookback_seconds: (RANGES[query.range] || RANGES["1h"])[1] };
-}
-
-/** The part of a URL's query that links between views keep. @param {Query} query */
-export const keepRange = ({ range, start, end }) => ({ range, start, end });
-
-/** @param {number} start Unix seconds @param {number} end */
-export const zoomTo = (start, end) => setQuery({ start: Math.floor(start), end: Math.ceil(end) });
-
-/** @param {{query: Query}} properties */
-export function RangeSelect({ query }) {
-  const fixed = query.start && query.end;
-  return html`<label>Time range<select value=${fixed ? "fixed" : RANGES[query.range] ? query.range : "1h"}
-    onChange=${(/** @type {any} */ event) => setQuery({ range: event.target.value, start: "", end: "" })}>
-    ${fixed && html`<option value="fixed">${clock(Number(query.start) * 1000)} to ${clock(Number(query.end) * 1000)}</option>`}
-    ${Object.entries(RANGES).map(([value, [label]]) => html`<option key=${value} value=${value}>${label}</option>`)}
-  </select></label>`;
-}
+/** From this share of failed requests, a service or call is marked. */
+export const FAILING_RATIO = 0.01;
 
 /** A drop-down bound to one URL parameter. @param {{label: string, name: string, query: Query, options?: string[], resets?: Query}} properties */
 export function Choice({ label, name, query, options = [], resets = {} }) {
@@ -67,8 +39,8 @@ export function Outcome({ of: { data, failure, loading } }) {
   const { asked, missing, warnings } = data.coverage;
   if (!missing.length && !warnings.length) return null;
   return html`<div class="partial" role="status">
-    ${missing.length > 0 && html`<p>◐ <b>Partial result.</b> ${missing.length} of ${count(asked, "node")} did not answer:${" "}
-      ${missing.map((/** @type {any} */ one) => `${one.node} (${one.reason})`).join(", ")}</p>`}
+    ${missing.length > 0 && html`<p>◐ <b>Partial result.</b> ${missing.length} of ${count(asked, "host")} did not answer:${" "}
+      ${missing.slice(0, MISSING_NAMED_MAX).map((/** @type {any} */ one) => `${one.node} (${one.reason})`).join(", ")}${missing.length > MISSING_NAMED_MAX && " and others"}</p>`}
     ${warnings.map((/** @type {string} */ warning) => html`<p key=${warning}>◐ ${warning}</p>`)}
   </div>`;
 }
@@ -108,23 +80,21 @@ export function useWidth() {
   return [ref, width];
 }
 
-/** @type {Map<string, number>} */
-const colours = new Map();
-
 /** @param {number} index */
 export const paletteName = (index) => "series" + (index % PALETTE_SIZE);
 
-/** Services get colours in order of appearance, so the first ten are distinct. @param {string} service */
+/** Derived from the name alone, so it is the same in every view and on every host. Reds are left to faults. @param {string} service */
 export function colourOf(service) {
-  const index = colours.get(service) ?? colours.size;
-  colours.set(service, index);
-  return `var(--${paletteName(index)})`;
+  let hash = 0x811c9dc5;
+  for (const character of service) hash = Math.imul(hash ^ character.codePointAt(0), 0x01000193);
+  hash = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b) >>> 8;
+  return `oklch(${[0.56, 0.66, 0.76][hash % 3]} 0.13 ${70 + ((hash >> 2) % 14) * 20})`;
 }
 
 /** @param {{name: string, query?: Query}} properties */
 export function Service({ name, query = {} }) {
   const dot = html`<i style=${{ background: colourOf(name) }}></i>`;
-  return name ? html`<a class="service" href=${href("service", [name], keepRange(query))}>${dot}${name}</a>` : html`<span class="service soft">${dot}unknown</span>`;
+  return name ? html`<a class="service" href=${href("service", [name], query)}>${dot}${name}</a>` : html`<span class="service soft">${dot}unknown</span>`;
 }
 
 /** @param {{id: string, children?: any}} properties */
@@ -150,17 +120,33 @@ export const whole = (value) => Number(value).toLocaleString("en-US");
 export const compact = (value) => value.toLocaleString("en-US", { notation: "compact", maximumSignificantDigits: 3 });
 
 /** @param {number} perSecond */
-export const rate = (perSecond) => (perSecond >= 1 || perSecond === 0 ? compact(perSecond) + "/s" : compact(perSecond * 60) + "/min");
-
-/** Every step from the first time to the last, so that gaps show in a chart. @param {number[]} times @param {number} step */
-export function timeAxis(times, step) {
-  const known = [...new Set(times)].sort((a, b) => a - b);
-  return [...new Set(known.flatMap((time, at) => (known[at + 1] > time + step ? [time, time + step, known[at + 1] - step] : [time])))];
-}
+export const rate = (perSecond) => (perSecond >= 0.1 || perSecond === 0 ? compact(perSecond) + "/s" : compact(perSecond * 60) + "/min");
 
 /** @param {{signal: string}} properties */
 export function GettingStarted({ signal }) {
-  return html`<div class="empty"><h2>No ${signal} yet</h2>
-    <p>Point an application's OpenTelemetry exporter at the daemon on its own host: set <code>OTEL_EXPORTER_OTLP_ENDPOINT</code> to
-      the daemon's HTTP address (port 7405 by default) and <code>OTEL_EXPORTER_OTLP_PROTOCOL</code> to <code>http/protobuf</code>.</p></div>`;
+  return html`<${Empty} title=${`No ${signal} yet`} action=${html`<a class="button main" href=${href("connect")}>Connect an application</a>`}>
+    Applications send traces, logs and metrics with OpenTelemetry to the daemon on their own host.<//>`;
+}
+
+/** The share of failures, linked to an example. @param {{row: {errors: any, count?: any, calls?: any, errorTraceId?: string}}} properties */
+export function ErrorRate({ row }) {
+  const ratio = row.errors / (row.count ?? row.calls) || 0;
+  const text = html`<span class=${ratio >= FAILING_RATIO ? "bad" : ""}>${ratio >= FAILING_RATIO && "▲ "}${ratio > 0 && ratio < 0.001 ? "<0.1%" : percent(ratio)}</span>`;
+  return row.errorTraceId ? html`<${TraceLink} id=${row.errorTraceId}>${text}<//>` : text;
+}
+
+/** Identifies a span in a URL. Zipkin clients and servers may share a span id. @param {any} span */
+export const spanKey = (span) => `${span.spanId}.${span.kind}.${span.service}`;
+
+/** How long the request waited for this span itself. @param {any} span */
+export const criticalSeconds = (span) => span.criticalPath.reduce((/** @type {number} */ sum, /** @type {any} */ part) => sum + part.durationSeconds, 0);
+
+/** The span that the request waited for longest. @param {any[]} spans */
+export const slowestSpan = (spans) => spans.reduce((best, span) => (criticalSeconds(span) > criticalSeconds(best) ? span : best), spans[0]);
+
+/** The deepest failed span, or else the slowest; within a service if the trace has it. @param {any[]} spans @param {string} [service] */
+export function faultySpan(spans, service) {
+  const own = spans.filter((span) => span.service === service);
+  const candidates = own.length ? own : spans;
+  return candidates.filter((span) => span.error).sort((a, b) => b.depth - a.depth)[0] ?? slowestSpan(candidates);
 }

@@ -4,17 +4,17 @@ import { html } from "../ui.js";
 import { useGet } from "../api.js";
 import { href, linkTo, nodeTo, setQuery } from "../route.js";
 import { Facts } from "../parts.js";
-import { clock, count, duration } from "../words.js";
+import { clock, count, duration, percent } from "../words.js";
 import { LogLines } from "./logs.js";
-import { Attributes, Outcome, Service, TraceLink, faultyLink } from "./shared.js";
-import { Waterfall, spanKey } from "./waterfall.js";
+import { Attributes, Outcome, Service, TraceLink, criticalSeconds, faultyLink, faultySpan, slowestSpan, spanKey } from "./shared.js";
+import { Waterfall } from "./waterfall.js";
 
 /** @param {import("./shared.js").ViewProps} properties */
 export default function Trace({ args, query }) {
   const result = useGet("trace", { trace_id: args[0], raw_times: query.raw });
   if (!result.data) {
     return html`<div class="stack tracing"><h1>Trace</h1><${Outcome} of=${result} />
-      ${result.failure && html`<div class="row"><button onClick=${result.reload}>Try again</button><a href=${href("traces")}>Search traces</a></div>`}</div>`;
+      ${result.failure && html`<div class="row"><button onClick=${result.reload}>Try again</button><a href=${href("explore")}>Search traces</a></div>`}</div>`;
   }
   /** @type {{summary: any, spans: any[], logs: any[], clocks: any[]}} */
   const { summary, spans, logs, clocks } = result.data;
@@ -27,12 +27,12 @@ export default function Trace({ args, query }) {
         <p class="soft wrap"><b>${duration(summary.durationSeconds)}</b> · ${summary.start && clock(summary.start) + " · "}${count(summary.spans, "span")} ·${" "}
           ${count(summary.services.length, "service")} on ${count(summary.nodes.length, "host")} · <code>${summary.traceId}</code>${" "}
           ${summary.errors > 0 && html`<span class="tag bad">▲ ${count(summary.errors, "error")}</span>`}</p></div>
-      <div class="row"><button onClick=${result.reload}>Refresh</button>
-        <a class="button" href=${"api/v2/trace/" + summary.traceId} download=${summary.traceId + ".json"}>Download Zipkin JSON</a></div>
+      <div class="row"><button onClick=${result.reload}>Refresh</button><a class="button" href=${href("compare", [summary.traceId])}>Compare</a>
+        <a class="button" href=${"api/v2/trace/" + summary.traceId} download=${summary.traceId + ".json"}>Download JSON</a></div>
     </div>
     <${Outcome} of=${result} />
     ${summary.missingParents > 0 && html`<p class="partial">◐ Incomplete trace: no parent was found for ${count(summary.missingParents, "span")}.</p>`}
-    ${summary.networkCall && html`<${Attribution} call=${summary.networkCall} />`}
+    <${Verdict} summary=${summary} spans=${spans} />
     <div class=${selected >= 0 ? "split" : "stack"}>
       <div class="stack">
         <${Waterfall} spans=${spans} total=${summary.durationSeconds} selected=${selected}
@@ -41,6 +41,7 @@ export default function Trace({ args, query }) {
           ${query.raw ? "Times are shown as recorded." : "Clock skew corrected: " + shifted.map(describeClock).join("; ") + "."}${" "}
           <button onClick=${() => setQuery({ raw: query.raw ? "" : "true" })}>${query.raw ? "Correct clock skew" : "Show recorded times"}</button></p>`}
         ${unmeasured.length > 0 && html`<p class="soft small">No clock measurement for ${unmeasured.map((one) => one.node).join(", ")}: times are shown as recorded.</p>`}
+        <${LinkedTraces} id=${summary.traceId} />
         ${logs.length > 0 && html`<section class="card"><h2>Logs</h2><${LogLines} logs=${logs} /></section>`}
       </div>
       ${selected >= 0 && html`<${SpanDetails} span=${spans[selected]} trace=${result.data} />`}
@@ -55,29 +56,49 @@ const describeClock = (one) =>
 /** @param {{call: any}} properties */
 function Attribution({ call }) {
   const title = call.verdict === "network" ? `◆ ${duration(call.networkSeconds)} spent in the network` : call.verdict === "application" ? "Application, not the link" : "Cause unknown";
-  return html`<div class=${"attribution is-" + call.verdict}>
-    <p><b>${title}:</b> <a href=${linkTo(call.from, call.to)}>${faultyLink(call)}</a></p>
+  return html`<p><b>${title}:</b> <a href=${linkTo(call.from, call.to)}>${faultyLink(call)}</a></p>
     <p>${call.evidence}</p>
-    <p class="small">Server ${duration(call.serverSeconds)} · network ${duration(call.networkSeconds)} · other ${duration(call.otherSeconds)}</p>
+    <p class="small">Server ${duration(call.serverSeconds)} · network ${duration(call.networkSeconds)} · other ${duration(call.otherSeconds)}</p>`;
+}
+
+/** Whether the network is at fault, where the failure began and where the time went. @param {{summary: any, spans: any[]}} properties */
+function Verdict({ summary, spans }) {
+  const failed = summary.errors > 0 && faultySpan(spans), slowest = slowestSpan(spans);
+  const link = (/** @type {any} */ span) => html`<a href=${href("trace", [summary.traceId], { span: spanKey(span) })}>${span.service} ${span.operation}</a>`;
+  const title = { application: "Application, not the network.", "": "No network verdict." }[summary.verdict] ?? "The network cannot be ruled out.";
+  const network = summary.networkCall ? html`<${Attribution} call=${summary.networkCall} />` : html`<p><b>${title}</b> ${summary.verdictText}</p>`;
+  return html`<div class=${"attribution is-" + summary.verdict} id="trace-verdict">${network}
+    ${failed?.error && html`<p><span class="bad" aria-hidden="true">▲</span> The deepest failure is in ${link(failed)}${failed.statusMessage && ": " + failed.statusMessage}</p>`}
+    ${slowest && criticalSeconds(slowest) > 0 && html`<p>The request waited longest for ${link(slowest)}:${" "}
+      ${duration(criticalSeconds(slowest))}, ${percent(criticalSeconds(slowest) / summary.durationSeconds)} of its time.</p>`}
   </div>`;
+}
+
+/** @param {{id: string}} properties */
+function LinkedTraces({ id }) {
+  const { data } = useGet("linked-traces", { trace_id: id });
+  if (!data?.traces.length) return null;
+  return html`<section class="card stack"><h2>Linked traces</h2><ul class="list small">${data.traces.map((/** @type {any} */ { traceId, direction, linkedSpanId, summary }) => html`<li>
+    <span class="badge">${direction}</span> <a href=${href("trace", [traceId], { span: linkedSpanId })}>${summary ? `${summary.service} ${summary.operation}` : traceId}</a>${" "}
+    <span class="soft">${summary ? duration(summary.durationSeconds) : "not stored"}</span></li>`)}</ul></section>`;
 }
 
 /** @param {{span: any, trace: any}} properties */
 function SpanDetails({ span, trace }) {
   const resource = trace.resources[span.resource];
   const logs = trace.logs.filter((/** @type {any} */ log) => log.spanId === span.spanId);
-  const critical = span.criticalPath.reduce((/** @type {number} */ sum, /** @type {any} */ part) => sum + part.durationSeconds, 0);
-  return html`<aside class="card stack" id="span-details" aria-label="Span details">
+  const critical = criticalSeconds(span);
+  return html`<section class="card stack" id="span-details" tabindex="0" aria-label="Span details">
     <div class="row apart"><h2 class="wrap">${span.operation || "(unnamed)"}</h2><button aria-label="Close details" onClick=${() => setQuery({ span: "" })}>✕</button></div>
     ${span.error && html`<p class="refused wrap">▲ ${span.statusMessage || "Error"}</p>`}
-    ${span.call && html`<${Attribution} call=${span.call} />`}
+    ${span.call && html`<div class=${"attribution is-" + span.call.verdict}><${Attribution} call=${span.call} /></div>`}
     <${Facts} list=${[
       ["Service", html`<${Service} name=${span.service} />`],
       ["Host", html`<a href=${nodeTo(span.node)}>${span.node}</a>`],
       ["Kind", span.kind],
       ["Duration", duration(span.durationSeconds) + (critical > 0 ? ` (${duration(critical)} on the critical path)` : "")],
       ["Start", "+" + duration(span.offsetSeconds)],
-      ["Recorded", span.start],
+      ["Recorded", span.start && clock(span.start) + (/\.\d+/.exec(span.start)?.[0] ?? "")],
       ["Span id", html`<code>${span.spanId}</code>`],
       ["Missing parent", span.parentMissing && html`<code>${span.parentSpanId}</code>`],
       ["Library", resource.scope],
@@ -89,5 +110,5 @@ function SpanDetails({ span, trace }) {
     ${span.links.length > 0 && html`<div><h3>Linked traces</h3>${span.links.map((/** @type {any} */ link) => html`
       <p><${TraceLink} id=${link.traceId} /></p><${Attributes} values=${link.attributes} />`)}</div>`}
     <${Attributes} title="Resource" values=${resource.attributes} />
-  </aside>`;
+  </section>`;
 }

@@ -1,6 +1,7 @@
 // @ts-check
 // The waterfall. Only the rows in view are in the document, so its cost does not grow with the trace.
 import { html, useEffect, useMemo, useRef, useState } from "../ui.js";
+import { Term } from "../terms.js";
 import { duration } from "../words.js";
 import { colourOf, whole } from "./shared.js";
 
@@ -8,9 +9,6 @@ const ROW_PIXELS = 28;
 const OVERSCAN_ROWS = 10;
 const INDENT_LEVELS_MAX = 16;
 const MARKS_MAX = 100;
-
-/** Identifies a span in a URL. Zipkin clients and servers may share a span id. @param {any} span */
-export const spanKey = (span) => `${span.spanId}.${span.kind}.${span.service}`;
 
 /**
  * The indexes of the spans to show: all that match while a filter is on, otherwise those outside collapsed subtrees.
@@ -104,7 +102,7 @@ export function Waterfall({ spans, total, selected, onSelect }) {
         })}
       </div>
     </div>
-    <div class="legend"><span><i class="swatch critical"></i>Critical path</span><span><i class="swatch network"></i>Call slowed by the network</span><span>○ Event</span><span><b class="bad">▲</b> Error</span></div>
+    <div class="legend"><span><i class="swatch critical"></i><${Term} name="critical path">Critical path<//></span><span><i class="swatch network"></i>Call slowed by the network</span><span>○ Event</span><span><b class="bad">▲</b> Error</span></div>
   </section>`;
 }
 

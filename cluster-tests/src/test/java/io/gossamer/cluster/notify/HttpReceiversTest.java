@@ -67,7 +67,7 @@ class HttpReceiversTest {
                         "FIRING",
                         "db1 is unreachable",
                         "08:00",
-                        "https://mesh.example.org/#/alerts/" + Digest.of("db1"));
+                        "https://mesh.example.org/#/incident/" + Digest.of("db1"));
         assertThat(bodies.get(1)).containsIgnoringCase("resolve");
         assertThat(bodies.get(2)).contains("FIRING:1000");
     }

@@ -76,7 +76,7 @@ class MailFailoverIT extends ClusterTest {
         assertThat(mails("[RESOLVED] fault1").get(0).getHeader("In-Reply-To")).containsExactly(first.getMessageID());
         Multipart parts = (Multipart) first.getContent();
         assertThat(parts.getBodyPart(0).getContent().toString())
-                .contains("<db1> is unreachable", "Since 20", "/#/alerts")
+                .contains("<db1> is unreachable", "Since 20", "/#/incident/")
                 .containsPattern("- n\\d: observer 1");
         assertThat(parts.getBodyPart(1).getContent().toString())
                 .contains("&lt;db1&gt; is unreachable")

@@ -21,6 +21,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
@@ -45,6 +46,8 @@ final class Browser implements AutoCloseable {
                 "--disable-gpu",
                 "--hide-scrollbars",
                 "--no-first-run",
+                "--disable-quic",
+                "--disable-sync",
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1",
@@ -65,7 +68,42 @@ final class Browser implements AutoCloseable {
     void open(String hash) {
         driver.get("about:blank");
         driver.get(base + hash);
-        awaitText("#verdict", "alive");
+        await("#connection");
+        await("main h1");
+    }
+
+    /** Follows a link within the loaded page. */
+    void go(String hash) {
+        script("location.hash = arguments[0]", hash);
+    }
+
+    /** Presses at one point of an element and releases at another; the points are shares of its width and height. */
+    void drag(String selector, double fromX, double fromY, double toX, double toY) {
+        await(selector);
+        WebElement area = driver.findElement(By.cssSelector(selector));
+        script("arguments[0].scrollIntoView({ block: 'center' })", area);
+        int width = area.getSize().getWidth();
+        int height = area.getSize().getHeight();
+        new Actions(driver)
+                .moveToElement(area, (int) ((fromX - 0.5) * width), (int) ((fromY - 0.5) * height))
+                .clickAndHold()
+                .moveByOffset((int) ((toX - fromX) * width), (int) ((toY - fromY) * height))
+                .release()
+                .perform();
+    }
+
+    /** Replaces the value of an input or a drop-down. */
+    void fill(String selector, String value) {
+        await(selector);
+        script(
+                "const e = document.querySelector(arguments[0]); e.value = arguments[1]; e.dispatchEvent(new Event('change', { bubbles: true }))",
+                selector,
+                value);
+    }
+
+    /** Runs a script before those of each page that is loaded from now on. */
+    void onEachLoad(String script) {
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
 
     void scheme(String lightOrDark) {
@@ -175,16 +213,17 @@ final class Browser implements AutoCloseable {
         return !List.of("about", "data", "blob", "chrome").contains(scheme);
     }
 
-    /** What axe-core finds of impact serious or critical, one line a finding. */
-    List<String> seriousFindings() throws IOException {
-        try (InputStream axe = Browser.class.getResourceAsStream("/axe.min.js")) {
-            script(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+    /** What axe-core finds, one line a finding. */
+    List<String> violations() throws IOException {
+        if (!Boolean.TRUE.equals(script("return 'axe' in window"))) {
+            try (InputStream axe = Browser.class.getResourceAsStream("/axe.min.js")) {
+                script(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            }
         }
         Object found = driver.executeAsyncScript("""
                 const done = arguments[arguments.length - 1];
-                axe.run(document).then(
+                axe.run(document, { resultTypes: ["violations"] }).then(
                   (result) => done(result.violations
-                    .filter((one) => one.impact === "serious" || one.impact === "critical")
                     .map((one) => one.id + ": " + one.nodes.map((node) => node.html.slice(0, 200) + " " + node.failureSummary).join(" | "))),
                   (failure) => done(["axe failed: " + failure]));
                 """);

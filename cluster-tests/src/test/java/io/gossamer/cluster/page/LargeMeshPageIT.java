@@ -6,7 +6,8 @@ import io.gossamer.bench.daemon.LeaderOf500;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
-import io.gossamer.proto.MatrixRequest;
+import io.gossamer.cluster.FreePorts;
+import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.RaftRequest;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
@@ -52,6 +53,24 @@ class LargeMeshPageIT extends ClusterTest {
     /** The bar is one second, on a machine of its own; here others compute too. */
     private static final double PAINT_MILLIS_MAX = 10_000;
 
+    /** The matrix is measured up to this size. */
+    private static final int MATRIX_NODES_MAX = 500;
+
+    private static final int OVERVIEW_BYTES_MAX = 64 * 1024;
+
+    private static final String SEND_200_SERVICES = """
+            const spans = Array.from({ length: 200 }, (_, n) => ({ traceId: String(1e15 + n), id: String(1e15 + n), name: "get", kind: "SERVER",
+              timestamp: Date.now() * 1000, duration: 1000, localEndpoint: { serviceName: "service-" + n } }));
+            fetch("api/v2/spans", { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(spans) })
+              .then((reply) => arguments[0](reply.status));
+            """;
+
+    private static final String TIME_UNTIL_USABLE = """
+            new MutationObserver(() => {
+              if (document.querySelector("[data-incident], #acknowledge")) window.usableAt ??= performance.now();
+            }).observe(document, { childList: true, subtree: true });
+            """;
+
     @Test
     void aMeshOfTwoHundredIsShownAndUpdatedWithoutAStutter() throws Exception {
         DaemonProcess daemon = mesh.add("n0", List.of(), Map.of()).start();
@@ -63,22 +82,70 @@ class LargeMeshPageIT extends ClusterTest {
         StatusReply alone = daemon.api().status(StatusRequest.getDefaultInstance());
         try (Swarm swarm = new Swarm(LeaderOf500.settings(daemon, alone, SIZE))) {
             swarm.join();
+            daemon.api()
+                    .addTarget(AddTargetRequest.newBuilder()
+                            .setName("closed")
+                            .setUrl("tcp://127.0.0.1:" + FreePorts.block())
+                            .setFrom("node=n0")
+                            .setEverySeconds(1)
+                            .build());
             swarm.startSummaries();
             Await.until(
                     "its links to be known",
                     300,
                     () -> daemon.api()
-                                    .matrix(MatrixRequest.getDefaultInstance())
-                                    .getCellsCount()
+                                    .status(StatusRequest.getDefaultInstance())
+                                    .getLinks()
+                                    .getUp()
                             >= LINKS_MIN);
             try (Browser browser = new Browser(daemon.port(4))) {
                 browser.size(1440, 960);
                 browser.countTasks();
-                measure(browser, "#/");
+                measureFirstViews(browser, daemon);
+                if (SIZE > MATRIX_NODES_MAX) {
+                    return;
+                }
+                measure(browser, "#/network");
                 measure(browser, "#/?zones=eu/site-a,eu/site-b,eu/site-c,eu/site-d,eu/site-e");
                 browser.screenshot(Path.of("target/page/large.png"));
                 assertThat(browser.consoleErrors()).isEmpty();
             }
+        }
+    }
+
+    /** Home and the incident page must not request any list that grows with the mesh. */
+    private static void measureFirstViews(Browser browser, DaemonProcess daemon) {
+        browser.onEachLoad(TIME_UNTIL_USABLE);
+        browser.open("#/");
+        assertThat(browser.waitInPage(SEND_200_SERVICES)).isEqualTo(202L);
+        browser.await("[data-incident]");
+        for (String view : List.of("#/", browser.attribute("[data-incident] h2 a", "href"))) {
+            double[] millis = new double[3];
+            for (int load = 0; load < millis.length; load++) {
+                browser.open(view);
+                browser.await("[data-incident], #acknowledge");
+                millis[load] = number(browser.script("return usableAt"));
+            }
+            Arrays.sort(millis);
+            double bytes = number(
+                    browser.script(
+                            "return performance.getEntriesByType('resource').find((one) => one.name.endsWith('v1/overview')).decodedBodySize"));
+            System.out.printf(
+                    "page of %d nodes and %d links, %s: usable after %.0f to %.0f ms, overview %.0f bytes%n",
+                    SIZE,
+                    daemon.api()
+                            .status(StatusRequest.getDefaultInstance())
+                            .getLinks()
+                            .getTotal(),
+                    view,
+                    millis[0],
+                    millis[millis.length - 1],
+                    bytes);
+            assertThat(bytes).isLessThan(OVERVIEW_BYTES_MAX);
+            assertThat(millis[0]).isLessThan(PAINT_MILLIS_MAX);
+            assertThat(String.valueOf(
+                            browser.script("return performance.getEntriesByType('resource').map((one) => one.name)")))
+                    .doesNotContain("v1/matrix", "v1/members", "v1/links", "v1/alerts");
         }
     }
 

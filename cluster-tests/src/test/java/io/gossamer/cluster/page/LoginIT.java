@@ -36,11 +36,12 @@ class LoginIT extends ClusterTest {
             browser.script("document.querySelector('#login-token').value = ''");
             browser.type("#login-token", LocalCredential.read(credential).token() + "\n");
             browser.awaitText("#verdict", "alive");
+            browser.click("#connection button");
             browser.awaitText(".account", "local:n1 (admin)");
             assertThat(browser.script("return document.cookie")).isEqualTo("");
             browser.screenshot(checkout().resolve("cluster-tests/target/signed-in.png"));
 
-            browser.click(".account button");
+            browser.click("#sign-out");
             browser.awaitText("dialog.login", "API token");
         }
     }

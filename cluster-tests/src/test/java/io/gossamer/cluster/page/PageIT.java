@@ -59,7 +59,9 @@ class PageIT extends ClusterTest {
             nodes.get(4).kill();
             awaitVerdict(browser, nodes, System.nanoTime());
 
+            browser.go("#/alerts");
             browser.awaitText("[data-alert][data-state=FIRING]", "n5 node_unreachable");
+            browser.go("#/network");
             assertThat(cellFromFirstToFifth(browser)).startsWith("n1 to n5: ").doesNotContain(": up");
             browser.screenshot(PICTURES.resolve("killed-light.png"));
             browser.scheme("dark");
@@ -74,11 +76,15 @@ class PageIT extends ClusterTest {
                     .allSatisfy(error -> assertThat(error).contains("/api/v1/status?node="));
             assertThat(browser.foreignRequests()).isEmpty();
 
+            forgetTheFifthAndReadItsIncident(browser);
+
+            browser.open("#/");
+            browser.awaitText("#verdict", "4/4 alive");
             shown.kill();
             browser.awaitText("#stale", "Stale since");
             assertThat(browser.text("#verdict"))
                     .as("the last that it said stays")
-                    .contains("4/5 alive");
+                    .contains("4/4 alive");
         }
     }
 
@@ -92,9 +98,9 @@ class PageIT extends ClusterTest {
                 node[0] = (System.nanoTime() - killedNanos) / 1e9;
             }
             long asked = System.nanoTime();
-            String verdict = browser.text("#verdict");
+            String verdict = browser.text("main");
             late[0] = Math.max(late[0], (System.nanoTime() - asked) / 1e9);
-            return verdict.contains("4/5 alive") && verdict.contains("n5 unreachable");
+            return verdict.contains("4/5 alive") && verdict.contains("n5 is unreachable");
         });
         if (Double.isNaN(node[0])) {
             node[0] = page; // both within one look
@@ -110,6 +116,9 @@ class PageIT extends ClusterTest {
         if (late[0] <= LATE_SECONDS_MAX) {
             assertThat(page).as("after the kill").isLessThan(VERDICT_SECONDS_MAX);
         }
+        assertThat(shown.api().status(StatusRequest.getDefaultInstance()).getWorstIncident())
+                .startsWith("critical: ")
+                .contains("n5");
         assertThat(browser.attribute("#verdict", "data-level")).isEqualTo("bad");
     }
 
@@ -167,12 +176,30 @@ class PageIT extends ClusterTest {
 
     private static void whatOnlyItsOwnNodeKnows(Browser browser) {
         browser.open("#/node/n2");
-        browser.awaitText("main", "resident memory");
-        assertThat(browser.text("main"))
-                .contains("probe loop lag", "self-reported")
+        browser.awaitText("#resources", "Pressure");
+        assertThat(browser.text("main")).doesNotContain("Resident memory");
+        browser.click("#drain");
+        browser.click("dialog button[type=submit]");
+        browser.awaitText("main", "Drained until");
+        browser.click("#daemon summary");
+        browser.awaitText("#daemon", "Resident memory");
+        assertThat(browser.text("#daemon"))
+                .contains("Probe loop lag", "in term")
                 .containsPattern("[0-9]+ MB");
         browser.open("#/node/n5");
+        browser.click("#daemon summary");
         browser.awaitText("#own-word", "n5 could not be queried");
+    }
+
+    private static void forgetTheFifthAndReadItsIncident(Browser browser) {
+        browser.open("#/node/n5");
+        String incident = browser.attribute(".alert-line a", "href");
+        browser.click("#forget");
+        browser.click("dialog button[type=submit]");
+        browser.awaitText("main", "4 of 4 alive");
+        browser.open(incident.replace("#/incident/", "#/alerts/"));
+        browser.awaitText("#incident", "resolved");
+        assertThat(browser.text("#incident")).contains("n5 is unreachable", "forgotten");
     }
 
     private static String told(Browser browser) {
@@ -180,14 +207,14 @@ class PageIT extends ClusterTest {
     }
 
     private static void acknowledge(Browser browser, DaemonProcess shown) {
-        browser.click("[data-alert][data-state=FIRING] a.about");
-        browser.awaitText("#alert-detail", "Evidence");
-        assertThat(browser.text("#alert-detail")).contains("gets no answer from n5");
+        browser.go("#/");
+        browser.click("[data-incident] h2 a");
+        browser.awaitText("#evidence", "gets no answer from n5");
         browser.click("#acknowledge");
         browser.type("dialog input[name=by]", "tester");
         browser.type("dialog input[name=comment]", "on it");
         browser.click("dialog button[type=submit]");
-        browser.awaitText("#alert-detail", "by tester: on it");
+        browser.awaitText("#incident", "by tester: on it");
         Alert alert = shown.api().alerts(AlertsRequest.getDefaultInstance()).getAlertsList().stream()
                 .filter(one -> one.getSubject().equals("n5"))
                 .findFirst()
@@ -204,6 +231,7 @@ class PageIT extends ClusterTest {
             browser.open("#/?metric=p50");
             browser.awaitText(".metrics button[aria-pressed=true]", "RTT p50");
             browser.open("#/events?kind=link&filter=n3");
+            browser.await("main select");
             assertThat(browser.script("return document.querySelector('select').value"))
                     .isEqualTo("link");
             browser.awaitText("#timeline", "n3");
@@ -215,19 +243,20 @@ class PageIT extends ClusterTest {
             Await.until(
                     "three charts",
                     30,
-                    () -> number(String.valueOf(
-                                    browser.script("return document.querySelectorAll('.uplot canvas').length")))
+                    () -> number(String.valueOf(browser.script(
+                                    "return document.querySelectorAll('#history .uplot canvas').length")))
                             == 3);
             assertThat(browser.text("main")).contains("n1 → n3", "n3 → n1", "RTT p50");
             browser.screenshot(PICTURES.resolve("link-light.png"));
+            oneTimeRangeIsSharedAndKeptInTheUrl(browser);
 
             List<String> findings = new ArrayList<>();
             for (String scheme : List.of("light", "dark")) {
                 browser.scheme(scheme);
-                for (String view :
-                        List.of("#/", "#/link/n1/n3", "#/node/n2", "#/nodes", "#/alerts", "#/events", "#/graph")) {
+                for (String view : List.of(
+                        "#/", "#/network", "#/link/n1/n3", "#/node/n2", "#/nodes", "#/alerts", "#/events", "#/graph")) {
                     browser.open(view);
-                    browser.seriousFindings().forEach(finding -> findings.add(scheme + " " + view + " " + finding));
+                    browser.violations().forEach(finding -> findings.add(scheme + " " + view + " " + finding));
                 }
             }
             browser.size(390, 844);
@@ -247,6 +276,22 @@ class PageIT extends ClusterTest {
             browser.open("#/link/n1/n3?start=1&end=99999999999");
             browser.awaitText("main .refused", "the range is too long");
         }
+    }
+
+    private static void oneTimeRangeIsSharedAndKeptInTheUrl(Browser browser) {
+        browser.drag("#history .u-over", 0.5, 0.5, 0.9, 0.5);
+        browser.awaitText("#time-range", " to ");
+        assertThat(browser.attribute("nav a[href^='#/services']", "href")).matches("#/services\\?start=\\d+&end=\\d+");
+        browser.script("history.back()");
+        browser.awaitText("#time-range", "Last 5 minutes");
+        browser.click("#time-range button");
+        browser.fill("[name=compare]", "previous");
+        browser.awaitText("#time-range", "compared");
+        browser.fill("[name=from]", "2024-03-01T10:00:00");
+        browser.fill("[name=to]", "2024-03-01T11:30:00");
+        browser.click("#time-range form button");
+        browser.awaitText("#time-range", "2024-03-01 10:00:00 to 2024-03-01 11:30:00, compared");
+        browser.awaitText("#history", "No data in this time range");
     }
 
     private static int number(String text) {

@@ -6,23 +6,27 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.cluster.MeshProcesses;
 import io.gossamer.proto.StatusRequest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** What the page says of squares that have something in common: its own function, in the browser that it is written for. */
 @NeedsBrowser
 @Tag("extended")
-class PatternsIT extends ClusterTest {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PatternsIT {
     /** Six nodes in two zones that all measure each other; then what is said of some links: [from, to, state, values]. */
     private static final String SENTENCES = """
             const [links, done] = arguments;
-            const url = [...document.querySelectorAll("link[rel=modulepreload]")].map((one) => one.href);
-            const find = (name) => import(url.find((one) => one.endsWith("/" + name)));
+            const find = (name) => import("./js/" + name);
             Promise.all([find("matrix-model.js"), find("patterns.js")]).then(([model, patterns]) => {
               const names = ["n1", "n2", "n3", "n4", "n5", "n6"];
               const pairs = names.flatMap((_, from) => names.flatMap((_, to) => (from === to ? [] : [[from, to]])));
@@ -43,10 +47,12 @@ class PatternsIT extends ClusterTest {
     private static final int DEGRADED = 3;
     private static final int DOWN = 4;
 
+    private MeshProcesses mesh;
     private Browser browser;
 
-    @BeforeEach
+    @BeforeAll
     void open() throws Exception {
+        mesh = new MeshProcesses(ClusterTest.launcher(), Files.createTempDirectory("gossamer-test"));
         DaemonProcess daemon = mesh.add("n1", List.of(), Map.of()).start();
         Await.until("it answers", 120, () -> daemon.api()
                 .status(StatusRequest.getDefaultInstance())
@@ -55,9 +61,12 @@ class PatternsIT extends ClusterTest {
         browser.open("#/");
     }
 
-    @AfterEach
-    void close() {
-        browser.close();
+    @AfterAll
+    void close() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
+        mesh.close();
     }
 
     private List<String> sentences(List<?>... links) {
@@ -157,7 +166,7 @@ class PatternsIT extends ClusterTest {
                         loses("n6", "n1", "back")))
                 .as("what both ends see is named once, as the direction that loses")
                 .singleElement(STRING)
-                .matches("warn n1 → zone eu-2: 18 % loss since [0-9: -]+, other direction clean \\(3 links\\)");
+                .matches("warn n1 → zone eu-2: 18% loss since [0-9: -]+, other direction clean \\(3 links\\)");
 
         assertThat(sentences(
                         loses("n2", "n1", "there"),
@@ -168,7 +177,7 @@ class PatternsIT extends ClusterTest {
                         loses("n5", "n2", "back")))
                 .singleElement(STRING)
                 .matches(
-                        "warn all traffic that n2 sends: 18 % loss since [0-9: -]+, other direction clean \\(5 links\\)");
+                        "warn all traffic that n2 sends: 18% loss since [0-9: -]+, other direction clean \\(5 links\\)");
 
         assertThat(sentences(
                         link("n1", "n4", DEGRADED, Map.of("loss", 0.1, "there", 1)),
@@ -177,11 +186,11 @@ class PatternsIT extends ClusterTest {
                         link("n4", "n1", DEGRADED, Map.of("loss", 0)),
                         link("n6", "n1", DEGRADED, Map.of("loss", 0.1, "back", 1))))
                 .as("in one window few probes are lost, and by chance none")
-                .containsExactly("warn n1 → zone eu-2: 10 % loss, other direction clean (3 links)");
+                .containsExactly("warn n1 → zone eu-2: 10% loss, other direction clean (3 links)");
 
         assertThat(sentences(loses("n1", "n4", "back")))
                 .singleElement(STRING)
-                .matches("warn n1 → n4: 18 % loss since [0-9: -]+, all on the return path");
+                .matches("warn n1 → n4: 18% loss since [0-9: -]+, all on the return path");
     }
 
     @Test

@@ -32,11 +32,11 @@ class ReceiversPageIT extends ClusterTest {
             try (Browser browser = new Browser(daemon.port(4))) {
                 browser.open("#/receivers");
                 browser.awaitText("[data-receiver=watchdog]", "HTTP 400: <b>no such check</b>");
-                assertThat(browser.seriousFindings()).isEmpty();
+                assertThat(browser.violations()).isEmpty();
                 sink.answer(request -> 200);
                 browser.click("[data-receiver=watchdog] button");
                 browser.awaitText("[data-receiver=watchdog] [role=status]", "Delivered");
-                browser.awaitText("[data-receiver=watchdog] .badge", "ok");
+                browser.awaitText("[data-receiver=watchdog] .tag", "ok");
                 assertThat(browser.consoleErrors()).isEmpty();
             }
         }

@@ -32,10 +32,11 @@ class RefusedPartIT extends ClusterTest {
             browser.open("#/");
             browser.awaitText("#verdict", "1/1 alive");
             browser.script(REFUSE_ALERTS);
-            browser.awaitText("#verdict", "the alerts are stale: there are too many");
+            browser.go("#/network");
+            browser.awaitText("main", "The alerts are stale: there are too many");
             assertThat(browser.has("#stale")).isFalse();
             mesh.add("n2", List.of(daemon.gossipAddress()), Map.of()).start();
-            browser.awaitText("#verdict", "2/2 alive");
+            browser.awaitText("main", "2 of 2 links up");
         }
     }
 }

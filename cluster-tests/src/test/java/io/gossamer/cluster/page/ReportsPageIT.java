@@ -61,13 +61,18 @@ class ReportsPageIT extends ClusterTest {
             browser.awaitText("#incidents", "<b>Link</b> is down");
             browser.awaitText("main", "seen by n1");
             browser.screenshot(shots.resolve("timeline.png"));
-            assertThat(browser.seriousFindings()).isEmpty();
+            assertThat(browser.violations()).isEmpty();
 
             browser.open("#/reports?since=7d");
             browser.awaitText("#availability", "99.000%");
             browser.screenshot(shots.resolve("reports.png"));
-            assertThat(browser.seriousFindings()).isEmpty();
+            assertThat(browser.violations()).isEmpty();
             assertThat(browser.consoleErrors()).isEmpty();
+
+            browser.go("#/incident/a");
+            browser.awaitText("#incident", "<b>Link</b> is down");
+            browser.go("#/reports?range=7d");
+            browser.await("#availability");
 
             browser.script("location.href = document.querySelector('a[href*=\"v1/report\"]').href");
             browser.awaitText(".tiles", "99.000%");

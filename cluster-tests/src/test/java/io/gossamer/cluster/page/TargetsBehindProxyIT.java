@@ -77,21 +77,21 @@ class TargetsBehindProxyIT extends ClusterTest {
             browser.open("gossamer/#/targets");
             browser.awaitText(".targets tbody", "connection refused");
             browser.awaitText(".targets tbody", "expires in 2 d");
-            assertThat(browser.seriousFindings()).isEmpty();
+            assertThat(browser.violations()).isEmpty();
             browser.screenshot(Path.of("target/screenshots/targets.png"));
 
             browser.click("a[href='#/targets/shop']");
             browser.await("#target-history canvas");
             browser.awaitText("#outlook", "shop");
-            assertThat(browser.text(".targets"))
-                    .contains("% available", "team=web")
-                    .doesNotContain("CANARY");
-            assertThat(browser.seriousFindings()).isEmpty();
+            browser.awaitText("#target-state", "% uptime");
+            assertThat(browser.text(".targets")).contains("team=web").doesNotContain("CANARY");
+            assertThat(browser.violations()).isEmpty();
             browser.screenshot(Path.of("target/screenshots/target.png"));
 
             browser.open("gossamer/#/targets?q=tcp");
             browser.click(".targets tbody a");
-            browser.awaitText("#target-history strong", "0% available");
+            browser.awaitText("#target-state", "0% uptime");
+            assertThat(browser.text("#target-state")).contains("Down since");
             assertThat(browser.consoleErrors()).isEmpty();
             assertThat(
                             browser.waitInPage(

@@ -120,7 +120,7 @@ final class TracingUiIT {
 
     private void check(String picture) throws IOException {
         browser.screenshot(PICTURES.resolve(picture + ".png"));
-        assertThat(browser.seriousFindings()).as(picture).isEmpty();
+        assertThat(browser.violations()).as(picture).isEmpty();
     }
 
     @Test
@@ -128,9 +128,10 @@ final class TracingUiIT {
     void theWebUiLeadsFromSearchToSpansServicesLogsAndMetrics() throws Exception {
         visit("/gossamer/#/traces?service=payments");
         browser.awaitText("#traces", "GET /buy");
-        assertThat(browser.has("#scatter path.bad")).isTrue();
+        browser.await("#heat-map .cell");
+        assertThat(browser.has("#traces .tag.bad")).isTrue();
         check("traces");
-        browser.type("#search", "http.route=/other\n");
+        browser.type("[name=attributes]", "http.route=/other\n");
         browser.awaitText(".empty", "No matching traces");
         browser.type("[name=trace]", traceId + "\n");
         browser.click("#span-2");
@@ -138,6 +139,7 @@ final class TracingUiIT {
         assertThat(browser.text("#span-details"))
                 .contains("n2", "http.route", "exception.stacktrace", "Request failed");
         assertThat(browser.has("#span-3 .critical")).isTrue();
+        assertThat(browser.text("#trace-verdict")).contains("The deepest failure is in payments GET /charge");
         browser.scheme("dark");
         check("trace");
         browser.scheme("light");

@@ -87,14 +87,14 @@ public final class MessageModel {
     }
 
     public String link() {
-        return size() == 1 && message.kind() != Message.Kind.TEST
+        return size() > 0 && message.kind() != Message.Kind.TEST
                 ? link(webUrl, mostUrgent().getAlertId())
-                : webUrl + "/#/alerts";
+                : webUrl + "/#/incidents";
     }
 
-    /** The address of an alert in the web UI. */
+    /** The address of the incident page that shows an alert. */
     public static String link(String webUrl, String alertId) {
-        return webUrl + "/#/alerts/" + alertId;
+        return webUrl + "/#/incident/" + alertId;
     }
 
     public Map<String, Object> variables() {

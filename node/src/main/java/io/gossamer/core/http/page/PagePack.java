@@ -26,6 +26,7 @@ final class PagePack {
             "mjs", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml",
+            "woff2", "font/woff2",
             "txt", "text/plain; charset=utf-8",
             "json", "application/json; charset=utf-8");
 

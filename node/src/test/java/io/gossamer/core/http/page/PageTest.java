@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 final class PageTest {
     private static final Path SOURCES = Path.of("src/main/page");
-    private static final int GZIP_BYTES_MAX = 150 * 1024;
+    private static final int GZIP_BYTES_MAX = 280 * 1024;
+    private static final int FIRST_VIEW_GZIP_BYTES_MAX = 80 * 1024;
     private static final Pattern IMPORT = Pattern.compile("(?:from|import) \"([^\"]+)\"|import\\(\"([^\"]+)\"\\)");
 
     private static List<Path> files(String... endings) throws IOException {
@@ -64,7 +65,7 @@ final class PageTest {
     @Test
     void theWholePageIsSmall() throws Exception {
         long bytes = 0;
-        for (Path file : files(".html", ".js", ".mjs", ".css", ".svg")) {
+        for (Path file : files(".html", ".js", ".mjs", ".css", ".svg", ".woff2")) {
             bytes += Gzip.pack(Files.readAllBytes(file), Gzip.BEST).length;
         }
         System.out.println("the page is " + bytes / 1024 + " kB packed");
@@ -86,7 +87,7 @@ final class PageTest {
                         .startsWith(".");
                 assertThat(file.resolveSibling(name).normalize()).exists();
             }
-            assertThat(text.replace("\"http://\" + host", "").replace("http://www.w3.org/2000/svg", ""))
+            assertThat(text.replace("http://www.w3.org/2000/svg", ""))
                     .as(file.toString())
                     .doesNotContain("http://", "https://", "eval(", "innerHTML");
         }
@@ -106,6 +107,11 @@ final class PageTest {
         String document = Files.readString(SOURCES.resolve("index.html"));
         Set<Path> eager = new HashSet<>();
         collectStaticImports(SOURCES.resolve("js/main.js"), eager);
+        long bytes = 0;
+        for (Path file : eager) {
+            bytes += Gzip.pack(Files.readAllBytes(file), Gzip.BEST).length;
+        }
+        assertThat(bytes).isLessThan(FIRST_VIEW_GZIP_BYTES_MAX);
         for (Path file : files(".js", ".mjs")) {
             String name = SOURCES.relativize(file).toString();
             assertThat(document.contains("/" + name + "\"")).as(name).isEqualTo(eager.contains(file));

@@ -1,0 +1,304 @@
+package io.gossamer.cluster.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.bench.notify.HttpSink;
+import io.gossamer.cluster.Await;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.control.security.Secrets;
+import io.gossamer.core.tls.LocalCredential;
+import io.gossamer.cluster.FreePorts;
+import org.junit.jupiter.api.io.TempDir;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** From an empty mesh to an acknowledged page and its failing span, on a desktop and a phone, with authentication on. */
+@NeedsBrowser
+@Tag("extended")
+class OnCallIT extends ClusterTest {
+    /** Goes into everything that others can name. As markup, it would add an element of this class. */
+    private static final String MARKUP = "<i class=injected>x</i>";
+
+    /** Ten healthy minutes of a shop that calls payments, then failures in payments until stopped. Returns the first HTTP status. */
+    private static final String SEND_TRACES = """
+            const [token, markup, done] = arguments;
+            const id = (bytes) => [...crypto.getRandomValues(new Uint8Array(bytes))].map((b) => b.toString(16).padStart(2, "0")).join("");
+            const trace = (at, fails) => {
+              const [traceId, root, client, server] = [id(16), id(8), id(8), id(8)];
+              const span = (id, parentId, serviceName, name, kind, depth) => ({ traceId, id, parentId, name, kind, localEndpoint: { serviceName },
+                timestamp: (at + depth) * 1000, duration: ((fails ? 700 : 20) - 2 * depth) * 1000,
+                tags: { version: fails ? markup : "1", ...(fails && { error: depth === 2 ? "lock wait " + markup : "HTTP 500" }) } });
+              return [span(root, undefined, "shop", "buy " + markup, "SERVER", 0), span(client, root, "shop", "post", "CLIENT", 1),
+                span(server, client, "payments" + markup, "charge", "SERVER", 2)];
+            };
+            const onset = Date.now() - 40000;
+            let next = onset - 600000;
+            const send = () => {
+              const spans = [];
+              for (; next < Date.now() - 1000; next += next < onset ? 2000 : 500) spans.push(...trace(next, next >= onset));
+              return fetch("api/v2/spans", { method: "POST", credentials: "omit", body: JSON.stringify(spans),
+                headers: { authorization: "Bearer " + token, "content-type": "application/json" } });
+            };
+            setInterval(send, 2000);
+            send().then((reply) => done(reply.status));
+            """;
+
+    private final SoftAssertions softly = new SoftAssertions();
+    private Browser browser;
+
+    @ParameterizedTest
+    @CsvSource({"1440, 900, light", "390, 664, dark"})
+    void anEmptyMeshIsSetUpAndItsFirstPageIsAnswered(int width, int height, String scheme, @TempDir Path directory) throws Exception {
+        int ports = FreePorts.block();
+        String origin = "https://127.0.0.1:" + (ports + 4);
+        Map<String, String> settings = Map.of(
+                "network.secret", Secrets.generate(),
+                "api.authentication", "true",
+                "api.allowed_origins", "['" + origin + "']", // The page stands in for an application.
+                "api.fanout_timeout", "20s",
+                "tracing.alerts.interval", "2s",
+                "tracing.alerts.for", "0s");
+        DaemonProcess node = mesh.add(new DaemonProcess(
+                        launcher(), directory, "n1", "127.0.0.1", ports, List.of(), settings))
+                .start();
+        Path credential = node.dataDir().resolve("security/credential");
+        Await.until("the local credential", 180, () -> Files.exists(credential) && node.logText().contains("Started node"));
+        String site = origin + "/";
+        try (HttpSink sink = new HttpSink();
+                Browser opened = new Browser(node.port(4))) {
+            browser = opened;
+            sink.answer(request -> request.uri().getPath().endsWith("/down") ? 503 : 200);
+            browser.scheme(scheme);
+            browser.size(width, height);
+            browser.script("location.href = arguments[0]", site);
+            signIn(LocalCredential.read(credential).token());
+            browser.awaitText("#verdict", "leader n1");
+            browser.await("#health-services a.button");
+            check("an empty home page");
+
+            addReceiverAndRoute(sink.url() + "/chat");
+            addTarget(sink.url() + "/down");
+            connectApplication();
+            String operator = createToken();
+            followIncidentToFailingSpan();
+            explore();
+            visitOtherViews();
+
+            String link = linkInNotification(sink);
+            browser.click("#connection button");
+            browser.click("#sign-out");
+            browser.await("dialog[open] #login-token");
+            browser.script("location.href = arguments[0]", site + link);
+            signIn(operator);
+            acknowledgeAndSilence();
+            assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 401"));
+        }
+    }
+
+    @AfterEach
+    void reportViews() {
+        softly.assertAll();
+    }
+
+    private void signIn(String token) {
+        browser.type("dialog[open] #login-token", token + "\n");
+        browser.await("#connection");
+    }
+
+    private void submit() {
+        browser.click("dialog button[type=submit]");
+        Await.until("the change to be accepted", 60, () -> {
+            assertThat(browser.text("dialog .refused")).isEmpty();
+            return !browser.has("dialog") || browser.has("dialog .confirmed");
+        });
+        browser.script("document.querySelector('dialog')?.close()");
+    }
+
+    private void check(String view) throws IOException {
+        Object width = browser.script("return innerWidth");
+        browser.screenshot(Path.of("target/page", "on-call-" + width + "-" + view.replaceAll("\\W+", "-") + ".png"));
+        softly.assertThat(browser.violations()).as(view).isEmpty();
+        softly.assertThat(browser.has(".injected")).as(view + " shows text as markup").isFalse();
+        softly.assertThat(browser.script("return document.documentElement.scrollWidth <= innerWidth"))
+                .as(view + " fits the screen")
+                .isEqualTo(true);
+    }
+
+    private void addReceiverAndRoute(String url) throws IOException {
+        browser.click(".top nav a[href='#/receivers']");
+        browser.awaitText(".empty", "Nobody is notified");
+        browser.click("#add-receiver");
+        browser.fill("dialog [name=name]", "chat");
+        browser.fill("dialog [name=url]", url);
+        check("the receiver form");
+        submit();
+        // The URL is a credential, so the form gets a mask. Saving must keep the stored one.
+        browser.click("[data-receiver=chat] .edit");
+        browser.fill("dialog [name=timeout]", "20s");
+        assertThat(browser.attribute("dialog [name=url]", "value")).doesNotContain("/chat");
+        submit();
+
+        browser.go("#/routes");
+        browser.click("#add-route");
+        browser.fill("dialog [name=matchers]", "severity=critical\nteam!=\"" + MARKUP + "\"");
+        browser.fill("dialog [name=group_wait]", "1s");
+        submit();
+        browser.awaitText("#routes", MARKUP);
+        check("routes");
+    }
+
+    private void addTarget(String url) throws IOException {
+        browser.go("#/");
+        browser.click("#health-targets a.button");
+        browser.click("#add-target");
+        browser.fill("dialog [name=url]", url + "?token=hidden1");
+        browser.fill("dialog [name=name]", "billing");
+        browser.fill("dialog [name=every]", "1");
+        browser.click("#test-target");
+        browser.awaitText("dialog [role=status]", "503");
+        check("the target form");
+        submit();
+        browser.click("a[href='#/targets/billing']");
+        browser.click("#edit-target");
+        browser.fill("dialog [name=labels]", "team=web");
+        submit();
+        browser.awaitText("main", "team=web");
+        assertThat(browser.text("main")).contains("token=***").doesNotContain("hidden1");
+    }
+
+    private void connectApplication() throws IOException {
+        browser.go("#/");
+        browser.click("#health-services a.button");
+        browser.type("[name=service]", "shop\n");
+        browser.awaitText("#confirmation", "Waiting for a trace of shop");
+        String token = find("gsm_[\\w-]+", browser.text("#otel-settings"));
+        assertThat(browser.waitInPage(SEND_TRACES, token, MARKUP)).isEqualTo(202L);
+        browser.awaitText("#confirmation", "Traces of shop are arriving");
+        check("connecting an application");
+    }
+
+    private String createToken() throws IOException {
+        browser.go("#/tokens");
+        browser.click("#create-token");
+        browser.fill("dialog [name=name]", "mistake");
+        submit();
+        browser.click("[data-token=mistake] button");
+        submit();
+        browser.awaitText("[data-token=mistake]", "revoked");
+        browser.click("#create-token");
+        browser.fill("dialog [name=name]", "oncall");
+        browser.fill("dialog [name=role]", "operator");
+        submit();
+        browser.await("[data-token=oncall]");
+        check("tokens");
+        return browser.text("#new-token");
+    }
+
+    private void followIncidentToFailingSpan() throws IOException {
+        browser.go("#/");
+        browser.awaitText("[data-incident]", "billing is down");
+        Await.until("the cause", 120, () -> browser.text("[data-incident].is-warn h2")
+                .contains("lock wait"));
+        assertThat(browser.text("#verdict")).contains("2 open incidents");
+        assertThat(browser.text(".top .count")).isEqualTo("2");
+        check("home");
+        browser.click("[data-incident].is-warn h2 a");
+        browser.awaitText("#examples", "lock wait " + MARKUP);
+        browser.await(".uplot canvas");
+        assertThat(browser.text("#impact")).contains("shop");
+        check("an incident");
+        browser.click("#examples .example a");
+        browser.awaitText("#span-details", "lock wait " + MARKUP);
+        assertThat(browser.text("#span-details h2")).isEqualTo("charge");
+        check("a trace");
+    }
+
+    private void explore() throws IOException {
+        browser.click("a[href^='#/compare/']");
+        browser.click(".pair .list a");
+        browser.awaitText("#difference", "payments" + MARKUP + " charge");
+        check("two traces");
+
+        browser.go("#/explore?range=15m");
+        browser.type("#search", "{ resource.service.name = \"sh");
+        browser.click("#suggestions [data-text='\"shop\"']");
+        browser.type("#search", "}\n");
+        browser.awaitText("main", "Duration of matching spans");
+        browser.drag("#heat-map", 0.5, 0.05, 0.99, 0.4);
+        browser.awaitText("#differences", MARKUP);
+        assertThat(browser.text("#differences")).contains("span.version", "100%");
+        check("explore");
+    }
+
+    private void visitOtherViews() throws IOException {
+        Map<String, String> views = Map.of(
+                "#/incidents", MARKUP,
+                "#/alerts", MARKUP,
+                "#/services", MARKUP,
+                "#/service/shop", MARKUP,
+                "#/node/n1", MARKUP,
+                "#/targets/billing", "Down since",
+                "#/add-host", "Show the line");
+        for (Map.Entry<String, String> view : views.entrySet()) {
+            browser.go("#/none");
+            browser.awaitText("main", "Not found");
+            browser.go(view.getKey());
+            browser.awaitText("main", view.getValue());
+            check(view.getKey());
+        }
+    }
+
+    private static String linkInNotification(HttpSink sink) {
+        Await.until("the page", 60, () -> !pages(sink).isEmpty());
+        return find("#/incident/\\w+", pages(sink).get(0));
+    }
+
+    private static List<String> pages(HttpSink sink) {
+        return sink.accepted("/chat").stream()
+                .map(HttpSink.Received::body)
+                .filter(body -> body.contains("billing"))
+                .toList();
+    }
+
+    private void acknowledgeAndSilence() throws IOException {
+        browser.awaitText("#incident h1", "billing is down");
+        browser.await("#acknowledge");
+        assertThat(browser.script("""
+                        return ["acknowledge", "silence"].map((id) => document.getElementById(id)).every((button) => {
+                          const box = button.getBoundingClientRect();
+                          return scrollY === 0 && document.elementFromPoint(box.left + box.width / 2, box.bottom - 2) === button;
+                        })
+                        """))
+                .as("both buttons are on the first screen")
+                .isEqualTo(true);
+        browser.click("#acknowledge");
+        browser.fill("dialog [name=comment]", MARKUP);
+        submit();
+        browser.awaitText("#acknowledged", "oncall: " + MARKUP);
+        browser.click("#silence");
+        submit();
+        browser.awaitText("#incident", "silenced");
+        check("an acknowledged incident");
+
+        browser.go("#/receivers");
+        browser.awaitText("[data-receiver=chat]", "Send test");
+        assertThat(browser.has("#add-receiver")).as("offered to an operator").isFalse();
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as(pattern + " in " + text).isTrue();
+        return matcher.group();
+    }
+}

@@ -1,0 +1,39 @@
+// @ts-check
+// Chooses the charts that show an incident's onset.
+import { html } from "../ui.js";
+import { HostCharts } from "../host-charts.js";
+import { LinkCharts, MeshCharts } from "../link-charts.js";
+import { Card } from "../parts.js";
+import { href, linkTo, nodeTo } from "../route.js";
+import { ServiceCharts } from "../tracing/service-charts.js";
+
+/** @param {{incident: any, range: import("../time-range.js").Range, time: object}} props */
+export function OnsetCharts({ incident, range, time }) {
+  const { cause, alerts, onset, resolvedAt } = incident;
+  const [{ labels, rule, evidence }] = alerts;
+  const marks = [{ time: Date.parse(onset) / 1000, level: "bad", label: "onset" }];
+  if (resolvedAt) marks.push({ time: Date.parse(resolvedAt) / 1000, level: "ok", label: "resolved" });
+  const common = { range, marks };
+  const card = (/** @type {string} */ title, /** @type {string} */ label, /** @type {string} */ link, /** @type {any} */ charts) =>
+    html`<${Card} key=${label} title=${title} aside=${html`<a href=${link}>${label}</a>`}>${charts}<//>`;
+  const witness = evidence.find((/** @type {any} */ one) => !one.clears && one.reporter && one.reporter.name !== labels.node)?.reporter.name;
+  const host = cause?.kind === "host" ? cause.nodes[0] : labels.node;
+  const cards = [];
+
+  if (labels.target) {
+    cards.push(card(`Probes of ${labels.target}` + (witness ? ` from ${witness}` : ""), "Open target", href("targets", [labels.target], time),
+      html`<${LinkCharts} from=${witness} target=${labels.target} ...${common} />`));
+  } else if (labels.from && labels.to) {
+    cards.push(card(`${labels.from} → ${labels.to}`, "Open link", linkTo(labels.from, labels.to, time), html`<${LinkCharts} from=${labels.from} to=${labels.to} ...${common} />`));
+  } else if (host && witness && ["node_unreachable", "node_stopped"].includes(rule)) {
+    cards.push(card(`Probes of ${host} from ${witness}`, "Open host", nodeTo(host, time), html`<${LinkCharts} from=${witness} to=${host} ...${common} />`));
+  } else if (host && (cause?.kind === "host" || rule.startsWith("node_"))) {
+    cards.push(card(host, "Open host", nodeTo(host, time), html`<${HostCharts} node=${host} brief ...${common} />`));
+  } else if (!labels.service && (!cause || cause.kind === "network") && rule !== "receiver_failing") {
+    cards.push(card("All links", "Open network", href("network", [], time), html`<${MeshCharts} ...${common} />`));
+  }
+
+  const service = cause?.service || cause?.affectedServices[0] || alerts.find((/** @type {any} */ alert) => alert.labels.service)?.labels.service;
+  if (service) cards.push(card("Requests to " + service, "Open service", href("service", [service], time), html`<${ServiceCharts} service=${service} ...${common} />`));
+  return cards;
+}

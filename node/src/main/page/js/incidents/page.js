@@ -1,0 +1,127 @@
+// @ts-check
+// One incident: its cause and evidence, charts around the onset, impact, example traces and timeline. Notifications link here.
+import { html } from "../ui.js";
+import { AlertLine } from "../alerts.js";
+import { Card, Facts, Refusal, Table, Tag, When, number } from "../parts.js";
+import { href, nodeTo } from "../route.js";
+import { Term } from "../terms.js";
+import { isFixed, presetOf, rangeOf } from "../time-range.js";
+import { Service, rate } from "../tracing/shared.js";
+import { clock, count, duration, percent } from "../words.js";
+import { Actions } from "./actions.js";
+import { OnsetCharts } from "./charts.js";
+import { Examples } from "./examples.js";
+import { useIncident } from "./load.js";
+import { Affected, Severity, lasted, levelOf, reasonOf, titleOf, withoutTraceId } from "./summary.js";
+import { Timeline } from "./timeline.js";
+
+/** @typedef {import("../time-range.js").Range} Range */
+
+const MARGIN_SECONDS = { min: 300, max: 1800 };
+const AFTER_ONSET_SECONDS_MAX = 3 * 3600;
+const LIST_MAX = 20;
+const SIGNALS = { self_time: "Own time", transit: "Transit", dependency: "Dependency", errors: "Errors", calls: "Calls", logs: "Logs", attribute: "Attribute", silence: "No spans", host: "Host", network: "Network" };
+
+/** The URL's range if it has one, otherwise the time around the onset. @param {any} incident @param {import("../views.js").Query} query @returns {Range} */
+function rangeAround({ onset, resolvedAt }, query) {
+  if (isFixed(query) || presetOf(query) !== "onset") return rangeOf(query);
+  const now = Math.ceil(Date.now() / 10000) * 10;
+  const began = Math.floor(Date.parse(onset) / 60000) * 60;
+  const ended = resolvedAt ? Date.parse(resolvedAt) / 1000 : now;
+  const margin = Math.min(MARGIN_SECONDS.max, Math.max(1, Math.floor((ended - began) / MARGIN_SECONDS.min)) * MARGIN_SECONDS.min);
+  const start = began - margin;
+  const end = Math.ceil(Math.min(ended + margin, began + AFTER_ONSET_SECONDS_MAX) / 300) * 300;
+  return { ...rangeOf({ ...query, start: String(start), end: String(end) }), end: Math.min(end, now), growing: end > now };
+}
+
+/** @param {import("../views.js").ViewProps} props */
+export default function IncidentPage({ args: [id = ""], query }) {
+  const { incident, failure, reload } = useIncident(id);
+  if (!incident) {
+    return html`<h1>Incident</h1>${failure ? html`<${Refusal} failure=${failure} /><p><a href=${href("incidents")}>All incidents</a></p>` : html`<p class="soft">Loading…</p>`}`;
+  }
+  const range = rangeAround(incident, query);
+  const time = range.live ? {} : { range: "", start: range.start, end: range.growing ? range.end + MARGIN_SECONDS.min : range.end };
+  return html`<${Head} incident=${incident} time=${time} onChange=${reload} />
+    ${failure && html`<p class="partial" role="status">◐ Not up to date: ${failure.message}</p>`}
+    <div class="glance">
+      <div class="stack">
+        <${OnsetCharts} incident=${incident} range=${range} time=${time} />
+        <${Evidence} incident=${incident} time=${time} />
+        <${Examples} incident=${incident} time=${time} />
+      </div>
+      <div class="stack">
+        <${Impact} rows=${incident.cause?.impact ?? []} time=${time} />
+        <${Timeline} incident=${incident} range=${range} />
+        <${Alerts} alerts=${incident.alerts} />
+      </div>
+    </div>`;
+}
+
+/** @param {any} incident @returns {string[]} */
+function affectedServices({ cause, alerts }) {
+  return [...new Set([cause?.service, ...(cause?.affectedServices ?? []), ...alerts.map((/** @type {any} */ alert) => alert.labels.service)])].filter(Boolean);
+}
+
+/** @param {{incident: any, time: object, onChange: () => void}} props */
+function Head({ incident, time, onChange }) {
+  const { cause, alerts, resolvedAt, severity, onset } = incident;
+  const [lead] = alerts;
+  const services = affectedServices(incident);
+  const answer = (/** @type {any} */ label, /** @type {any} */ value) => value && html`<div><dt class="label">${label}</dt><dd>${value}</dd></div>`;
+  const hosts = cause?.nodes.slice(0, 4).map((/** @type {string} */ name) => html`<a href=${nodeTo(name, time)}>${name}</a>${" "}`);
+  return html`<section class=${"card banner incident-head is-" + (resolvedAt ? "ok" : levelOf(severity))} id="incident">
+    <div class="row small"><${Severity} severity=${severity} />
+      ${resolvedAt ? html`<${Tag} level="ok">resolved<//><span class="soft">after ${lasted(incident)}${lead.resolveReason && ": " + lead.resolveReason}</span>`
+        : lead.state === "PENDING" ? html`<${Term} name="pending" />` : html`<span class="soft">Open for ${lasted(incident)}</span>`}
+      ${lead.silenced && html`<span class="badge">silenced</span>`}
+      ${lead.acknowledged && html`<span class="soft wrap" id="acknowledged">· acknowledged by ${lead.acknowledgedBy}${lead.acknowledgeComment && ": " + lead.acknowledgeComment}</span>`}</div>
+    <h1>${titleOf(incident)}</h1>
+    ${!incident.archived && html`<${Actions} alerts=${alerts} onChange=${onChange} />`}
+    <p class="soft wrap">${reasonOf(incident)}</p>
+    <dl class="answers">
+      ${answer("Cause", cause && html`${cause.subject} <span class="badge">${cause.kind}</span>`)}
+      ${answer("Affected", html`<${Affected} services=${services.slice(0, 8)} omitted=${services.length - 8} subject=${incident.subject} query=${time} />`)}
+      ${answer("Hosts", hosts?.length > 0 && hosts)}
+      ${answer(html`<${Term} name="onset">Onset<//>`, html`<${When} time=${onset} />`)}
+      ${answer("Ended", resolvedAt && html`<${When} time=${resolvedAt} />`)}
+      ${answer(html`<${Term} name="confidence">Confidence<//>`, cause?.confidence)}
+    </dl>
+  </section>`;
+}
+
+/** @param {{incident: any, time: object}} props */
+function Evidence({ incident: { cause, alerts: [lead], archived }, time }) {
+  if (archived) return html`<p class="soft">This alert comes from the archive, which does not keep evidence.</p>`;
+  /** @type {any[]} */
+  const reports = lead.rule === "root_cause" && cause ? [] : lead.evidence;
+  const reported = (/** @type {boolean} */ clears) => reports.filter((one) => one.clears === clears).slice(0, LIST_MAX).map((one) => html`<li>
+    ${one.reporter ? html`<a href=${nodeTo(one.reporter.name, time)}>${one.reporter.name}</a>` : html`<span></span>`}
+    <span>${withoutTraceId(one.statement).replace(/; example traces: .*/, "")} ${one.at && html`<time class="soft small">${clock(one.at)}</time>`}</span></li>`);
+  const found = (cause?.evidence ?? []).map((/** @type {any} */ one) => html`<li><span class="badge">${SIGNALS[one.signal] ?? one.signal}</span><span>${one.text}</span></li>`);
+  const supporting = [...found, ...reported(false)], against = reported(true);
+  const attributes = Object.entries(cause?.attributes ?? {});
+  if (!supporting.length && !against.length) return null;
+  return html`<${Card} title="Evidence" id="evidence"><ul class="list evidence">${supporting}</ul>
+    ${attributes.length > 0 && html`<h3>What sets the bad requests apart</h3><${Facts} list=${attributes} />`}
+    ${against.length > 0 && html`<h3>Evidence against</h3><ul class="list evidence">${against}</ul>`}<//>`;
+}
+
+/** @param {{rows: any[], time: object}} props */
+function Impact({ rows, time }) {
+  if (!rows.length) return null;
+  const change = (/** @type {string} */ before, /** @type {string} */ now, /** @type {boolean} */ worse) =>
+    html`<b class=${worse ? "bad" : ""}>${now}</b><div class="soft small">was ${before}</div>`;
+  return html`<${Card} title="Impact" id="impact"><${Table} label="Impact by service" columns=${["Service", number("Requests"), number("Errors"), number("Mean time")]}
+    rows=${rows.slice(0, LIST_MAX).map((row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} query=${time} />`, rate(row.requestsPerSecond),
+      change(percent(row.baselineErrorRatio), percent(row.errorRatio), row.errorRatio > row.baselineErrorRatio + 0.01),
+      change(duration(row.baselineMeanSeconds), duration(row.meanSeconds), row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;
+}
+
+/** @param {{alerts: any[]}} props */
+function Alerts({ alerts }) {
+  return html`<details class="card"><summary><h2>${count(alerts.length, "alert")}</h2></summary>
+    <ul class="list inset">${alerts.slice(0, LIST_MAX).map((alert) => html`<li key=${alert.id}><${AlertLine} alert=${alert} />
+      <p class="soft small wrap"><code>${[alert.id, ...Object.entries(alert.labels).map((pair) => pair.join("="))].join(" ")}</code></p></li>`)}</ul>
+    ${alerts.length > LIST_MAX && html`<p class="small"><a href=${href("alerts")}>${alerts.length - LIST_MAX} more</a></p>`}</details>`;
+}

@@ -1,0 +1,79 @@
+// @ts-check
+// How incidents are named and listed, on the home page and elsewhere.
+import { html } from "../ui.js";
+import { Tag } from "../parts.js";
+import { alertTo } from "../route.js";
+import { Service } from "../tracing/shared.js";
+import { ago, clock, count, span } from "../words.js";
+
+/** What follows an alert's subject in a title. */
+const PREDICATES = {
+  node_unreachable: "is unreachable", node_stopped: "is stopped", node_impaired: "is overloaded", node_storage: "cannot store data",
+  link_down: "is down", link_loss: "loses packets", link_rtt: "is slow", latency_change: "is slower than usual",
+  shared_down: "is cut", shared_loss: "loses packets", shared_rtt: "is slow", mtu_black_hole: "drops large packets",
+  class_lost: "drops a traffic class", class_remarked: "re-marks a traffic class", alone: "hears no other host",
+  target_down: "is down", target_unreachable_from: "is unreachable from some hosts", target_latency: "is slow", certificate_expiring: "has an expiring certificate",
+  service_errors: "is failing requests", service_latency: "is slow", receiver_failing: "cannot deliver notifications",
+};
+const TITLES = { partition: "The mesh is partitioned", no_quorum: "The voters have no quorum" };
+
+/** @param {{rule: string, subject: string}} alert */
+export const alertTitle = ({ rule, subject }) => TITLES[rule] ?? (rule in PREDICATES ? `${subject} ${PREDICATES[rule]}` : `${subject}: ${rule}`);
+
+/** @param {any} incident */
+export function titleOf({ cause, alerts: [lead] }) {
+  if (lead.rule !== "root_cause") return alertTitle(lead);
+  // The page states the onset, in the reader's time zone, and the affected services.
+  return (cause?.summary ?? lead.summary).replace(/ since [\d:]+ UTC(; affects .*)?\.$/, "");
+}
+
+/** Old releases put a trace id into the sentence. @param {string} summary */
+export const withoutTraceId = (summary) => summary.replace(/; example trace [0-9a-f]{16,32}/, "");
+
+/** @param {any} incident */
+export const reasonOf = ({ cause, alerts: [lead] }) => (lead.rule === "root_cause" && cause?.evidence[0]?.text) || withoutTraceId(lead.summary);
+
+/** @param {string} severity */
+export const levelOf = (severity) => (severity === "critical" ? "bad" : severity === "warning" ? "warn" : "unknown");
+
+/** @param {{severity: string}} props */
+export const Severity = ({ severity }) => html`<${Tag} level=${levelOf(severity)}>${severity}<//>`;
+
+/** @param {{onset: string, resolvedAt?: string}} incident */
+export const lasted = ({ onset, resolvedAt }) => span(((resolvedAt ? Date.parse(resolvedAt) : Date.now()) - Date.parse(onset)) / 1000);
+
+/** The one line that says how the mesh is. @param {any} overview @returns {{level: string, title: string}} */
+export function judge({ status, incidents, incidentsOpen }) {
+  if (status.self.isolated) return { level: "bad", title: "This host is isolated" };
+  if (!status.raft.quorum && status.raft.voters > 0) return { level: "bad", title: "No quorum: changes are blocked" };
+  const worst = incidents.find((/** @type {any} */ one) => !one.silenced)?.incident;
+  if (worst) {
+    const level = worst.severity === "critical" ? "bad" : "warn";
+    return { level, title: incidentsOpen > 1 ? `${incidentsOpen} open incidents` : "1 open incident" };
+  }
+  if (incidentsOpen) return { level: "unknown", title: count(incidentsOpen, "silenced incident") };
+  const badLinks = status.links.down + status.links.degraded;
+  if (badLinks) return { level: "warn", title: count(badLinks, "link") + (status.links.down ? " down or degraded" : " degraded") };
+  if (status.problems.length) return { level: "warn", title: "Attention needed" };
+  return status.complete ? { level: "ok", title: "No open incidents" } : { level: "unknown", title: "Measurements are incomplete" };
+}
+
+/** What is broken, why, who is affected and since when. @param {{entry: any}} props an IncidentOverview */
+export function IncidentRow({ entry: { incident, alerts, services, servicesOmitted, acknowledged, silenced } }) {
+  const level = silenced ? "unknown" : levelOf(incident.severity);
+  return html`<article class=${"card banner incident-row is-" + level} data-incident=${incident.id}>
+    <div><div class="row"><${Severity} severity=${incident.severity} />
+        ${alerts > 1 && html`<span class="soft small">${count(alerts, "alert")}</span>`}
+        ${acknowledged && html`<span class="badge">acknowledged</span>`}${silenced && html`<span class="badge">silenced</span>`}</div>
+      <h2 class="clamp"><a href=${alertTo(incident.id)}>${titleOf(incident)}</a></h2></div>
+    <div><span class="label">Why</span><p class="clamp">${reasonOf(incident)}</p></div>
+    <div><span class="label">Affected</span><p><${Affected} services=${services} omitted=${servicesOmitted} subject=${incident.subject} /></p></div>
+    <div><span class="label">Since</span><p><time datetime=${incident.onset}>${clock(incident.onset)}</time><br /><span class="soft">${ago(incident.onset)}</span></p></div>
+  </article>`;
+}
+
+/** @param {{services: string[], omitted?: number, subject: string, query?: object}} props */
+export function Affected({ services, omitted = 0, subject, query }) {
+  if (!services.length) return subject;
+  return html`${services.map((name) => html`<${Service} key=${name} name=${name} query=${query} />${" "}`)}${omitted > 0 && `and ${omitted} more`}`;
+}

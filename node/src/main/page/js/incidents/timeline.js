@@ -1,0 +1,45 @@
+// @ts-check
+// What happened in an incident, oldest first: its alerts, who was notified, and events of the hosts concerned.
+import { html } from "../ui.js";
+import { useGet } from "../api.js";
+import { shapeOf } from "../events.js";
+import { Card, SHAPES } from "../parts.js";
+import { sinceUntil } from "../time-range.js";
+import { clock, count } from "../words.js";
+import { alertTitle, levelOf } from "./summary.js";
+
+/** @typedef {{at?: string, level: string, text: string}} Entry */
+
+const ALERTS_MAX = 8;
+const EVENTS_MAX = 8;
+
+/** @param {any} alert @returns {Entry[]} */
+function ofAlert(alert) {
+  const title = alert.rule === "root_cause" ? "Cause identified: " + alert.subject : alertTitle(alert);
+  const entries = [{ at: alert.firingAt ?? alert.pendingAt, level: levelOf(alert.severity), text: title + (alert.firingAt ? "" : " (pending)") }];
+  if (alert.resolvedAt) entries.push({ at: alert.resolvedAt, level: "ok", text: "Resolved: " + (alert.rule === "root_cause" ? alert.subject : title) });
+  for (const { receiver, transition, outcome, sentAt, attempts, error } of alert.notifications) {
+    if (outcome === "sent") entries.push({ at: sentAt, level: "unknown", text: `Notified ${receiver}` + (transition === "resolved" ? " of the end" : "") });
+    else if (outcome !== "suppressed") entries.push({ at: undefined, level: error ? "bad" : "unknown", text: `Notification to ${receiver} ${outcome}` + (error ? ` after ${count(attempts, "attempt")}: ${error}` : "") });
+  }
+  return entries;
+}
+
+/** @param {{incident: any, range: import("../time-range.js").Range}} props */
+export function Timeline({ incident: { onset, alerts, cause }, range }) {
+  const { node, from, to } = alerts[0].labels;
+  const hosts = [node, from, to, ...(cause?.nodes ?? [])].filter(Boolean);
+  const { data } = useGet(hosts.length ? "timeline" : null, sinceUntil(range), { refreshSeconds: range.growing || range.live ? 60 : 0 });
+  const events = (data?.entries ?? []).map((/** @type {any} */ entry) => entry.event)
+    .filter((/** @type {any} */ event) => /^(member|link)\.(?!changed)/.test(event.kind) && event.subject.split(" → ").every((/** @type {string} */ name) => hosts.includes(name))
+      && Date.parse(event.at) >= Date.parse(onset) - 60000)
+    .slice(-EVENTS_MAX).reverse()
+    .map((/** @type {any} */ event) => ({ at: event.at, level: shapeOf(event.kind).level, text: `${event.subject} ${event.kind.split(".")[1]}` }));
+  /** @type {Entry[]} */
+  const entries = [{ at: onset, level: "bad", text: "Onset" }, ...events, ...alerts.slice(0, ALERTS_MAX).flatMap(ofAlert)];
+  const time = (/** @type {Entry} */ entry) => (entry.at ? Date.parse(entry.at) : Number.MAX_VALUE);
+  const distinct = [...new Map(entries.map((entry) => [Math.floor(time(entry) / 1000) + entry.text, entry])).values()].sort((a, b) => time(a) - time(b));
+  return html`<${Card} title="Timeline" id="incident-timeline"><div>${distinct.map(({ at, level, text }) => html`<div class="event">
+      <time datetime=${at}>${at ? clock(at) : "now"}</time><span class=${level} aria-hidden="true">${SHAPES[level]}</span><span>${text}</span></div>`)}</div>
+    ${alerts.length > ALERTS_MAX && html`<p class="soft small">The first ${ALERTS_MAX} of ${alerts.length} alerts.</p>`}<//>`;
+}

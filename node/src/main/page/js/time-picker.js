@@ -1,0 +1,45 @@
+// @ts-check
+// The control for the shared time range.
+import { html, useState } from "./ui.js";
+import { Icon } from "./icons.js";
+import { Menu } from "./parts.js";
+import { setQuery } from "./route.js";
+import { COMPARISONS, PRESETS, describeRange, isFixed, presetOf, rangeOf, zoomTo } from "./time-range.js";
+import { day } from "./words.js";
+
+/** @param {number} seconds Unix time @returns {string} the value of a datetime-local input */
+const inputValue = (seconds) => day(new Date(seconds * 1000)) + "T" + new Date(seconds * 1000).toTimeString().slice(0, 8);
+
+/** @param {{query: import("./views.js").Query}} props */
+export function TimePicker({ query }) {
+  const label = html`<${Icon} name="clock" /><span>${describeRange(query)}${query.compare ? ", compared" : ""}</span>`;
+  return html`<${Menu} id="time-range" label=${label} panel=${(/** @type {() => void} */ close) => html`<${Panel} query=${query} close=${close} />`} />`;
+}
+
+/** @param {{query: import("./views.js").Query, close: () => void}} props */
+function Panel({ query, close }) {
+  const [{ start, end }] = useState(() => rangeOf(query));
+  const [error, setError] = useState("");
+  const choose = (/** @type {string} */ range) => {
+    setQuery({ range, start: "", end: "" }, { undoable: true });
+    close();
+  };
+  const apply = (/** @type {any} */ event) => {
+    event.preventDefault();
+    const [from, to] = ["from", "to"].map((name) => Date.parse(event.target.elements[name].value) / 1000);
+    if (!(from > 0 && to > from)) return setError("“From” must be after 1970 and before “To”.");
+    zoomTo(from, to);
+    return close();
+  };
+  return html`<div class="presets">${Object.entries(PRESETS).map(([name, text]) => html`
+      <button key=${name} data-range=${name} aria-pressed=${String(!isFixed(query) && presetOf(query) === name)} onClick=${() => choose(name)}>${text}</button>`)}</div>
+    <form class="stack" onSubmit=${apply}>
+      <label class="field">From<input name="from" type="datetime-local" step="1" required defaultValue=${inputValue(start)} /></label>
+      <label class="field">To<input name="to" type="datetime-local" step="1" required defaultValue=${inputValue(end)} /></label>
+      ${error && html`<p class="bad small" role="alert">${error}</p>`}
+      <button class="main">Apply</button>
+    </form>
+    <label class="field">Compare with<select name="compare" value=${query.compare ?? ""} onChange=${(/** @type {any} */ event) => setQuery({ compare: event.target.value })}>
+      ${Object.entries(COMPARISONS).map(([value, text]) => html`<option key=${value} value=${value}>${text}</option>`)}</select></label>
+    <p class="soft small">Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}. Drag over a chart to zoom; Back undoes it.</p>`;
+}

@@ -1,0 +1,38 @@
+// @ts-check
+// A service's requests, errors and latency over time.
+import { html } from "../ui.js";
+import { Refusal } from "../parts.js";
+import { TimeChart, secondsAt } from "../time-chart.js";
+import { useRanged } from "../time-range.js";
+import { duration } from "../words.js";
+import { compact } from "./shared.js";
+
+/** @typedef {import("../time-range.js").Range} Range */
+
+/** Adds empty steps up to the last complete one, so that a service that has stopped drops to zero. @param {any} reply @param {number} end */
+function withIdleSteps({ series, stepSeconds, coverage }, end) {
+  const known = new Set(series.map(secondsAt));
+  const idle = [];
+  if (coverage.missing.length) return series;
+  for (let time = Math.min(...known); time + 2 * stepSeconds <= Math.min(end, Date.now() / 1000); time += stepSeconds) {
+    if (!known.has(time)) idle.push({ start: new Date(time * 1000).toISOString(), perSecond: 0, errors: 0 });
+  }
+  return [...series, ...idle];
+}
+
+/** @param {{service: string, range: Range, marks?: object[]}} props */
+export function ServiceCharts({ service, range, marks }) {
+  const result = useRanged("services", { service }, range);
+  return html`<${Refusal} failure=${result.failure} />${result.data ? html`<${SeriesCharts} result=${result} range=${range} marks=${marks} />` : !result.failure && html`<div class="chart-space"></div>`}`;
+}
+
+/** @param {{result: {data: any, earlier: any}, range: Range, marks?: object[]}} props */
+export function SeriesCharts({ result: { data, earlier }, range, marks }) {
+  const common = { range, marks, step: data.stepSeconds || 60, rows: withIdleSteps(data, range.end), earlier: earlier?.series };
+  const quantile = (/** @type {string} */ label, /** @type {string} */ colour) => ({ label, colour, fill: label === "p95", value: (/** @type {any} */ point) => point[label + "Seconds"] });
+  return html`<div class="pair">
+    <${TimeChart} ...${common} title="Requests and errors per second" format=${compact} lines=${[
+      { label: "requests", colour: "there", fill: true, value: (/** @type {any} */ point) => point.perSecond },
+      { label: "errors", colour: "bad", fill: true, value: (/** @type {any} */ point) => (point.perSecond * point.errors) / point.count || 0 }]} />
+    <${TimeChart} ...${common} title="Latency" format=${duration} lines=${[quantile("p50", "series1"), quantile("p95", "series2"), quantile("p99", "series9")]} /></div>`;
+}
