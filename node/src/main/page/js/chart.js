@@ -4,6 +4,7 @@ import { zoomTo } from "./time-range.js";
 import { clock } from "./words.js";
 
 const SYNC = "link";
+const TICK_SECONDS = [5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600, 43200, ...[1, 2, 5, 10, 30, 90, 360, 3600].map((days) => days * 86400)];
 
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue("--" + name).trim();
 
@@ -66,14 +67,14 @@ function optionsOf({ series, bands, marks, range, words, height, width }) {
     cursor: { sync: { key: SYNC, setSeries: false }, drag: { x: true, y: false, setScale: false } },
     scales: { x: { time: true, range: () => range }, y: { range: (_, low, high) => [0, high > 0 ? high * 1.1 : 0.01] } },
     axes: [
-      { ...axis, space: 76, size: 24, values: (_, ticks, __, ___, step) => ticks.map((tick) => tickOf(tick, step)) },
+      { ...axis, space: 64, incrs: TICK_SECONDS, size: 24, values: (_, ticks, __, ___, step) => ticks.map((tick) => tickOf(tick, step)) },
       { ...axis, size: 58, space: 32, values: (_, ticks) => ticks.map((tick) => words(tick)) },
     ],
     series: [
       { label: "time", value: (_, at) => (at === null ? "" : clock(at * 1000)) },
       ...series.map((one) => ({
         label: one.label, stroke: colour(one.colour), width: one.width ?? 1.6, dash: one.dash, spanGaps: one.continuous,
-        fill: one.fill ? alpha(colour(one.colour), 0.1) : undefined, points: { show: !one.continuous && one.values.filter(Number.isFinite).length < 12, size: 4 },
+        fill: one.fill ? alpha(colour(one.colour), 0.1) : undefined, points: { show: !one.continuous && one.values.filter(Number.isFinite).length < 4, size: 4 },
         value: (_, value, __, at) => (at === null || at === undefined ? "" : value === null || value === undefined ? "unknown" : words(value)),
       })),
     ],

@@ -77,7 +77,7 @@ function Connection() {
   const status = live.status.value;
   if (!status) return null;
   const stale = live.staleSince.value;
-  const label = html`<b class=${stale ? "warn" : "ok"} aria-hidden="true">${stale ? "◌" : "•"}</b><span>${status.node.name}</span>`;
+  const label = html`<b class=${stale ? "small warn" : "small ok"} aria-hidden="true">${stale ? "◌" : "●"}</b><span>${status.node.name}</span>`;
   const panel = (/** @type {() => void} */ close) => html`<${Facts} list=${[
       ["Mesh", status.cluster],
       ["Served by", `${status.node.name}, version ${status.version}`],

@@ -19,7 +19,8 @@ const BARS = 60;
 /** Probe counts by target and step, summed over the probing hosts. @param {boolean} wanted @param {Range} range @param {string} [name] */
 export function useUptime(wanted, range, name) {
   const step = Math.ceil(stepOf(range, BARS) / 60) * 60;
-  const { data, failure } = useGet(wanted ? "aggregate" : null, { ...sinceUntil(range), targets: true, by: "node", to: name, step: step + "s" }, refreshOf(range));
+  // The selector cannot spell a name with these characters.
+  const { data, failure } = useGet(wanted ? "aggregate" : null, { ...sinceUntil(range), targets: true, by: "node", to: /[=,]/.test(name) ? "" : name, step: step + "s" }, refreshOf(range));
   /** @type {Map<string, Map<number, {sent: number, lost: number}>>} */
   const targets = new Map();
   for (const { to, points } of data?.groups ?? []) {

@@ -4,7 +4,7 @@ import { html } from "../ui.js";
 import { useGet } from "../api.js";
 import { Card } from "../parts.js";
 import { href } from "../route.js";
-import { Service, faultySpan, spanKey } from "../tracing/shared.js";
+import { Service, failureOf, faultySpan, spanKey } from "../tracing/shared.js";
 import { clock, duration } from "../words.js";
 
 const EXAMPLES_MAX = 3;
@@ -36,6 +36,6 @@ function Example({ id, service, time }) {
     <time class="soft">${summary.start && clock(summary.start)}</time>
     <a href=${href("trace", [id], { ...time, span: spanKey(span) })}>${summary.service} ${summary.operation}</a>
     <span><${Service} name=${span.service} query=${time} />${span.operation}${" "}
-      ${span.error ? html`<span class="bad">▲ ${span.statusMessage || "failed"}</span>` : html`<span class="warn">took ${duration(span.durationSeconds)}</span>`}</span>
+      ${span.error ? html`<span class="bad">▲ ${failureOf(span) || "failed"}</span>` : html`<span class="warn">took ${duration(span.durationSeconds)}</span>`}</span>
     <b class="number">${duration(summary.durationSeconds)}</b></li>`;
 }

@@ -17,7 +17,7 @@ import { Timeline } from "./timeline.js";
 
 /** @typedef {import("../time-range.js").Range} Range */
 
-const MARGIN_SECONDS = { min: 300, max: 1800 };
+const MARGIN_SECONDS = { min: 600, max: 1800 };
 const AFTER_ONSET_SECONDS_MAX = 3 * 3600;
 const LIST_MAX = 20;
 const SIGNALS = { self_time: "Own time", transit: "Transit", dependency: "Dependency", errors: "Errors", calls: "Calls", logs: "Logs", attribute: "Attribute", silence: "No spans", host: "Host", network: "Network" };

@@ -19,6 +19,7 @@ function ofAlert(alert) {
   const entries = [{ at: alert.firingAt ?? alert.pendingAt, level: levelOf(alert.severity), text: title + (alert.firingAt ? "" : " (pending)") }];
   if (alert.resolvedAt) entries.push({ at: alert.resolvedAt, level: "ok", text: "Resolved: " + (alert.rule === "root_cause" ? alert.subject : title) });
   for (const { receiver, transition, outcome, sentAt, attempts, error } of alert.notifications) {
+    if (receiver === "log") continue;
     if (outcome === "sent") entries.push({ at: sentAt, level: "unknown", text: `Notified ${receiver}` + (transition === "resolved" ? " of the end" : "") });
     else if (outcome !== "suppressed") entries.push({ at: undefined, level: error ? "bad" : "unknown", text: `Notification to ${receiver} ${outcome}` + (error ? ` after ${count(attempts, "attempt")}: ${error}` : "") });
   }

@@ -7,6 +7,10 @@ import { status } from "../live.js";
 import { may } from "../login.js";
 import { Card, Heading, Refusal, Snippet } from "../parts.js";
 import { href } from "../route.js";
+import { clock } from "../words.js";
+
+const RECENT_SECONDS = 300;
+const SENDERS_MAX = 3;
 
 /** @param {string} value */
 const shellWord = (value) => (/^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`);
@@ -40,11 +44,13 @@ function Settings({ settings: { variables, tokenName, caPem, notes } }) {
 /** @param {{service: string}} props */
 function Confirmation({ service }) {
   const [arrived, setArrived] = useState(null);
-  const search = useGet(arrived ? null : "traces", { service, lookback_seconds: 300, limit: 1 }, { refreshSeconds: 2 });
+  const search = useGet(arrived ? null : "traces", { service, lookback_seconds: RECENT_SECONDS, limit: 1 }, { refreshSeconds: 2 });
   const ingest = useGet(arrived ? null : "ingest-status", {}, { refreshSeconds: 4 });
   const trace = arrived ?? search.data?.traces[0];
   if (trace && !arrived) setArrived(trace);
   if (trace) return html`<p class="confirmed">✓ Traces of ${service} are arriving. <a href=${href("trace", [trace.traceId])}>Open the latest</a></p>`;
+  const refused = (ingest.data?.refusedSenders ?? []).filter((/** @type {any} */ one) => Date.now() - Date.parse(one.last) < RECENT_SECONDS * 1000).slice(0, SENDERS_MAX);
   return html`<p class="soft wrap">Waiting for a trace of ${service}. This page updates by itself.</p><${Refusal} failure=${search.failure} />
+    ${refused.map((/** @type {any} */ one) => html`<p class="refused">This host refused ${one.sender} at ${clock(one.last)}: ${one.message}</p>`)}
     ${ingest.data?.problems.map((/** @type {string} */ problem) => html`<p class="partial">◐ ${problem}</p>`)}`;
 }

@@ -6,10 +6,12 @@ import { Card, Empty, Heading, Table, number, wrapping } from "../parts.js";
 import { go, href } from "../route.js";
 import { clock, count, duration } from "../words.js";
 import { Outcome, Service, colourOf, criticalSeconds, spanKey } from "./shared.js";
+import { build, narrow } from "./traceql.js";
 
 /** @typedef {{span: any, children: Tree[]}} Tree */
 /** @typedef {{a?: any, b?: any, depth: number}} Pair */
 
+const CANDIDATES_MAX = 5;
 const ROWS_MAX = 1000;
 const INDENT_LEVELS_MAX = 12;
 /** A difference is marked from this share of the longer trace. */
@@ -64,12 +66,13 @@ function Side({ label, result }) {
       ${summary.errors > 0 && html`<span class="tag bad">▲ ${count(summary.errors, "error")}</span>`}</p>`}<//>`;
 }
 
-/** Offers other traces of the same request, the fastest successful ones first. @param {{summary: any}} props */
-function Candidates({ summary: { traceId, service, operation, start } }) {
-  const end = Math.floor(Date.parse(start) / 1000) + 60 || undefined;
-  const { data } = useGet("traces", { service, operation, end, limit: 100 });
-  const others = (data?.traces ?? []).filter((/** @type {any} */ one) => one.traceId !== traceId)
-    .sort((/** @type {any} */ x, /** @type {any} */ y) => x.errors - y.errors || x.durationSeconds - y.durationSeconds).slice(0, 5);
+/** Offers other traces of the same request, first those that succeeded in half the time. @param {{summary: any}} props */
+function Candidates({ summary: { traceId, service, operation, start, durationSeconds } }) {
+  const scope = { end: Math.floor(Date.parse(start) / 1000) + 60 || undefined, limit: CANDIDATES_MAX };
+  const same = narrow(build({ service, operation }), "nestedSetParent < 0");
+  const replies = [useGet("traceql", { ...scope, q: narrow(same, `status != error && duration < ${Math.ceil(durationSeconds * 5e5)}us`) }), useGet("traceql", { ...scope, q: same })];
+  const found = replies.some((reply) => reply.loading) ? [] : replies.flatMap((reply) => reply.data?.traces ?? []);
+  const others = [...new Map(found.map(({ summary }) => [summary.traceId, summary])).values()].filter((one) => one.traceId !== traceId).slice(0, CANDIDATES_MAX);
   const submit = (/** @type {any} */ event) => {
     event.preventDefault();
     go("compare", [traceId, event.target.elements.trace.value.trim()]);

@@ -138,6 +138,12 @@ export function ErrorRate({ row }) {
 /** Identifies a span in a URL. Zipkin clients and servers may share a span id. @param {any} span */
 export const spanKey = (span) => `${span.spanId}.${span.kind}.${span.service}`;
 
+/** Why a span failed, or empty. Zipkin puts that into the `error` tag. @param {any} span */
+export function failureOf({ statusMessage, attributes, events }) {
+  const exception = events.find((/** @type {any} */ event) => event.name === "exception");
+  return statusMessage || (attributes.error !== "true" && attributes.error) || exception?.attributes["exception.message"] || "";
+}
+
 /** How long the request waited for this span itself. @param {any} span */
 export const criticalSeconds = (span) => span.criticalPath.reduce((/** @type {number} */ sum, /** @type {any} */ part) => sum + part.durationSeconds, 0);
 

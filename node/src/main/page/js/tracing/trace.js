@@ -6,7 +6,7 @@ import { href, linkTo, nodeTo, setQuery } from "../route.js";
 import { Facts } from "../parts.js";
 import { clock, count, duration, percent } from "../words.js";
 import { LogLines } from "./logs.js";
-import { Attributes, Outcome, Service, TraceLink, criticalSeconds, faultyLink, faultySpan, slowestSpan, spanKey } from "./shared.js";
+import { Attributes, Outcome, Service, TraceLink, criticalSeconds, failureOf, faultyLink, faultySpan, slowestSpan, spanKey } from "./shared.js";
 import { Waterfall } from "./waterfall.js";
 
 /** @param {import("./shared.js").ViewProps} properties */
@@ -68,7 +68,7 @@ function Verdict({ summary, spans }) {
   const title = { application: "Application, not the network.", "": "No network verdict." }[summary.verdict] ?? "The network cannot be ruled out.";
   const network = summary.networkCall ? html`<${Attribution} call=${summary.networkCall} />` : html`<p><b>${title}</b> ${summary.verdictText}</p>`;
   return html`<div class=${"attribution is-" + summary.verdict} id="trace-verdict">${network}
-    ${failed?.error && html`<p><span class="bad" aria-hidden="true">▲</span> The deepest failure is in ${link(failed)}${failed.statusMessage && ": " + failed.statusMessage}</p>`}
+    ${failed?.error && html`<p><span class="bad" aria-hidden="true">▲</span> The deepest failure is in ${link(failed)}${failureOf(failed) && ": " + failureOf(failed)}</p>`}
     ${slowest && criticalSeconds(slowest) > 0 && html`<p>The request waited longest for ${link(slowest)}:${" "}
       ${duration(criticalSeconds(slowest))}, ${percent(criticalSeconds(slowest) / summary.durationSeconds)} of its time.</p>`}
   </div>`;
@@ -90,7 +90,7 @@ function SpanDetails({ span, trace }) {
   const critical = criticalSeconds(span);
   return html`<section class="card stack" id="span-details" tabindex="0" aria-label="Span details">
     <div class="row apart"><h2 class="wrap">${span.operation || "(unnamed)"}</h2><button aria-label="Close details" onClick=${() => setQuery({ span: "" })}>✕</button></div>
-    ${span.error && html`<p class="refused wrap">▲ ${span.statusMessage || "Error"}</p>`}
+    ${span.error && html`<p class="refused wrap">▲ ${failureOf(span) || "Error"}</p>`}
     ${span.call && html`<div class=${"attribution is-" + span.call.verdict}><${Attribution} call=${span.call} /></div>`}
     <${Facts} list=${[
       ["Service", html`<${Service} name=${span.service} />`],

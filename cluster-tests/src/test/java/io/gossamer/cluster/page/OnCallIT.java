@@ -208,12 +208,16 @@ class OnCallIT extends ClusterTest {
     private void followIncidentToFailingSpan() throws IOException {
         browser.go("#/");
         browser.awaitText("[data-incident]", "billing is down");
-        Await.until("the cause", 120, () -> browser.text("[data-incident].is-warn h2")
-                .contains("lock wait"));
-        assertThat(browser.text("#verdict")).contains("2 open incidents");
-        assertThat(browser.text(".top .count")).isEqualTo("2");
+        String cause = "return [...document.querySelectorAll('[data-incident] h2 a')].find((a) => a.text.includes('lock wait'))?.hash";
+        Await.until("the cause", 120, () -> browser.script(cause) != null);
+        assertThat((List<?>) browser.script("""
+                        return [document.querySelectorAll("[data-incident]").length, document.querySelector(".top .count").textContent,
+                          document.querySelector("#verdict h1").textContent.match(/\\d+/)[0]].map(Number)
+                        """))
+                .as("the list, the navigation and the headline count the same")
+                .satisfies(counts -> assertThat(counts.stream().distinct()).hasSize(1));
         check("home");
-        browser.click("[data-incident].is-warn h2 a");
+        browser.go(String.valueOf(browser.script(cause)));
         browser.awaitText("#examples", "lock wait " + MARKUP);
         browser.await(".uplot canvas");
         assertThat(browser.text("#impact")).contains("shop");

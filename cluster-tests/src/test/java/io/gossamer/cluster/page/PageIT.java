@@ -15,6 +15,8 @@ import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -287,10 +289,11 @@ class PageIT extends ClusterTest {
         browser.click("#time-range button");
         browser.fill("[name=compare]", "previous");
         browser.awaitText("#time-range", "compared");
-        browser.fill("[name=from]", "2024-03-01T10:00:00");
-        browser.fill("[name=to]", "2024-03-01T11:30:00");
+        LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(3);
+        browser.fill("[name=from]", day + "T10:00:00");
+        browser.fill("[name=to]", day + "T11:30:00");
         browser.click("#time-range form button");
-        browser.awaitText("#time-range", "2024-03-01 10:00:00 to 2024-03-01 11:30:00, compared");
+        browser.awaitText("#time-range", day + " 10:00:00 to " + day + " 11:30:00, compared");
         browser.awaitText("#history", "No data in this time range");
     }
 
