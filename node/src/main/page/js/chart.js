@@ -6,7 +6,8 @@ import { clock } from "./words.js";
 const SYNC = "link";
 const TICK_SECONDS = [5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600, 43200, ...[1, 2, 5, 10, 30, 90, 360, 3600].map((days) => days * 86400)];
 
-const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue("--" + name).trim();
+/** A CSS variable of the theme by name, or a colour function as it is. */
+const colour = (name) => name.includes("(") ? name : getComputedStyle(document.documentElement).getPropertyValue("--" + name).trim();
 
 const alpha = (hex, share) => hex + Math.round(share * 255).toString(16).padStart(2, "0");
 

@@ -9,7 +9,7 @@ import { Empty, Heading, SHAPES } from "./parts.js";
 import { patterns } from "./patterns.js";
 import { href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
-import { TravelBar, useTime } from "./travel.js";
+import { TravelBar, isReplaying, useTime } from "./travel.js";
 
 const GRAPH = { load: () => import("./graph.js"), component: "GraphView" };
 
@@ -19,8 +19,9 @@ const NoLinks = () => html`<${Empty} title="No links yet" action=${html`<a class
 /** @param {{title: string, query: import("./views.js").Query}} props */
 function Top({ title, query }) {
   const { up, total } = status.value.links;
-  return html`<${Heading} title=${title} note=${html`${up} of ${total} <${Term} name="link">links<//> up now`} />
-    ${current.value?.from.length > 0 && html`<${TravelBar} matrix=${current.value} query=${query} />`}`;
+  const replaying = isReplaying(query);
+  const bar = current.value?.from.length > 0 && html`<${TravelBar} matrix=${current.value} query=${query} />`;
+  return html`<${Heading} title=${title} note=${html`${up} of ${total} <${Term} name="link">links<//> up now`}>${!replaying && bar}<//>${replaying && bar}`;
 }
 
 /** Each part is redrawn only when its data changes: in a large mesh the matrix is most of the work. @param {import("./views.js").ViewProps} props */

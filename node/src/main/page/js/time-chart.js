@@ -6,7 +6,7 @@ import { Chart } from "./chart.js";
 /**
  * @typedef {object} Line
  * @property {string} label
- * @property {string} colour name of a CSS variable
+ * @property {string} colour name of a CSS variable, or a colour function
  * @property {(row: any) => number | undefined} value
  * @property {any[]} [rows] instead of the chart's
  * @property {any[]} [earlier] goes with its own rows

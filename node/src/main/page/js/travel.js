@@ -26,6 +26,8 @@ const asking = signal(null);
 /** Since when the slider reaches back: fixed while somebody travels, so that it does not move under the hand. */
 let range = null;
 
+export const isReplaying = (query) => Boolean(query.back || query.at) || isFixed(query);
+
 /** The shared time range in whole steps. Links of earlier releases name it in `back`. */
 function stepsOf(query) {
   const key = [query.back, query.range, query.start, query.end].join();
@@ -40,7 +42,7 @@ function stepsOf(query) {
 
 /** Null: live. A time from a link that was passed on may lie outside of today's range: the slider then begins there. */
 function placeOf(query) {
-  if (!query.back && !query.at && !isFixed(query)) {
+  if (!isReplaying(query)) {
     range = null;
     return null;
   }

@@ -1,6 +1,11 @@
 // The one place that names the vendored view libraries, so that a change of version is a change here.
-import { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary } from "../vendor/htm-preact.js";
+import htm from "../vendor/htm.module.js";
 import { signal, computed, batch } from "../vendor/signals-core.mjs";
+
+// index.html loads Preact as classic scripts: its module build of the hooks needs an import map, which the security policy forbids.
+const { h, render } = globalThis.preact;
+const { useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary } = globalThis.preactHooks;
+const html = htm.bind(h);
 
 export { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary, signal, computed, batch };
 

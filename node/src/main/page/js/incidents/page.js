@@ -78,7 +78,7 @@ function Head({ incident, time, onChange }) {
       ${lead.acknowledged && html`<span class="soft wrap" id="acknowledged">· acknowledged by ${lead.acknowledgedBy}${lead.acknowledgeComment && ": " + lead.acknowledgeComment}</span>`}</div>
     <h1>${titleOf(incident)}</h1>
     ${!incident.archived && html`<${Actions} alerts=${alerts} onChange=${onChange} />`}
-    <p class="soft wrap">${reasonOf(incident)}</p>
+    ${!(lead.rule === "root_cause" && cause) && html`<p class="soft wrap">${reasonOf(incident)}</p>`}
     <dl class="answers">
       ${answer("Cause", cause && html`${cause.subject} <span class="badge">${cause.kind}</span>`)}
       ${answer("Affected", html`<${Affected} services=${services.slice(0, 8)} omitted=${services.length - 8} subject=${incident.subject} query=${time} />`)}

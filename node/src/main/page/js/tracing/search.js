@@ -11,7 +11,7 @@ import { clock, count, duration } from "../words.js";
 import { Differences } from "./differences.js";
 import { HeatMap, cellsOf, secondsOfPower } from "./heat-map.js";
 import { QueryBox } from "./query-box.js";
-import { Choice, Field, GettingStarted, Outcome, Service, compact, faultyLink, paletteName, usePages } from "./shared.js";
+import { Choice, Field, GettingStarted, Outcome, Service, colourOf, compact, faultyLink, paletteName, usePages } from "./shared.js";
 import { BUILDER_KEYS, build, chartedSpans, narrow } from "./traceql.js";
 
 /** @typedef {import("../views.js").Query} Query */
@@ -115,7 +115,7 @@ function Distribution({ text, range, region, errors }) {
 function Series({ reply: { series, stepSeconds, unit }, range }) {
   const lines = series.slice(0, LINES_MAX).map((/** @type {any} */ { labels, points }, /** @type {number} */ at) => ({
     label: labels.map((/** @type {any} */ label) => (label.field === "p" ? "p" + label.text * 100 : label.text)).join(" ") || "all",
-    colour: paletteName(at), rows: points, value: (/** @type {any} */ point) => point.value }));
+    colour: labels.length === 1 && labels[0].field === "resource.service.name" ? colourOf(labels[0].text) : paletteName(at), rows: points, value: (/** @type {any} */ point) => point.value }));
   return html`<${Card} id="plot" title=${series.length > LINES_MAX ? `The largest ${LINES_MAX} of ${series.length} series` : count(series.length, "series", "series")}>
     <${TimeChart} title=${unit} range=${range} step=${stepSeconds} lines=${lines} height=${300} format=${unit === "seconds" ? duration : compact} /><//>`;
 }

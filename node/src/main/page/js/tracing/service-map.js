@@ -42,7 +42,7 @@ function useNetworkStates() {
 /** Ids are indexes, so that no service name can collide with a property of an object. @param {string[]} names @param {any[]} edges */
 function layOut(names, edges) {
   const library = /** @type {any} */ (dagre);
-  const graph = new library.Graph({ multigraph: true }).setGraph({ rankdir: "LR", nodesep: 22, ranksep: edges.length > LABELLED_EDGES_MAX ? 80 : 36, marginx: 8, marginy: 12 });
+  const graph = new library.Graph({ multigraph: true }).setGraph({ rankdir: "LR", nodesep: 22, ranksep: edges.length > LABELLED_EDGES_MAX ? 80 : 64, marginx: 8, marginy: 12 });
   const id = (/** @type {string} */ name) => "n" + names.indexOf(name);
   names.forEach((name) => graph.setNode(id(name), { ...BOX }));
   edges.forEach((edge, at) => graph.setEdge(id(edge.caller), id(edge.callee), edges.length > LABELLED_EDGES_MAX ? {} : { ...LABEL, labelpos: "c" }, "e" + at));
@@ -72,7 +72,7 @@ export function ServiceMap({ graph, services, detailed }) {
       ${edges.map((edge, at) => {
         const near = focus === edge.caller || focus === edge.callee, network = networkOf(edge);
         const labelled = near || edges.length <= LABELLED_EDGES_MAX || isFailing(edge) || ["warn", "bad"].includes(network?.level);
-        return html`<${Edge} ...${{ edge, network, labelled, about }} from=${boxes[names.indexOf(edge.caller)]} to=${boxes[names.indexOf(edge.callee)]} route=${routes[at]} faded=${focus !== null && !near} />`;
+        return html`<${Edge} ...${{ edge, network, labelled, about }} from=${boxes[names.indexOf(edge.caller)]} to=${boxes[names.indexOf(edge.callee)]} route=${routes[at]} roomy=${edges.length <= LABELLED_EDGES_MAX} faded=${focus !== null && !near} />`;
       })}
       ${names.map((name, at) => html`<${Box} key=${name} node=${nodes.get(name) ?? { name, type: "service" }} place=${boxes[at]} stats=${services.find((one) => one.service === name)} onFocus=${setFocus} />`)}
     </svg></div>
@@ -86,13 +86,16 @@ export function ServiceMap({ graph, services, detailed }) {
   <//>`;
 }
 
-/** @param {{edge: any, network?: NetworkState, from: any, to: any, route: {x: number, y: number}[], labelled: boolean, faded: boolean, about: string}} props */
-function Edge({ edge, network, from, to, route, labelled, faded, about }) {
+/** @param {{edge: any, network?: NetworkState, from: any, to: any, route: {x: number, y: number}[], roomy: boolean, labelled: boolean, faded: boolean, about: string}} props */
+function Edge({ edge, network, from, to, route, roomy, labelled, faded, about }) {
   const side = to.x > from.x ? 1 : -1;
   const tip = { x: to.x - (side * BOX.width) / 2, y: to.y };
-  const points = [{ x: from.x + (side * BOX.width) / 2, y: from.y }, ...route.slice(1, -1), { x: tip.x - side * 7, y: tip.y }];
+  const middle = route[route.length >> 1];
+  // The line runs level between the label's two rows.
+  const between = route.slice(1, -1).flatMap((point) => (point === middle && roomy ? [-side, side].map((sign) => ({ x: point.x + (sign * LABEL.width) / 2.4, y: point.y })) : [point]));
+  const points = [{ x: from.x + (side * BOX.width) / 2, y: from.y }, ...between, { x: tip.x - side * 7, y: tip.y }];
   const curve = points.map(({ x, y }, at) => (at ? `C${(points[at - 1].x + x) / 2} ${points[at - 1].y} ${(points[at - 1].x + x) / 2} ${y} ${x} ${y}` : `M${x} ${y}`)).join("");
-  const middle = route[route.length >> 1], failing = isFailing(edge);
+  const failing = isFailing(edge);
   const level = failing || network?.level === "bad" ? "bad" : network?.level === "warn" ? "warn" : "soft";
   const state = network && html`<text class=${["warn", "bad"].includes(network.level) ? network.level : ""} x=${middle.x} y=${middle.y + 15} text-anchor="middle">${network.link && SHAPES[network.level] + " "}${network.text}</text>`;
   return html`<g class=${"edge " + level} opacity=${faded ? 0.15 : 1}>

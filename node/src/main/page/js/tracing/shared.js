@@ -85,7 +85,7 @@ export const paletteName = (index) => "series" + (index % PALETTE_SIZE);
 
 /** Derived from the name alone, so it is the same in every view and on every host. Reds are left to faults. @param {string} service */
 export function colourOf(service) {
-  let hash = 0x811c9dc5;
+  let hash = 1694;
   for (const character of service) hash = Math.imul(hash ^ character.codePointAt(0), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b) >>> 8;
   return `oklch(${[0.56, 0.66, 0.76][hash % 3]} 0.13 ${70 + ((hash >> 2) % 14) * 20})`;

@@ -56,7 +56,7 @@ const describeClock = (one) =>
 /** @param {{call: any}} properties */
 function Attribution({ call }) {
   const title = call.verdict === "network" ? `◆ ${duration(call.networkSeconds)} spent in the network` : call.verdict === "application" ? "Application, not the link" : "Cause unknown";
-  return html`<p><b>${title}:</b> <a href=${linkTo(call.from, call.to)}>${faultyLink(call)}</a></p>
+  return html`<p><b>${title}:</b> ${call.cause === "unmeasured" ? faultyLink(call) : html`<a href=${linkTo(call.from, call.to)}>${faultyLink(call)}</a>`}</p>
     <p>${call.evidence}</p>
     <p class="small">Server ${duration(call.serverSeconds)} · network ${duration(call.networkSeconds)} · other ${duration(call.otherSeconds)}</p>`;
 }
@@ -65,8 +65,8 @@ function Attribution({ call }) {
 function Verdict({ summary, spans }) {
   const failed = summary.errors > 0 && faultySpan(spans), slowest = slowestSpan(spans);
   const link = (/** @type {any} */ span) => html`<a href=${href("trace", [summary.traceId], { span: spanKey(span) })}>${span.service} ${span.operation}</a>`;
-  const title = { application: "Application, not the network.", "": "No network verdict." }[summary.verdict] ?? "The network cannot be ruled out.";
-  const network = summary.networkCall ? html`<${Attribution} call=${summary.networkCall} />` : html`<p><b>${title}</b> ${summary.verdictText}</p>`;
+  const [conclusion, ...reasons] = (summary.verdictText || "No call between two hosts was found, so the network was not judged.").split(/(?<=\.) /);
+  const network = summary.networkCall ? html`<${Attribution} call=${summary.networkCall} />` : html`<p><b>${conclusion}</b> ${reasons.join(" ")}</p>`;
   return html`<div class=${"attribution is-" + summary.verdict} id="trace-verdict">${network}
     ${failed?.error && html`<p><span class="bad" aria-hidden="true">▲</span> The deepest failure is in ${link(failed)}${failureOf(failed) && ": " + failureOf(failed)}</p>`}
     ${slowest && criticalSeconds(slowest) > 0 && html`<p>The request waited longest for ${link(slowest)}:${" "}

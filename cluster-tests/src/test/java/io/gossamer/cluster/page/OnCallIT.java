@@ -6,12 +6,9 @@ import io.gossamer.bench.notify.HttpSink;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.cluster.FreePorts;
 import io.gossamer.control.security.Secrets;
 import io.gossamer.core.tls.LocalCredential;
-import io.gossamer.cluster.FreePorts;
-import org.junit.jupiter.api.io.TempDir;
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterEach;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,7 +59,8 @@ class OnCallIT extends ClusterTest {
 
     @ParameterizedTest
     @CsvSource({"1440, 900, light", "390, 664, dark"})
-    void anEmptyMeshIsSetUpAndItsFirstPageIsAnswered(int width, int height, String scheme, @TempDir Path directory) throws Exception {
+    void anEmptyMeshIsSetUpAndItsFirstPageIsAnswered(int width, int height, String scheme, @TempDir Path directory)
+            throws Exception {
         int ports = FreePorts.block();
         String origin = "https://127.0.0.1:" + (ports + 4);
         Map<String, String> settings = Map.of(
@@ -69,11 +70,14 @@ class OnCallIT extends ClusterTest {
                 "api.fanout_timeout", "20s",
                 "tracing.alerts.interval", "2s",
                 "tracing.alerts.for", "0s");
-        DaemonProcess node = mesh.add(new DaemonProcess(
-                        launcher(), directory, "n1", "127.0.0.1", ports, List.of(), settings))
+        DaemonProcess node = mesh.add(
+                        new DaemonProcess(launcher(), directory, "n1", "127.0.0.1", ports, List.of(), settings))
                 .start();
         Path credential = node.dataDir().resolve("security/credential");
-        Await.until("the local credential", 180, () -> Files.exists(credential) && node.logText().contains("Started node"));
+        Await.until(
+                "the local credential",
+                180,
+                () -> Files.exists(credential) && node.logText().contains("Started node"));
         String site = origin + "/";
         try (HttpSink sink = new HttpSink();
                 Browser opened = new Browser(node.port(4))) {
@@ -129,7 +133,9 @@ class OnCallIT extends ClusterTest {
         Object width = browser.script("return innerWidth");
         browser.screenshot(Path.of("target/page", "on-call-" + width + "-" + view.replaceAll("\\W+", "-") + ".png"));
         softly.assertThat(browser.violations()).as(view).isEmpty();
-        softly.assertThat(browser.has(".injected")).as(view + " shows text as markup").isFalse();
+        softly.assertThat(browser.has(".injected"))
+                .as(view + " shows text as markup")
+                .isFalse();
         softly.assertThat(browser.script("return document.documentElement.scrollWidth <= innerWidth"))
                 .as(view + " fits the screen")
                 .isEqualTo(true);
@@ -208,7 +214,8 @@ class OnCallIT extends ClusterTest {
     private void followIncidentToFailingSpan() throws IOException {
         browser.go("#/");
         browser.awaitText("[data-incident]", "billing is down");
-        String cause = "return [...document.querySelectorAll('[data-incident] h2 a')].find((a) => a.text.includes('lock wait'))?.hash";
+        String cause =
+                "return [...document.querySelectorAll('[data-incident] h2 a')].find((a) => a.text.includes('lock wait'))?.hash";
         Await.until("the cause", 120, () -> browser.script(cause) != null);
         assertThat((List<?>) browser.script("""
                         return [document.querySelectorAll("[data-incident]").length, document.querySelector(".top .count").textContent,

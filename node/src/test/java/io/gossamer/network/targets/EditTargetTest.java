@@ -19,7 +19,8 @@ final class EditTargetTest {
     void anEditKeepsCredentialsButNeverSendsThemToAnotherUrl(@TempDir Path directory) throws Exception {
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
             String site = "http://127.0.0.1:" + node.ports().http();
-            ProbeOptions options = ProbeOptions.newBuilder().putHeaders("X-Key", "k").build();
+            ProbeOptions options =
+                    ProbeOptions.newBuilder().putHeaders("X-Key", "k").build();
             String shown = node.mesh()
                     .addTarget(AddTargetRequest.newBuilder()
                             .setName("shop")
@@ -29,15 +30,23 @@ final class EditTargetTest {
                     .getTarget()
                     .getUrl();
             var targets = TargetAdminGrpc.newBlockingStub(node.channel());
-            AddTargetRequest.Builder edit = AddTargetRequest.newBuilder().setName("shop").setEverySeconds(30);
+            AddTargetRequest.Builder edit =
+                    AddTargetRequest.newBuilder().setName("shop").setEverySeconds(30);
 
-            assertThat(targets.editTarget(edit.setUrl(shown).build()).getUpdatedList()).containsExactly("shop");
-            assertThatThrownBy(() -> targets.editTarget(edit.setUrl(site + "/other?token=***").build()))
+            assertThat(targets.editTarget(edit.setUrl(shown).build()).getUpdatedList())
+                    .containsExactly("shop");
+            assertThatThrownBy(() -> targets.editTarget(
+                            edit.setUrl(site + "/other?token=***").build()))
                     .hasMessageContaining("masked value");
-            assertThatThrownBy(() -> targets.editTarget(edit.setUrl(site + "/other").build()))
+            assertThatThrownBy(() ->
+                            targets.editTarget(edit.setUrl(site + "/other").build()))
                     .hasMessageContaining("not sent to a new URL");
 
-            assertThat(node.module(ReplicationModule.class).control().view().targets().values())
+            assertThat(node.module(ReplicationModule.class)
+                            .control()
+                            .view()
+                            .targets()
+                            .values())
                     .singleElement()
                     .returns(site + "/livez?token=hidden", TargetRecord::getFullUrl)
                     .returns(options, TargetRecord::getOptions)
