@@ -12,6 +12,7 @@ import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.swarm.Swarm;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,9 +26,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code large-mesh [--n N] [--seconds S] [--previous DIR] [--faults 0]}: one real leader among N (2,000) simulated members, over TLS.
+ * {@code large-mesh [--n N] [--seconds S] [--against 0.2.0] [--faults 0]}: one real leader among N (2,000) simulated members, over TLS.
  * Measures its cost, injects three faults among the members that joined last, and then takes a quarter of the mesh away. With {@code
- * --previous}, that distribution first leads up to 500 members of its own version, for comparison.
+ * --against}, that release first leads up to 500 members of its own version, for comparison.
  */
 @NullMarked
 public final class LargeMeshBench {
@@ -58,11 +59,11 @@ public final class LargeMeshBench {
     public static boolean run(Call call) throws Exception {
         int size = call.number("n", 2_000);
         LargeMeshBench bench = new LargeMeshBench(call.number("seconds", 30));
-        String previous = call.options().get("previous");
+        String previous = call.options().get("against");
         if (previous != null) {
             int previousSize = Math.min(size, PREVIOUS_SIZE_MAX);
             withMesh(
-                    Path.of(previous, "bin", "gossamer"),
+                    launcherOf(previous),
                     previousSize,
                     false,
                     (daemon, swarm) -> bench.measureCost("previous", daemon, swarm, previousSize));
@@ -76,6 +77,19 @@ public final class LargeMeshBench {
             bench.checkNothingDropped(daemon, swarm);
         });
         return bench.report(size);
+    }
+
+    private static Path launcherOf(String release) throws IOException, InterruptedException {
+        Process build = new ProcessBuilder("cluster-tests/previous-release", release)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        List<String> lines = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        if (build.waitFor() != 0 || lines.isEmpty()) {
+            throw new IOException("release " + release + " could not be built");
+        }
+        return Path.of(lines.get(lines.size() - 1), "bin", "gossamer");
     }
 
     private static void withMesh(Path launcher, int size, boolean relays, Experiment experiment) throws Exception {
