@@ -72,6 +72,11 @@ final class Browser implements AutoCloseable {
         await("main h1");
     }
 
+    /** Waits until the address has loaded. A script's navigation can be lost while the browser is still opening its first page. */
+    void visit(String url) {
+        driver.get(url);
+    }
+
     /** Follows a link within the loaded page. */
     void go(String hash) {
         script("location.hash = arguments[0]", hash);

@@ -26,7 +26,7 @@ class LoginIT extends ClusterTest {
         Path credential = node.dataDir().resolve("security/credential");
         Await.until("the local credential", 180, () -> Files.exists(credential));
         try (Browser browser = new Browser(node.port(4))) {
-            browser.script("location.href = arguments[0]", "http://127.0.0.1:" + node.port(4) + "/");
+            browser.visit("http://127.0.0.1:" + node.port(4) + "/");
             browser.awaitText("dialog.login", "Continue with HTTPS");
             browser.click("dialog.login a");
             browser.type("dialog[open] #login-token", "gsm_wrong\n");

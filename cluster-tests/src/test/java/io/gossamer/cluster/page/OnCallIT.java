@@ -85,7 +85,7 @@ class OnCallIT extends ClusterTest {
             sink.answer(request -> request.uri().getPath().endsWith("/down") ? 503 : 200);
             browser.scheme(scheme);
             browser.size(width, height);
-            browser.script("location.href = arguments[0]", site);
+            browser.visit(site);
             signIn(LocalCredential.read(credential).token());
             browser.awaitText("#verdict", "leader n1");
             browser.await("#health-services a.button");
@@ -103,7 +103,8 @@ class OnCallIT extends ClusterTest {
             browser.click("#connection button");
             browser.click("#sign-out");
             browser.await("dialog[open] #login-token");
-            browser.script("location.href = arguments[0]", site + link);
+            browser.visit("about:blank");
+            browser.visit(site + link);
             signIn(operator);
             acknowledgeAndSilence();
             assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 401"));
