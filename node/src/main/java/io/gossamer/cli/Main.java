@@ -54,7 +54,7 @@ public final class Main extends Verb {
     private Main() {}
 
     public static void main(String[] args) {
-        if (args.length > 0 && QUERIES.contains(args[0])) {
+        if (args.length > 0 && (QUERIES.contains(args[0]) || args[0].equals("train"))) {
             ClientPreloader.start();
         }
         // Picocli looks for Groovy, and a class that is nowhere makes the JVM open every jar; and it prepares to read

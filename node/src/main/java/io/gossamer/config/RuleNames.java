@@ -33,6 +33,7 @@ public final class RuleNames {
     public static final RuleNames BUILT_IN = new RuleNames()
             .rule("alone", Map.of("after_seconds", new Parameter(1, 3600)))
             .rule("no_quorum")
+            .rule("many_alerts")
             .rule("partition")
             .rule("node_unreachable")
             .rule("node_stopped")

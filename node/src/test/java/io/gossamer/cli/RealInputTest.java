@@ -79,7 +79,7 @@ class RealInputTest {
         assertThat(apply(1, "b")).contains("1 updated, 0 removed");
         assertThat(node.module(TargetsModule.class).historyId("t0")).isEqualTo(history);
 
-        assertThat(apply(501, "c")).contains("the limits are 500 targets");
+        assertThat(apply(10_001, "c")).containsPattern("10,?000 targets");
         assertThat(apply(500, "c".repeat(1_000))).as("several Raft commands").contains("498 created, 2 updated");
         assertThat(apply(0, "", "--prune")).contains("500 removed");
     }

@@ -106,7 +106,7 @@ class TraceFilesTest {
     @Test
     void aBadFileIsExplainedAndDoesNotStopTheOthers() throws Exception {
         Path cut = Files.writeString(directory.resolve("cut.json"), "[" + zipkin("b1", "cut") + ",\n{\"traceId\":");
-        Path other = Files.writeString(directory.resolve("other.json"), "{\"data\":[]}");
+        Path other = Files.writeString(directory.resolve("other.json"), "{\"items\":[]}");
         RecordingTerminal run = traces(1, "import", directory.resolve("absent"), other, cut);
         assertThat(run.err()).contains("absent: cannot be read", "expected OTLP JSON", "cut.json: line 2");
         assertThat(run.out()).contains("imported 1 span;");

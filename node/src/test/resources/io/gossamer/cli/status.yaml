@@ -58,3 +58,4 @@ complete: true
 dataDir: "/var/lib/gossamer"
 securityWarnings: []
 meshConfig: ""
+worstIncident: ""

@@ -100,7 +100,6 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
 
     @Override
     protected ExitCode run() throws IOException {
-        ClientPreloader.start();
         ClientPreloader.await();
         CommandLine commands = everything.get();
         try (CannedMesh mesh = new CannedMesh(answers())) {
