@@ -32,8 +32,11 @@ import java.util.stream.Collectors;
 
 /** The nodes as one analysis sees them. A node that fails or has no store is not asked again. Confined to one thread. */
 final class MeshNodes implements Sampler.Nodes {
-    /** Long enough for a busy node, and short enough that a silent one leaves time to name the cause. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+    /** A silent node must leave time to name the cause of a page. */
+    static final Duration ALERT_TIMEOUT = Duration.ofSeconds(8);
+
+    /** A user is better served by waiting for a busy node. */
+    static final Duration QUERY_TIMEOUT = Duration.ofSeconds(25);
 
     /** How to reach the nodes. Thread-safe. */
     record Access(
@@ -43,12 +46,14 @@ final class MeshNodes implements Sampler.Nodes {
             Function<String, Optional<String>> nodeAt) {}
 
     private final Access access;
+    private final Duration timeout;
     private final Map<String, NodeRef> stores = new TreeMap<>();
     private final Map<String, String> missing = new TreeMap<>();
     private final Map<String, Optional<String>> places = new HashMap<>();
     private final int asked;
 
-    MeshNodes(Access access) {
+    MeshNodes(Access access, Duration timeout) {
+        this.timeout = timeout;
         this.access = access;
         for (Member member : access.membership().view().members()) {
             if (member.state() == MemberState.LEFT || !member.profile().supports(Capability.TRACE_QUERY)) {
@@ -88,7 +93,7 @@ final class MeshNodes implements Sampler.Nodes {
                 .gather(
                         bySelf.getOrDefault(false, List.of()),
                         request,
-                        TIMEOUT,
+                        timeout,
                         (from, reply) ->
                                 arrived.add(() -> take.accept(from.get(0).getName(), reply)));
         Runnable end = () -> {};

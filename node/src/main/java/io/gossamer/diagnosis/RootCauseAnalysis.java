@@ -71,7 +71,7 @@ final class RootCauseAnalysis {
         ServiceAlertConfig config = sources.config().get();
         long end = settledNanos();
         TimeRange range = new TimeRange(start(end, config.window().toNanos()), end);
-        MeshNodes nodes = new MeshNodes(sources.nodes());
+        MeshNodes nodes = new MeshNodes(sources.nodes(), MeshNodes.ALERT_TIMEOUT);
         Sampler sampler = new Sampler(nodes);
         Period period = healthyBefore(range, sampler);
         if (period.isEmpty()) {
@@ -112,7 +112,7 @@ final class RootCauseAnalysis {
             TimeRange asked,
             Optional<Period> given,
             CompletableFuture<DiagnoseReply> probes) {
-        MeshNodes nodes = new MeshNodes(sources.nodes());
+        MeshNodes nodes = new MeshNodes(sources.nodes(), MeshNodes.QUERY_TIMEOUT);
         Sampler sampler = new Sampler(nodes);
         List<String> warnings = new ArrayList<>();
         TimeRange range = asked;
@@ -147,7 +147,12 @@ final class RootCauseAnalysis {
         }
         RootCauseReply.Builder reply = RootCauseReply.newBuilder()
                 .addAllSuspects(suspects)
-                .setSummary(conclusion(suspects, sample, baseline, request.getService()))
+                .setSummary(conclusion(
+                        suspects,
+                        sample,
+                        baseline,
+                        request.getService(),
+                        nodes.missing().isEmpty()))
                 .setStart(Timestamps.fromNanos(range.fromNanos()))
                 .setEnd(Timestamps.fromNanos(range.toNanos()))
                 .setTraces(sample.traces().size())
@@ -161,11 +166,15 @@ final class RootCauseAnalysis {
     }
 
     /** Says "nothing stands out" only of traffic that was compared. */
-    private static String conclusion(List<CauseSuspect> suspects, Sample sample, Baseline baseline, String service) {
+    private static String conclusion(
+            List<CauseSuspect> suspects, Sample sample, Baseline baseline, String service, boolean complete) {
         Optional<CauseSuspect> best = suspects.stream().findFirst().filter(first -> !first.getConfidence()
                 .equals(Ranked.LOW));
         if (best.isPresent()) {
             return best.get().getSummary();
+        }
+        if (!complete) {
+            return "No cause was found, but the spans of some nodes could not be read.";
         }
         if (!service.isEmpty() && sample.requests().keySet().stream().noneMatch(service::equalsIgnoreCase)) {
             return "There are no spans of " + Escape.truncate(service, 64) + " in this range.";

@@ -58,6 +58,8 @@ class OnePageIT {
             send();
             assertThat(get("root-cause").body()).contains("Nothing stands out.");
 
+            // The query took time, and the fault must not reach back into it.
+            send();
             shop.databaseMillis = 300;
             shop.databaseError = "Lock wait timeout exceeded";
             sendUntil(() -> incidents()

@@ -176,6 +176,16 @@ class RankingTest {
     }
 
     @Test
+    void aFaultThatBeganInsideTheBaselineStillAccountsForSlowRequests() throws Exception {
+        store(shop.requests(start - MINUTE, start - MINUTE / 10, 540));
+        shop.databaseMillis = 300;
+        store(shop.requests(start - MINUTE / 10, start + MINUTE, 660));
+        Baseline tainted = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE));
+        List<Ranked> ranked = Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), tainted, infrastructure, "");
+        assertThat(ranked.get(0).slowShares()).containsKeys("payments", "checkout", "frontend");
+    }
+
+    @Test
     void oneSlowReplicaOfThree() throws Exception {
         shop.slow.put("payments-1", 250.0);
         CauseSuspect cause = cause();

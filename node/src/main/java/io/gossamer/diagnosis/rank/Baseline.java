@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -76,22 +77,23 @@ public final class Baseline {
                 .map(threshold -> new Level(threshold, Series.rate(observations, each -> each.value() > threshold)))
                 .toList();
         return new Usual(
-                usualMean(observations, sorted),
+                typical(observations, Series::robustMean),
                 median,
-                p95,
+                typical(observations, block -> Series.quantile(block, 0.95)),
                 Series.share(observations, each -> each.span().error),
                 levels);
     }
 
-    /** The mean of a typical period, which an earlier incident does not raise. */
-    private static double usualMean(List<Observation> observations, double[] sorted) {
+    /** A statistic of the sorted values in a typical period, which an earlier incident does not raise. */
+    private static double typical(List<Observation> observations, ToDoubleFunction<double[]> statistic) {
         int blocks = Rate.blocks(Series.traces(observations) / 3.0);
-        double[] means = IntStream.range(0, blocks)
-                .mapToDouble(block -> Series.robustMean(Series.sortedValues(
-                        observations.subList(block * sorted.length / blocks, (block + 1) * sorted.length / blocks))))
+        int size = observations.size();
+        double[] each = IntStream.range(0, blocks)
+                .mapToDouble(block -> statistic.applyAsDouble(
+                        Series.sortedValues(observations.subList(block * size / blocks, (block + 1) * size / blocks))))
                 .sorted()
                 .toArray();
-        return Series.quantile(means, 0.5);
+        return Series.quantile(each, 0.5);
     }
 
     private static Map<Profile.Event, Rate> eventRates(Profile profile, List<Observation> requests) {
