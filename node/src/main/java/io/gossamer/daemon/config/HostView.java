@@ -44,21 +44,22 @@ record HostView(GossamerConfig config, List<String> sections, List<String> probl
 
     /** For the version in force: a receiver or section that does not work on this host does not take the others with it. */
     static HostView of(SharedConfig shared, GossamerConfig local) {
-        SharedConfig wanted = shared;
-        if (shared.get(RECEIVERS).orElse(null) instanceof Sequence receivers) {
-            wanted = shared.put(
-                    RECEIVERS,
-                    new Sequence(
-                            receivers.items().stream()
-                                    .map(item -> usable(item, local))
-                                    .toList(),
-                            receivers.place()));
-        }
+        SharedConfig wanted = withUsableReceivers(shared, local);
         try {
             return new HostView(wanted.over(local), wanted.sections(), List.of());
         } catch (ConfigException whole) {
             return bySection(wanted, local);
         }
+    }
+
+    /** With a stand-in for each receiver that this host cannot set up. */
+    static SharedConfig withUsableReceivers(SharedConfig shared, GossamerConfig local) {
+        if (!(shared.get(RECEIVERS).orElse(null) instanceof Sequence receivers)) {
+            return shared;
+        }
+        List<RawValue> items =
+                receivers.items().stream().map(item -> usable(item, local)).toList();
+        return shared.put(RECEIVERS, new Sequence(items, receivers.place()));
     }
 
     private static HostView bySection(SharedConfig wanted, GossamerConfig local) {

@@ -11,6 +11,7 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.SharedConfig;
 import io.gossamer.config.SharedSections;
 import io.gossamer.config.value.Nearest;
+import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
@@ -46,6 +47,8 @@ import java.util.stream.Stream;
 final class MeshConfigService {
 
     private static final int CONTEXT_LINES = 3;
+    private static final String RECEIVERS_SECTION = "receivers";
+    private static final String ROUTE = "alerting.route";
 
     private final NodeContext context;
     private final ReplicationModule replication;
@@ -153,16 +156,40 @@ final class MeshConfigService {
                         source + " has nothing that can be applied mesh-wide",
                         "expected keys such as alerting.receivers; see docs/configuration.md");
             }
-            return before.without(request.getUnsetList())
-                    .with(Credentials.unmasked(
-                            given, SharedConfig.of(local.get()).with(before)));
+            SharedConfig inForce = SharedConfig.of(local.get()).with(before);
+            checkOmissions(given, inForce.without(request.getUnsetList()), source, warnings);
+            return before.without(request.getUnsetList()).with(Credentials.unmasked(given, inForce));
         });
         return change(
                 base,
                 after,
                 author(request.getBy(), caller).setComment(request.getComment()),
                 request.getDryRun(),
+                !after.only(RECEIVERS_SECTION)
+                        .yaml()
+                        .equals(before.only(RECEIVERS_SECTION).yaml()),
                 warnings);
+    }
+
+    /** A section is replaced whole, so a document that leaves out one of its keys removes that key. */
+    private static void checkOmissions(SharedConfig given, SharedConfig inForce, String source, List<String> warnings) {
+        if (!given.sections().contains(RECEIVERS_SECTION)) {
+            return;
+        }
+        if (given.get(HostView.RECEIVERS).isEmpty()
+                && inForce.get(HostView.RECEIVERS).orElse(null) instanceof RawValue.Sequence receivers
+                && !receivers.items().isEmpty()) {
+            throw CallFailure.invalid(
+                    source
+                            + " would remove every receiver, because receivers, route and time_intervals are replaced together",
+                    "edit the output of `gossamer config show --with-local`, or write `receivers: []` to remove them");
+        }
+        if (given.get(ROUTE).isEmpty()
+                && inForce.get(ROUTE).orElse(null) instanceof RawValue.Mapping route
+                && !route.fields().isEmpty()) {
+            warnings.add(source + " has no " + ROUTE
+                    + ", so the current route is removed and every receiver gets every alert");
+        }
     }
 
     private CompletableFuture<ApplyConfigReply> rollBack(RollbackConfigRequest request, Caller caller) {
@@ -177,6 +204,7 @@ final class MeshConfigService {
                 after,
                 author(request.getBy(), caller).setComment("rollback to version " + wanted),
                 request.getDryRun(),
+                false,
                 new ArrayList<>());
     }
 
@@ -188,11 +216,13 @@ final class MeshConfigService {
                         .orElse(by)));
     }
 
+    /** Only {@code newReceivers} must work on this host: earlier ones were checked by a host that has their files. */
     private CompletableFuture<ApplyConfigReply> change(
             MeshConfigRecord base,
             SharedConfig after,
             MeshConfigRecord.Builder record,
             boolean dryRun,
+            boolean newReceivers,
             List<String> warnings) {
         SharedConfig before = read(base);
         String document = after.yaml();
@@ -206,7 +236,11 @@ final class MeshConfigService {
                     "the comment is longer than " + ControlLimits.SILENCE_COMMENT_MAX + " characters", "");
         }
         GossamerConfig own = local.get();
-        checked(() -> HostView.validate(after, own)).warnings().stream()
+        checked(() -> newReceivers
+                        ? HostView.validate(after, own)
+                        : HostView.withUsableReceivers(after, own).over(own))
+                .warnings()
+                .stream()
                 .filter(warning -> !own.warnings().contains(warning))
                 .forEach(warnings::add);
         exposure(after).ifPresent(warnings::add);

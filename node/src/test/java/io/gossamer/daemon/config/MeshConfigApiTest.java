@@ -17,6 +17,7 @@ import io.gossamer.proto.MeshConfigurationGrpc;
 import io.gossamer.proto.RollbackConfigRequest;
 import io.gossamer.proto.SecurityGrpc;
 import io.gossamer.proto.StatusRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,50 @@ class MeshConfigApiTest {
             api.applyConfig(
                     ApplyConfigRequest.newBuilder().addUnset("receivers").build());
             assertThat(receivers(node)).containsExactly("own");
+        }
+    }
+
+    private static ApplyConfigRequest alerting(String keys) {
+        return ApplyConfigRequest.newBuilder()
+                .setDocument("alerting: {" + keys + "}")
+                .build();
+    }
+
+    @Test
+    void aPartOfTheReceiversSectionDoesNotSilentlyRemoveTheRest(@TempDir Path directory) throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
+            var api = MeshConfigurationGrpc.newBlockingStub(node.channel());
+            api.applyConfig(alerting("receivers: [{name: a}], route: {receiver: a}"));
+
+            for (String part : List.of(
+                    "route: {receiver: log}", "time_intervals: [{name: n, time_intervals: [{weekdays: [monday]}]}]")) {
+                assertThatThrownBy(() -> api.applyConfig(alerting(part)))
+                        .hasMessageContaining("would remove every receiver");
+            }
+            assertThat(receivers(node)).containsExactly("a");
+            assertThat(api.applyConfig(alerting("receivers: [{name: b}]")).getWarningsList())
+                    .anyMatch(warning -> warning.contains("the current route is removed"));
+            api.applyConfig(alerting("receivers: []"));
+            assertThat(receivers(node)).isEmpty();
+        }
+    }
+
+    @Test
+    void aHostThatLacksAReceiversFileCanRollBackAndChangeOtherSections(@TempDir Path directory, @TempDir Path files)
+            throws Exception {
+        Path url = Files.writeString(files.resolve("url"), "http://127.0.0.1:9/");
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of("config.files_dir", files.toString()))) {
+            var api = MeshConfigurationGrpc.newBlockingStub(node.channel());
+            ApplyConfigRequest filed = alerting("receivers: [{name: filed, type: slack, url_file: url}]");
+            api.applyConfig(filed);
+            Files.delete(url);
+
+            assertThat(api.applyConfig(alerting("repeat_after: 1h")).getChanged())
+                    .isTrue();
+            api.applyConfig(alerting("receivers: [{name: other}]"));
+            assertThatThrownBy(() -> api.applyConfig(filed)).hasMessageContaining("no such file");
+            api.rollbackConfig(RollbackConfigRequest.getDefaultInstance());
+            assertThat(receivers(node)).containsExactly("filed");
         }
     }
 }
