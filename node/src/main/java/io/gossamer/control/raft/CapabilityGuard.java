@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.gossamer.model.Capability;
 import io.gossamer.model.MembershipView;
+import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.Command;
 import java.io.IOException;
@@ -46,10 +47,20 @@ public final class CapabilityGuard {
             return Optional.of("no leader is known");
         }
         List<String> lacking = needed.votersLacking(raft, members);
-        return lacking.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "every voter must support '" + needed.label() + "': upgrade " + String.join(", ", lacking));
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        // A node that restarts alone knows the voters' ids, but not their versions.
+        List<String> unknown = raft.voterNodes().stream()
+                .filter(id -> members.member(id).isEmpty())
+                .map(NodeId::shortText)
+                .toList();
+        List<String> outdated =
+                lacking.stream().filter(name -> !unknown.contains(name)).toList();
+        return Optional.of(
+                outdated.isEmpty()
+                        ? "this node has no contact with these voters: " + String.join(", ", unknown)
+                        : "every voter must support '" + needed.label() + "': upgrade " + String.join(", ", outdated));
     }
 
     /** The capabilities that own the top-level fields of a serialized command or snapshot. */

@@ -44,6 +44,14 @@ class CapabilityGuardTest {
     }
 
     @Test
+    void aVoterThatWasNotHeardIsNotCalledOutdated() {
+        assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1, 3), view))
+                .hasValue("this node has no contact with these voters: " + new NodeId(0, 3).shortText());
+        assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1, 2, 3), view))
+                .hasValue("every voter must support 'security': upgrade n2");
+    }
+
+    @Test
     void aReleasedCommandNeedsNothing() {
         byte[] tick =
                 Command.newBuilder().setTick(Tick.getDefaultInstance()).build().toByteArray();
