@@ -21,6 +21,7 @@ import io.gossamer.notify.Message;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.NotifyDriver;
+import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
@@ -215,8 +216,7 @@ final class ReceiverService {
                 .all(voters, Fanout.call(NotificationsGrpc.getReceiversMethod(), request))
                 .thenApply(gathered -> {
                     deliveries.deputy().learn(alertReceivers(gathered.replies()));
-                    gathered.replies().values().forEach(other -> difference(local, other)
-                            .ifPresent(warnings::add));
+                    gathered.replies().values().forEach(other -> warnings.addAll(differences(local, other)));
                     Collections.sort(warnings);
                     return raft.leader().map(members::ref).map(gathered.replies()::get).orElse(local).toBuilder()
                             .addAllWarnings(warnings)
@@ -236,12 +236,30 @@ final class ReceiverService {
         return byVoter;
     }
 
-    private static Optional<String> difference(ReceiversReply own, ReceiversReply other) {
+    /** A receiver that a host cannot set up is already shared, so it gets that host's reason instead of the advice to share it. */
+    static List<String> differences(ReceiversReply own, ReceiversReply other) {
+        List<String> warnings = new ArrayList<>();
+        unavailable(other)
+                .forEach(receiver -> warnings.add("Voter " + other.getSource() + " cannot notify receiver "
+                        + receiver.getName() + ": " + receiver.getError()));
+        Set<String> notSetUp = Stream.concat(unavailable(own), unavailable(other))
+                .map(ReceiverStatus::getName)
+                .collect(Collectors.toSet());
+        difference(own, other, notSetUp).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private static Stream<ReceiverStatus> unavailable(ReceiversReply reply) {
+        return reply.getReceiversList().stream()
+                .filter(receiver -> receiver.getType().equals(InertNotifier.UNAVAILABLE.name()));
+    }
+
+    private static Optional<String> difference(ReceiversReply own, ReceiversReply other, Set<String> ignored) {
         Map<String, String> ours = fingerprints(own);
         Map<String, String> theirs = fingerprints(other);
         String differing = Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
                 .distinct()
-                .filter(name -> !Objects.equals(ours.get(name), theirs.get(name)))
+                .filter(name -> !ignored.contains(name) && !Objects.equals(ours.get(name), theirs.get(name)))
                 .collect(Collectors.joining(", "));
         return differing.isEmpty()
                 ? Optional.empty()

@@ -91,6 +91,7 @@ public final class ReceiverSchema implements ValueType<ReceiverSettings> {
         RawValue typeName =
                 raw instanceof RawValue.Mapping mapping ? mapping.fields().get("type") : null;
         if (typeName == null) {
+            rejectAlertmanagerLayout(raw);
             throw new WrongValueException(
                     raw, "expected " + describe() + "; the types are " + String.join(", ", NAMES));
         }
@@ -108,6 +109,25 @@ public final class ReceiverSchema implements ValueType<ReceiverSettings> {
                     .within(name);
         }
         return settings;
+    }
+
+    private static void rejectAlertmanagerLayout(RawValue raw) throws WrongValueException {
+        if (!(raw instanceof RawValue.Mapping mapping)) {
+            return;
+        }
+        for (String key : mapping.fields().keySet()) {
+            if (key.endsWith("_configs")) {
+                String type = key.replaceFirst("_configs$", "").replaceFirst("^msteams.*", "teams");
+                throw new WrongValueException(
+                        raw.place(),
+                        key,
+                        "is Alertmanager's layout; write one receiver per destination, with its settings beside name and "
+                                + (NAMES.contains(type)
+                                        ? "`type: " + type + "`"
+                                        : "a type: " + String.join(", ", NAMES))
+                                + "; see docs/notifications.md");
+            }
+        }
     }
 
     private static ValueType<ConfigValues> fields(ReceiverType type) {

@@ -174,8 +174,12 @@ public final class Plurals {
 
     /** Rejects the first field whose name is not valid, suggesting the nearest one. */
     public static void requireKnown(Map<String, RawValue> fields, Collection<String> valid) throws WrongValueException {
+        String previous = "";
         for (Map.Entry<String, RawValue> field : fields.entrySet()) {
             if (!valid.contains(field.getKey())) {
+                if (field.getValue() instanceof RawValue.Nothing) {
+                    rejectStrayValue(field.getKey(), field.getValue(), previous, valid);
+                }
                 TreeSet<String> ordered = new TreeSet<>(valid);
                 String what = "unknown key" + Nearest.hint(field.getKey(), ordered);
                 throw new WrongValueException(
@@ -183,6 +187,22 @@ public final class Plurals {
                         field.getKey(),
                         what.endsWith(")") ? what : what + "; valid keys: " + String.join(", ", ordered));
             }
+            previous = field.getKey();
+        }
+    }
+
+    /** In braces, YAML reads {@code key:value} and the text after a comma as keys. They may hold a secret, so they are not quoted. */
+    private static void rejectStrayValue(String key, RawValue raw, String previous, Collection<String> valid)
+            throws WrongValueException {
+        int colon = key.indexOf(':');
+        if (colon > 0 && valid.contains(key.substring(0, colon))) {
+            throw new WrongValueException(raw.place(), key.substring(0, colon), "needs a space after the colon");
+        }
+        if (!previous.isEmpty() && (colon >= 0 || Nearest.of(key, valid).isEmpty())) {
+            throw new WrongValueException(
+                    raw.place(),
+                    previous,
+                    "is followed by an unknown key without a value; quote a value that contains a comma");
         }
     }
 }

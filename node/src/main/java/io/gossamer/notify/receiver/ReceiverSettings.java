@@ -13,6 +13,7 @@ import io.gossamer.text.Url;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,8 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
     private static final ConfigKey<Duration> PER = ConfigKey.field("per", Quantity.duration("1s", "24h"), "1h");
     private static final ConfigKey<ConfigValues> RATE_LIMIT =
             ConfigKey.field("rate_limit", ConfigValues.mapping(MESSAGES, PER));
+    /** The settings that basic authentication encodes together with a secret. */
+    private static final List<String> LOGINS = List.of("username", "account_sid");
 
     public static final ConfigKey<String> NAME =
             ConfigKey.field("name", Scalars.text("up to 64 letters, digits, '.', '_' or '-'", "[A-Za-z0-9._-]{1,64}"));
@@ -99,6 +102,8 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
         List<Object> parts = new ArrayList<>(List.of(type.name(), get(ALERTS), get(SEND_RESOLVED), rateLimit()));
         type.fields().stream()
                 .filter(field -> !field.equals(PASSWORD) && !field.equals(CA_FILE) && values.isSet(field))
+                // The reason names the host, and a new leader would take that for changed settings.
+                .filter(field -> !field.equals(InertNotifier.REASON))
                 .forEach(field -> parts.add(field.path() + find(field)));
         return Digest.of(parts.toString()).substring(0, 6);
     }
@@ -139,11 +144,19 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
                         .forEach(each -> secrets.addAll(List.of(each.toString().split(" ", -1))));
             } else if (value instanceof Url url && field.secret()) {
                 secrets.addAll(List.of((url.userInfo() + url.requestTarget()).split("[:/?&=]", -1)));
+                url.basicAuthorization().ifPresent(header -> secrets.addAll(encodedLogin(header)));
             } else if (value != null && field.secret()) {
                 secrets.add(value.toString());
                 secrets.addAll(List.of(value.toString().split("[:/?&=@]", -1)));
+                type.fields().stream()
+                        .filter(login -> LOGINS.contains(login.path()))
+                        .flatMap(login -> find(login).stream())
+                        .forEach(login ->
+                                secrets.addAll(encodedLogin(HttpReceiver.basic(login.toString(), value.toString()))));
             }
         }
+        // A short secret inside a longer one must not keep the longer one from matching.
+        secrets.sort(Comparator.comparingInt(String::length).reversed());
         String redacted = error;
         for (String secret : secrets) {
             // Hiding every short fragment of a URL would make the error unreadable.
@@ -152,6 +165,14 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
             }
         }
         return redacted;
+    }
+
+    /** The Base64 text of a basic Authorization header, whole and between the characters that JSON may escape. */
+    private static List<String> encodedLogin(String header) {
+        String encoded = header.substring(header.indexOf(' ') + 1);
+        List<String> forms = new ArrayList<>(List.of(encoded.split("[+/=]", -1)));
+        forms.add(encoded);
+        return forms;
     }
 
     @Override

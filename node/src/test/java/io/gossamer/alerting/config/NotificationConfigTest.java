@@ -29,6 +29,9 @@ class NotificationConfigTest {
             receivers | [{name: a, type: sms, to: [+15555550100]}] | needs one gateway
             receivers | [{name: a, type: sms, to: [+15555550100], url: 'http://localhost/?key=SECRET'}] | must contain {{text}}
             receivers | [{name: a, type: sms, to: [+15555550100], smpp: localhost, username: u, password: longSECRET}] | at most 8
+            receivers | [{name: a, type: webhook, url: 'http://localhost', bearer_token:SECRET}] | bearer_token: needs a space after the colon
+            receivers | [{name: a, type: webhook, url: 'http://localhost', username: u, password: abc,SECRET}] | password: is followed by an unknown key
+            receivers | [{name: a, webhook_configs: [{url: 'http://localhost/SECRET'}]}] | beside name and
             receivers | [{name: log, type: plugin}] | already in use
             route | {receiver: nobody} | named 'nobody'
             route | {receiver: log, matchers: [node=a]} | under routes
@@ -73,5 +76,22 @@ class NotificationConfigTest {
         assertThat(new ReceiverSchema().showMasked(settings) + settings).doesNotContain("SECRET");
         assertThat(settings.redact("Cannot POST /hooks/SECRET1 SECRET2 SECRET3"))
                 .isEqualTo("Cannot POST /hooks/*** *** ***");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            type: webhook, url: 'http://me:SECRET@localhost/' | me
+            type: webhook, url: 'http://localhost/', username: me, password: SECRET | me
+            type: sms, to: [+15555550100], from: +15555550199, account_sid: AC1, auth_token: SECRET | AC1
+            """)
+    void hidesBasicAuthenticationThatAServerRepeats(String fields, String login) throws Exception {
+        ReceiverSettings settings = ConfigLoader.load(
+                        Optional.empty(), Map.of(), Map.of("alerting.receivers", "[{name: a, " + fields + "}]"))
+                .section(NotificationConfig.SECTION)
+                .receivers()
+                .get(0);
+
+        assertThat(settings.redact("HTTP 400: bad " + HttpReceiver.basic(login, "SECRET")))
+                .isEqualTo("HTTP 400: bad Basic ***");
     }
 }

@@ -155,4 +155,20 @@ class SharedDocumentTest {
                 .extracting(receiver -> receiver.type().name())
                 .containsExactly("unavailable", "plugin");
     }
+
+    @Test
+    void hostsThatLackTheSameFileAgreeOnTheReceiver() throws Exception {
+        SharedConfig shared = parse("alerting: {receivers: [{name: pd, type: pagerduty, routing_key_file: missing}]}");
+        List<String> fingerprints = new ArrayList<>();
+        for (String node : List.of("n1", "n2")) {
+            fingerprints.add(HostView.of(shared, local("node.name", node))
+                    .config()
+                    .section(NotificationConfig.SECTION)
+                    .receivers()
+                    .get(0)
+                    .fingerprint());
+        }
+
+        assertThat(fingerprints.get(0)).isEqualTo(fingerprints.get(1));
+    }
 }
