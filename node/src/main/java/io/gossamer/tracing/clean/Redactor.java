@@ -66,6 +66,9 @@ final class Redactor {
                     "(?i)\\b(?:bearer|(?<=authorization=)basic) ((?!(?-i:[a-z]{1,15}+)(?![\\w~+/=-]))[\\w.~+/=-]{8,}+)",
                     "(?i)(?:(?:" + ANY_SECRET + "|pwd|signature|accesskeyid|[?&]sig) ?=|(?:" + ANY_SECRET
                             + ")[\"'] ?:(?= ?[\"'])|(?:" + SECRET + "):) ?+[\"']?+(" + VALUE + ")",
+                    // JSON within a JSON string: the value ends at a quote that has one backslash.
+                    "(?i)(?:" + ANY_SECRET + ")\\\\\" ?: ?\\\\\"((?:[^\"\\\\]++|\\\\\\\\\\\\.|\\\\[^\"])++)",
+                    "(?i)<[\\w:.-]{0,64}?(?:" + ANY_SECRET + ")(?: [^<>]{0,512}+(?<!/))?>([^<]++)(?=</)",
                     "(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+)")
             .map(Pattern::compile)
             .toList();
