@@ -14,6 +14,7 @@ final class GaugeSteps extends MetricSteps {
 
     private final Map<Long, DoubleSummaryStatistics> steps = new TreeMap<>();
     private final Map<Long, Sample> writers = new HashMap<>();
+    private Map<Long, Sample> previousWriters = Map.of();
     private long minute;
 
     GaugeSteps(TimeRange range, long stepNanos) {
@@ -26,13 +27,11 @@ final class GaugeSteps extends MetricSteps {
             closeMinute();
             minute = point.minuteNanos();
         }
-        if (range.contains(minute)) {
-            writers.put(point.startNanos(), new Sample(point.startNanos(), timeNanos, point.value()));
-        }
+        writers.put(point.startNanos(), new Sample(point.startNanos(), timeNanos, point.value()));
     }
 
     private void closeMinute() {
-        if (!writers.isEmpty()) {
+        if (!writers.isEmpty() && range.contains(minute)) {
             long newestStart = writers.values().stream()
                     .mapToLong(sample -> Math.min(sample.startNanos(), sample.timeNanos()))
                     .max()
@@ -42,12 +41,19 @@ final class GaugeSteps extends MetricSteps {
                             .filter(sample -> sample.timeNanos() >= newestStart)
                             .mapToDouble(Sample::value)
                             .sum());
-            writers.clear();
         }
+        previousWriters = Map.copyOf(writers);
+        writers.clear();
     }
 
     @Override
     List<Point> finish() {
+        // A writer that has not exported in the newest minute yet keeps its value, or that minute would always dip.
+        long newest =
+                writers.values().stream().mapToLong(Sample::timeNanos).max().orElse(0);
+        previousWriters.values().stream()
+                .filter(sample -> newest - sample.timeNanos() <= TimeRange.MINUTE_NANOS)
+                .forEach(sample -> writers.putIfAbsent(sample.startNanos(), sample));
         closeMinute();
         return steps.entrySet().stream()
                 .map(step -> point(step.getKey(), step.getValue().getAverage()).build())

@@ -157,6 +157,18 @@ class MetricArithmeticTest {
     }
 
     @Test
+    void anUpDownCounterKeepsAWriterUntilItsExportIsOverdue() throws Exception {
+        sum("open", false, false, nanos(-100), nanos(10), 3);
+        sum("open", false, false, nanos(-90), nanos(40), 4);
+        sum("open", false, false, nanos(-100), nanos(70), 5);
+        assertThat(points("open", 0, 600)).extracting(Point::getValue).containsExactly(7.0, 9.0);
+        assertThat(points("open", 60, 600)).extracting(Point::getValue).containsExactly(9.0);
+
+        sum("open", false, false, nanos(-100), nanos(110), 5);
+        assertThat(points("open", 0, 600)).extracting(Point::getValue).containsExactly(7.0, 5.0);
+    }
+
+    @Test
     void aHistogramThatRescalesKeepsItsTail() throws Exception {
         List<Double> low = IntStream.range(0, 100).mapToObj(i -> 10 + i * 0.004).toList();
         List<Double> high =
