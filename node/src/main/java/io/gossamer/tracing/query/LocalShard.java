@@ -99,9 +99,9 @@ public final class LocalShard {
                 if (request.getMaxBytes() > TraceFetcher.BATCH_BYTES
                         || request.getFetch().getImportantFirst()
                         || request.getFetch().getOutlineRows() > 0) {
-                    inTurn(() -> ShardTraces.fetch(open, request, reply));
+                    inTurn(() -> ShardTraces.fetch(open, name.get(), request, reply));
                 } else {
-                    ShardTraces.fetch(open, request, reply);
+                    ShardTraces.fetch(open, name.get(), request, reply);
                 }
             }
             case FIND -> find(open, request, reply);

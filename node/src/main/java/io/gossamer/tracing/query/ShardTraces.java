@@ -9,6 +9,8 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoredSpan;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.traceql.RecordView;
+import io.gossamer.tracing.traceql.SpanCondition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads traces by id from this node's store, for {@link TraceFetcher}. */
 final class ShardTraces {
@@ -44,7 +47,8 @@ final class ShardTraces {
         budget = new RecordBudget(request.getMaxBytes());
     }
 
-    static void fetch(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
+    static void fetch(TraceStore store, String node, ShardRequest request, ShardReply.Builder reply)
+            throws StorageException {
         ShardTraces read = new ShardTraces(store, request);
         if (request.getFetch().getOutlineRows() > 0) {
             read.outline(
@@ -52,7 +56,7 @@ final class ShardTraces {
             return;
         }
         if (request.getFetch().getImportantFirst()) {
-            read.loadImportant();
+            read.loadImportant(read.matching(request.getFetch().getTraceqlList(), node));
         }
         read.load(span -> true);
         Otlp.resourceSpans(List.copyOf(read.records)).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
@@ -91,8 +95,27 @@ final class ShardTraces {
         });
     }
 
+    /** The ids of the first spans that meet each TraceQL filter. */
+    private Set<Long> matching(List<String> filters, String node) throws StorageException {
+        Set<Long> all = new HashSet<>();
+        for (String filter : filters) {
+            SpanCondition condition = SpanCondition.parse(filter);
+            Set<Long> found = new HashSet<>();
+            store.visit(ids, span -> {
+                SpanRecord record = span.span();
+                String source = record.origin().node();
+                if (condition.test(new RecordView(record, source.isEmpty() ? node : source))) {
+                    found.add(span.spanId());
+                }
+                return found.size() < FIRST_TRANCHE / filters.size();
+            });
+            all.addAll(found);
+        }
+        return all;
+    }
+
     /** A parent usually lasts longer than its children, so the longest spans form the top of the tree. */
-    private void loadImportant() throws StorageException {
+    private void loadImportant(Set<Long> matches) throws StorageException {
         Map<Long, Long> parents = new HashMap<>();
         List<Long> failed = new ArrayList<>();
         LongStream.Builder durations = LongStream.builder();
@@ -106,15 +129,18 @@ final class ShardTraces {
             }
             return true;
         });
-        Set<Long> failurePaths = new HashSet<>();
-        for (Long id : failed) {
-            while (id != null && failurePaths.add(id)) {
+        Set<Long> paths = new HashSet<>();
+        for (Long id : Stream.concat(matches.stream(), failed.stream()).toList()) {
+            while (id != null && paths.add(id)) {
                 id = parents.get(id);
             }
         }
         AtomicInteger roots = new AtomicInteger();
         load(span -> span.parentId() == 0 && roots.incrementAndGet() <= FIRST_TRANCHE);
-        load(span -> failurePaths.contains(span.spanId()));
+        if (!matches.isEmpty()) {
+            load(span -> matches.contains(span.spanId()));
+        }
+        load(span -> paths.contains(span.spanId()));
         long[] sorted = durations.build().sorted().toArray();
         long loadedAbove = Long.MAX_VALUE;
         for (int count = FIRST_TRANCHE; count < sorted.length; count *= 4) {

@@ -51,12 +51,12 @@ public final class TraceFetcher {
     /** Asks the likely holders first, and every node if that leaves the trace incomplete. */
     public static Optional<AssembledTrace> one(QueryRun run, TraceId id) {
         List<AssembledTrace> found = new ArrayList<>();
-        run.shards().holders(id).ifPresent(holders -> fetch(run, holders, List.of(id), found::addAll));
+        run.shards().holders(id).ifPresent(holders -> fetch(run, holders, List.of(id), List.of(), found::addAll));
         if (found.isEmpty()
                 || !run.missingNodes().isEmpty()
                 || found.get(0).tree().spans().stream().anyMatch(SpanNode::isParentMissing)) {
             found.clear();
-            fetch(run, run.stores(), List.of(id), found::addAll);
+            fetch(run, run.stores(), List.of(id), List.of(), found::addAll);
         }
         found.forEach(trace -> run.memory().charge(trace.heapBytes()));
         return found.stream().findFirst();
@@ -64,25 +64,31 @@ public final class TraceFetcher {
 
     /** Passes the traces that exist to the sink, in one or more batches. A batch is charged to the budget until the sink returns. */
     public static void many(QueryRun run, List<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
+        many(run, ids, List.of(), sink);
+    }
+
+    /** Of a trace that is too large, spans that meet one of the TraceQL {@code filters} are read first. */
+    static void many(QueryRun run, List<TraceId> ids, List<String> filters, Consumer<List<AssembledTrace>> sink) {
         Set<TraceId> left = new LinkedHashSet<>(ids);
         int stores = run.stores().size();
         if (stores > DIRECTORY_STORES_MIN && DIRECTORY_CALLS_PER_TRACE * ids.size() < stores) {
-            fetchFromHolders(run, left, sink);
+            fetchFromHolders(run, left, filters, sink);
         }
         if (!left.isEmpty()) {
-            fetch(run, run.stores(), List.copyOf(left), sink);
+            fetch(run, run.stores(), List.copyOf(left), filters, sink);
         }
     }
 
     /** Removes from {@code ids} the traces that were whole on the nodes that the directory names. */
-    private static void fetchFromHolders(QueryRun run, Set<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
+    private static void fetchFromHolders(
+            QueryRun run, Set<TraceId> ids, List<String> filters, Consumer<List<AssembledTrace>> sink) {
         Map<TraceId, Set<String>> holders = run.shards().holders(List.copyOf(ids));
         Set<String> nodes = new HashSet<>();
         holders.values().forEach(nodes::addAll);
         if (holders.isEmpty()) {
             return;
         }
-        fetch(run, nodes, ids.stream().filter(holders::containsKey).toList(), traces -> {
+        fetch(run, nodes, ids.stream().filter(holders::containsKey).toList(), filters, traces -> {
             Set<String> missing = run.missingNodes();
             List<AssembledTrace> whole = traces.stream()
                     .filter(trace -> Collections.disjoint(missing, holders.getOrDefault(trace.id(), Set.of())))
@@ -93,7 +99,12 @@ public final class TraceFetcher {
         });
     }
 
-    private static void fetch(QueryRun run, Set<String> nodes, List<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
+    private static void fetch(
+            QueryRun run,
+            Set<String> nodes,
+            List<TraceId> ids,
+            List<String> filters,
+            Consumer<List<AssembledTrace>> sink) {
         ShardRequest.Builder request = ShardRequest.newBuilder()
                 .setMaxBytes(Math.max(NODE_BYTES_MIN, BATCH_BYTES / Math.max(1, nodes.size())));
         ids.forEach(id -> request.getFetchBuilder().addTraceIds(id.bytes()));
@@ -106,11 +117,11 @@ public final class TraceFetcher {
         if (!cut.isEmpty() && ids.size() > 1) {
             Set<String> holders = Set.copyOf(replies.keySet());
             replies.clear();
-            fetch(run, holders, ids.subList(0, ids.size() / 2), sink);
-            fetch(run, holders, ids.subList(ids.size() / 2, ids.size()), sink);
+            fetch(run, holders, ids.subList(0, ids.size() / 2), filters, sink);
+            fetch(run, holders, ids.subList(ids.size() / 2, ids.size()), filters, sink);
             return;
         }
-        request.getFetchBuilder().setImportantFirst(true);
+        request.getFetchBuilder().setImportantFirst(true).addAllTraceql(filters);
         for (String node : cut) {
             run.reserveMemory();
             int others = replies.entrySet().stream()

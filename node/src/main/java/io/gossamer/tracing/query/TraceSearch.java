@@ -240,7 +240,11 @@ public final class TraceSearch<T> {
     private void check(List<Position> candidates) {
         Map<TraceId, Long> hitNanos = new LinkedHashMap<>();
         candidates.stream().filter(hit -> checked.add(hit.id())).forEach(hit -> hitNanos.put(hit.id(), hit.nanos()));
-        TraceFetcher.many(run, List.copyOf(hitNanos.keySet()), traces -> {
+        List<String> filters = conditions.stream()
+                .map(Find::getTraceql)
+                .filter(filter -> !filter.isEmpty())
+                .toList();
+        TraceFetcher.many(run, List.copyOf(hitNanos.keySet()), filters, traces -> {
             Map<TraceId, T> selected =
                     select.apply(traces.stream().filter(this::meetsConditions).toList());
             for (AssembledTrace trace : traces) {

@@ -7,6 +7,7 @@ import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.SearchTracesReply;
 import io.gossamer.proto.SearchTracesRequest;
+import io.gossamer.proto.TraceQlRequest;
 import io.gossamer.proto.TraceSpan;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Ids;
@@ -79,6 +80,15 @@ class LargeTracesTest {
                         assertThat(summary.getErrors()).isEqualTo(1);
                         assertThat(summary.getMissingParents()).isZero();
                     });
+        }
+        TraceQlQueries traceQl = new TraceQlQueries(mesh.queries, () -> TestMesh.NOW_MILLIS);
+        for (String query : List.of("{.needle = `late`}", "{.needle = `late`} < {name = `nightly`}")) {
+            assertThat(traceQl.run(TraceQlRequest.newBuilder().setQ(query).build())
+                            .getTracesList())
+                    .as(query)
+                    .singleElement()
+                    .satisfies(match ->
+                            assertThat(match.getSpanSets(0).getMatched()).isEqualTo(1));
         }
         GetTraceReply trace = mesh.queries.getTrace(
                 GetTraceRequest.newBuilder().setTraceId("7").build());
