@@ -6,10 +6,15 @@ import io.gossamer.tracing.blame.Attribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Completes one field's values, or the names of fields, by way of metrics queries that nodes can answer alone. */
 public final class Completion {
+    /** A string, or in group 1 a comparison whose value is still to be typed. */
+    private static final Pattern UNFINISHED = Pattern.compile(
+            "\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*+`|(?<=[\\s{(&|])([\\w.:/-]++\\s*+[=!<>~]{1,2}+\\s*+)(?=[})]|&&|\\|\\|)");
+
     private final Expression field;
 
     /** Throws {@link TraceQlException} unless this is an attribute or an intrinsic. */
@@ -77,7 +82,10 @@ public final class Completion {
     }
 
     private static String condition(String filter) {
-        return filter.isBlank() ? "true" : Query.parse(filter).resultCondition().toString();
+        String finished = UNFINISHED.matcher(filter).replaceAll(match -> match.group(1) == null ? "$0" : "true");
+        return filter.isBlank()
+                ? "true"
+                : Query.parse(finished).resultCondition().toString();
     }
 
     @Override

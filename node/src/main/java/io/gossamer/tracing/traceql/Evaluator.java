@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the expressions of one query to functions of a span, and notes types that did not fit. Not thread-safe. */
@@ -21,12 +22,15 @@ final class Evaluator {
         Object apply(SpanView span);
     }
 
+    /** Keys may contain operators, but these forms are more likely a calculation. */
+    private static final Pattern ARITHMETIC = Pattern.compile("[*%+]|/[\\d.]++$|[-/](?:span|resource)?\\.");
+
     private final IdentityHashMap<Expression, Predicate<SpanView>> conditions = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, SpanFunction> functions = new IdentityHashMap<>();
     private final Set<Expression> mistyped = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> warnings = new LinkedHashSet<>();
 
-    /** Warnings about comparisons that failed only because of a type. */
+    /** Warnings about comparisons that failed only because of a type, and about keys that look like arithmetic. */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -64,6 +68,10 @@ final class Evaluator {
             return span -> literal.value();
         }
         if (expression instanceof Attribute attribute) {
+            if (ARITHMETIC.matcher(attribute.key()).find()) {
+                warnings.add(Escape.truncate(attribute.toString(), 100)
+                        + " is read as one attribute name. For arithmetic, put spaces around the operator.");
+            }
             return attribute::read;
         }
         if (expression instanceof Intrinsic intrinsic) {

@@ -355,4 +355,31 @@ class TraceQlQueriesTest {
                         .tags())
                 .containsEntry("roles", "[\"a,\\\"b\",7]");
     }
+
+    @Test
+    void arithmeticWithoutSpacesIsPointedOut() throws Exception {
+        store("n1", span(1, Attributes.of("n", 3)));
+        assertThat(run("{span.n*2 > 5}").getCoverage().getWarningsList())
+                .singleElement()
+                .asString()
+                .contains("span.n*2 is read as one attribute name");
+        assertThat(run("{span.n * 2 > 5 || .k8s.io/part-of = `a`}")
+                        .getCoverage()
+                        .getWarningsList())
+                .isEmpty();
+    }
+
+    @Test
+    void completionAppliesTheFinishedPartOfAFilter() throws Exception {
+        store("n1", span(1, Attributes.of("k", "a b=}")).setName("wanted"), span(2).setName("other"));
+        for (String filter : List.of("{.k = \"a b=}\" && name=}", "{ name =~ && .k = `a b=}` }")) {
+            assertThat(traceQl.values(TraceQlCompletionRequest.newBuilder()
+                                    .setField("name")
+                                    .setQ(filter)
+                                    .build())
+                            .getValuesList())
+                    .extracting(TraceQlValue::getText)
+                    .containsExactly("wanted");
+        }
+    }
 }
