@@ -97,7 +97,7 @@ final class TempoApi {
             AssembledTrace trace = TraceFetcher.one(run, id).orElseThrow(() -> TraceQueries.notFound(run, id));
             // Tempo's trace message and OTLP's have the same one field.
             TracesData data = TracesData.newBuilder()
-                    .addAllResourceSpans(Otlp.resourceSpans(trace.records()))
+                    .addAllResourceSpans(Otlp.resourceSpans(TempoMapper.timed(trace.records(), trace.startNanos(0))))
                     .build();
             String gaps = TempoMapper.gaps(run.coverage());
             boolean binary = call.header("accept").orElse("").contains("protobuf");

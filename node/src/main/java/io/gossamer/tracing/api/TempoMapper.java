@@ -14,6 +14,7 @@ import io.gossamer.proto.TraceQlReply;
 import io.gossamer.proto.TraceQlSeries;
 import io.gossamer.proto.TraceQlValue;
 import io.gossamer.proto.TraceSummary;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,20 @@ final class TempoMapper {
 
     private TempoMapper() {}
 
+    /** Moves spans without a timestamp to their trace's start. Grafana would draw the trace from 1970. */
+    static List<SpanRecord> timed(List<SpanRecord> spans, long startNanos) {
+        return spans.stream()
+                .map(span -> span.startNanos() != 0
+                        ? span
+                        : new SpanRecord(
+                                span.origin(),
+                                span.span().toBuilder()
+                                        .setStartTimeUnixNano(startNanos)
+                                        .setEndTimeUnixNano(startNanos + span.durationNanos())
+                                        .build()))
+                .toList();
+    }
+
     static TempoSearchReply search(TraceQlReply reply) {
         TempoSearchReply.Builder out = TempoSearchReply.newBuilder().setMetrics(jobs(reply.getCoverage()));
         for (TraceQlMatch match : reply.getTracesList()) {
@@ -38,7 +53,7 @@ final class TempoMapper {
                     .setRootTraceName(summary.getOperation())
                     .setStartTimeUnixNano(Timestamps.toNanos(summary.getStart()))
                     .setDurationMs((int) (summary.getDurationSeconds() * 1e3 + 1e-7));
-            match.getSpanSetsList().forEach(set -> trace.addSpanSets(spanSet(set)));
+            match.getSpanSetsList().forEach(set -> trace.addSpanSets(spanSet(set, summary.getStart())));
             trace.setSpanSet(trace.getSpanSets(0));
             match.getServicesList()
                     .forEach(service -> trace.putServiceStats(
@@ -51,7 +66,7 @@ final class TempoMapper {
         return out.build();
     }
 
-    private static TempoSearchReply.SpanSet spanSet(TraceQlMatch.SpanSet set) {
+    private static TempoSearchReply.SpanSet spanSet(TraceQlMatch.SpanSet set, Timestamp traceStart) {
         TempoSearchReply.SpanSet.Builder out =
                 TempoSearchReply.SpanSet.newBuilder().setMatched(set.getMatched());
         set.getFieldsList().forEach(field -> out.addAttributes(label(field)));
@@ -59,7 +74,7 @@ final class TempoMapper {
             TempoSearchReply.Span.Builder described = out.addSpansBuilder()
                     .setSpanId(span.getSpanId())
                     .setName(span.getName())
-                    .setStartTimeUnixNano(Timestamps.toNanos(span.getStart()))
+                    .setStartTimeUnixNano(Timestamps.toNanos(span.hasStart() ? span.getStart() : traceStart))
                     .setDurationNanos(span.getDurationNanos());
             // A span's attributes are named without their scope.
             span.getFieldsList()

@@ -10,6 +10,7 @@ import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ServiceDependency;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.text.Escape;
 import io.gossamer.tracing.codec.ZipkinMapper;
 import io.gossamer.tracing.query.AssembledTrace;
 import io.gossamer.tracing.query.HeapSize;
@@ -110,7 +111,7 @@ final class ZipkinApi {
                             .collect(Collectors.joining(",")));
         }
         if (coverage.getWarningsCount() > 0) {
-            headers.put("gossamer-warning", coverage.getWarnings(0).replaceAll("[^ -~]", "?"));
+            headers.put("gossamer-warning", warningHeader(coverage));
         }
         if (call.acceptsGzip() && body.length > 16 << 10) {
             HttpReply packed = new HttpReply(200, type, body, Map.of()).packed();
@@ -273,5 +274,10 @@ final class ZipkinApi {
                 .put((byte) '[');
         elements.forEach(element -> json.put(element).put((byte) ','));
         return json.put(json.limit() - 1, (byte) ']').array();
+    }
+
+    static String warningHeader(QueryCoverage coverage) {
+        return Escape.truncate(String.join(" ", coverage.getWarningsList()), 2_000)
+                .replaceAll("[^ -~]", "?");
     }
 }

@@ -72,7 +72,7 @@ public final class AssembledTrace {
     }
 
     /** The earliest recorded start. If no span has one, the arrival time, or {@code otherwise} if that is not known either. */
-    long startNanos(long otherwise) {
+    public long startNanos(long otherwise) {
         LongStream starts = outline == null
                 ? hosts.keySet().stream().mapToLong(SpanRecord::startNanos)
                 : outline.spans().stream().filter(span -> span.timed).mapToLong(span -> span.startNanos);
