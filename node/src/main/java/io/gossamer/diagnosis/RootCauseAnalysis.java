@@ -42,6 +42,9 @@ final class RootCauseAnalysis {
     private static final long PROBES_TIMEOUT_SECONDS = 8;
     private static final int BASELINE_TRACES_MIN = 10;
 
+    /** With fewer traces, a fault in a fifth of the requests can pass for chance. */
+    private static final int CONCLUSIVE_TRACES_MIN = 20;
+
     /** The heap that the largest sample and its series take, with a margin. */
     private static final long HEAP_BYTES = 64L << 20;
 
@@ -166,7 +169,7 @@ final class RootCauseAnalysis {
     }
 
     /** Says "nothing stands out" only of traffic that was compared. */
-    private static String conclusion(
+    static String conclusion(
             List<CauseSuspect> suspects, Sample sample, Baseline baseline, String service, boolean complete) {
         Optional<CauseSuspect> best = suspects.stream().findFirst().filter(first -> !first.getConfidence()
                 .equals(Ranked.LOW));
@@ -184,6 +187,9 @@ final class RootCauseAnalysis {
         }
         if (baseline.traces() < BASELINE_TRACES_MIN) {
             return "The baseline has too few traces to compare with.";
+        }
+        if (sample.traces().size() < CONCLUSIVE_TRACES_MIN) {
+            return "No cause was found, but the range has too few traces to rule one out. Try a longer range.";
         }
         return suspects.isEmpty() ? "Nothing stands out." : "Nothing stands out clearly.";
     }

@@ -3,6 +3,7 @@ package io.gossamer.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.rank.Baseline;
 import io.gossamer.diagnosis.rank.Infrastructure;
@@ -19,6 +20,7 @@ import io.gossamer.proto.HostFinding;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.Telemetry;
 import io.gossamer.storage.trace.Tier;
@@ -26,11 +28,13 @@ import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.tracing.query.TimeRange;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,7 +51,7 @@ class RankingTest {
     private static final long MINUTE = TimeRange.MINUTE_NANOS;
     private static final long START = Instant.parse("2026-01-05T18:00:00Z").getEpochSecond() * 1_000_000_000;
     private static final Map<String, String> HOSTS =
-            Map.of("frontend", "n1", "search", "n1", "checkout", "n2", "stock", "n2", "payments", "n3");
+            Map.of("frontend", "n1", "search", "n1", "checkout", "n2", "stock", "n2", "payments", "n3", "fraud", "n3");
     private static final Map<String, TraceStore> STORES = new TreeMap<>();
 
     private static final Sampler SAMPLER = new Sampler(new Sampler.Nodes() {
@@ -183,6 +187,96 @@ class RankingTest {
         Baseline tainted = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE));
         List<Ranked> ranked = Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), tainted, infrastructure, "");
         assertThat(ranked.get(0).slowShares()).containsKeys("payments", "checkout", "frontend");
+    }
+
+    @Test
+    void anOutageInTheBaselineDoesNotMakeFailuresUsual() throws Exception {
+        long past = START - 100 * MINUTE;
+        shop.down.add("search");
+        store(shop.requests(past, past + MINUTE, 100));
+        shop.down.clear();
+        store(shop.requests(past + MINUTE, past + 6 * MINUTE, 500));
+        Baseline tainted = new Baseline(draw(past, past + 6 * MINUTE, Sampler.Size.BASELINE));
+        shop.failing.put("payments-1", "out of disk");
+        store(shop.requests(start, start + MINUTE, 300));
+        List<Ranked> ranked = Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), tainted, infrastructure, "");
+        assertThat(ranked.get(0).errorShares()).containsEntry("frontend", 1.0);
+    }
+
+    @Test
+    void oldSpansOfTheSameTracesDoNotMoveTheOnset() throws Exception {
+        for (long from : List.of(START - 1_000 * MINUTE, start)) {
+            Shop sameIds = new Shop(7);
+            sameIds.lockDatabase();
+            store(sameIds.requests(from, from + MINUTE, 200).stream()
+                    .filter(record -> record instanceof SpanRecord)
+                    .<Telemetry>map(record -> from == start ? record : withOtherIds((SpanRecord) record))
+                    .toList());
+        }
+        List<Ranked> ranked =
+                Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), baseline, infrastructure, "");
+        assertThat(Timestamps.toNanos(ranked.get(0).suspect().getOnset())).isBetween(start, start + MINUTE / 10);
+    }
+
+    private static SpanRecord withOtherIds(SpanRecord record) {
+        Span span = record.span();
+        return new SpanRecord(
+                record.origin(),
+                span.toBuilder()
+                        .setSpanId(rotated(span.getSpanId()))
+                        .setParentSpanId(rotated(span.getParentSpanId()))
+                        .build());
+    }
+
+    private static ByteString rotated(ByteString id) {
+        return id.isEmpty() ? id : id.substring(1).concat(id.substring(0, 1));
+    }
+
+    @Test
+    void aServiceThatLosesSpansIsNotBlamedForTheFaultBelowIt() throws Exception {
+        shop.lockDatabase();
+        Random loss = new Random(3);
+        store(shop.requests(start, start + MINUTE, 400).stream()
+                .filter(record -> !record.origin().service().equals("checkout") || loss.nextBoolean())
+                .toList());
+        List<Ranked> ranked =
+                Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), baseline, infrastructure, "");
+        assertThat(ranked.get(0).suspect().getDependency()).isEqualTo("mysql db1");
+        assertThat(ranked.stream().filter(Ranked::isConfident)).containsExactly(ranked.get(0));
+    }
+
+    @Test
+    void aNewServiceThatSlowsItsCallersIsNamed() throws Exception {
+        shop.checksFraud = true;
+        shop.slow.put("fraud", 500.0);
+        assertThat(cause().getSummary())
+                .matches("fraud: GET /fraud takes \\d+ ms and is new since .*; affects checkout and frontend\\.");
+    }
+
+    @Test
+    void aHarmlessNewServiceIsNotBlamedForAnotherFault() throws Exception {
+        shop.checksFraud = true;
+        shop.slow.put("stock", 500.0);
+        assertThat(rank(""))
+                .extracting(each -> each.suspect().getService())
+                .startsWith("stock")
+                .doesNotContain("fraud");
+    }
+
+    @Test
+    void aStepThatBecameRarerIsWorded() throws Exception {
+        store(shop.requests(start, start + MINUTE / 2, 100));
+        shop.skipsStock = true;
+        assertThat(rank("").get(0).suspect().getSummary())
+                .startsWith("checkout: GET /checkout calls stock GET /stock less often since");
+    }
+
+    @Test
+    void aFewTracesDoNotGiveTheAllClear() throws Exception {
+        store(shop.requests(start, start + MINUTE, 8));
+        Sample sample = draw(start, start + MINUTE, Sampler.Size.RANGE);
+        assertThat(RootCauseAnalysis.conclusion(List.of(), sample, baseline, "", true))
+                .contains("too few traces to rule one out");
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class Shop {
     double checkoutShare = 0.33;
     double searchErrorShare;
     boolean skipsStock;
+    boolean checksFraud;
 
     private final Random random;
     private final List<Telemetry> records = new ArrayList<>();
@@ -104,6 +105,9 @@ public final class Shop {
         } else if (service.equals("checkout")) {
             if (!skipsStock) {
                 call(origin, span, "stock");
+            }
+            if (checksFraud) {
+                call(origin, span, "fraud");
             }
             call(origin, span, "payments");
         } else if (service.equals("payments")) {

@@ -67,6 +67,11 @@ public final class Baseline {
         return traces;
     }
 
+    /** Whether the service had requests. */
+    boolean knows(String service) {
+        return totals.requests().containsKey(service) || versions.containsKey(service);
+    }
+
     private static Usual usual(List<Observation> observations) {
         double[] sorted = Series.sortedValues(observations);
         double median = Series.quantile(sorted, 0.5);
@@ -80,7 +85,7 @@ public final class Baseline {
                 typical(observations, Series::robustMean),
                 median,
                 typical(observations, block -> Series.quantile(block, 0.95)),
-                Series.share(observations, each -> each.span().error),
+                Series.rate(observations, each -> each.span().error).share(),
                 levels);
     }
 

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 
 /** Tests every series of a range against the baseline. */
 final class Comparison {
+    /** The share of healthy requests that take over twice their 95th percentile, with a margin. */
+    private static final double SLOW_BY_CHANCE = 0.02;
+
     private final Profile profile;
     private final Baseline baseline;
 
@@ -35,6 +38,9 @@ final class Comparison {
                 compareEvents(key, all, behaviour);
             } else if (usual != null) {
                 compareValues(key, all, counted, usual);
+            } else if (!baseline.knows(key.service())
+                    && (key.signal() == Signal.SELF_TIME || key.signal() == Signal.DEPENDENCY_TIME)) {
+                compareWithCallers(key, all, counted);
             }
         });
         tested = Pooling.pool(measured);
@@ -59,6 +65,35 @@ final class Comparison {
         Anomaly anomaly = new Anomaly(
                 key, all, each -> each.value() > limit, usual.mean(), mean, surprise, size, Optional.empty(), false);
         measured.add(surprise < 1 ? anomaly : anomaly.scaled(relevance(anomaly, counted)));
+    }
+
+    /** A new service has no usual time, so it is judged by what it does to the requests that wait for it. */
+    private void compareWithCallers(SeriesKey key, List<Observation> all, List<Observation> counted) {
+        Predicate<Observation> delays = each -> usualOfCaller(each.span())
+                .filter(usual -> each.value() > Math.max(2 * usual.p95(), usual.p95() + 50))
+                .isPresent();
+        List<Observation> bad = counted.stream().filter(delays).toList();
+        if (bad.isEmpty()) {
+            return;
+        }
+        int traces = Series.traces(counted);
+        double surprise =
+                new Rate(baseline.traces(), SLOW_BY_CHANCE, 0).surprise(Series.share(counted, delays), traces);
+        double mean = Series.robustMean(Series.sortedValues(counted));
+        double callerMean = usualOfCaller(bad.get(0).span()).orElseThrow().mean();
+        double size = Math.log1p(mean / (callerMean + 1));
+        measured.add(new Anomaly(key, all, delays, 0, mean, surprise, size, Optional.empty(), false));
+    }
+
+    /** The usual time of the nearest known request that waits for this span. */
+    private Optional<Baseline.Usual> usualOfCaller(SampledSpan start) {
+        for (SampledSpan span = start; span != null; span = span.isAsynchronous() ? null : span.parent) {
+            if (span.isRequest() && baseline.knows(span.service())) {
+                return Optional.ofNullable(
+                        baseline.values.get(new SeriesKey(Signal.REQUESTS, span.service(), span.operation, "")));
+            }
+        }
+        return Optional.empty();
     }
 
     /** From 0.5 to 1: a tenfold rise matters less where it is a sliver of the whole request. */

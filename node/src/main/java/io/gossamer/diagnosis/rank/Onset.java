@@ -1,6 +1,8 @@
 package io.gossamer.diagnosis.rank;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /** Finds when an anomaly began. */
 final class Onset {
@@ -8,8 +10,8 @@ final class Onset {
 
     /** The start of the first bad observation after the most likely change point, or of the first bad one if the share never changes. */
     static long nanos(Anomaly anomaly) {
-        List<Observation> all = anomaly.all();
-        int bad = anomaly.bad().size();
+        List<Observation> all = withinRange(anomaly);
+        long bad = all.stream().filter(anomaly.isBad()).count();
         long first = Long.MAX_VALUE;
         long best = Long.MAX_VALUE;
         double bestSurprise = Anomaly.SURPRISE_MIN + 1;
@@ -28,5 +30,17 @@ final class Onset {
             }
         }
         return best == Long.MAX_VALUE ? first : best;
+    }
+
+    /** In order of time. A trace is read whole, so a long one, or one whose id was reused, brings spans from outside the range. */
+    private static List<Observation> withinRange(Anomaly anomaly) {
+        LongSummaryStatistics range = Series.counted(anomaly.all()).stream()
+                .mapToLong(each -> each.span().startNanos)
+                .summaryStatistics();
+        List<Observation> within = anomaly.all().stream()
+                .filter(each -> each.span().startNanos >= range.getMin() && each.span().startNanos <= range.getMax())
+                .sorted(Comparator.comparingLong(each -> each.span().startNanos))
+                .toList();
+        return within.stream().anyMatch(anomaly.isBad()) ? within : anomaly.all();
     }
 }

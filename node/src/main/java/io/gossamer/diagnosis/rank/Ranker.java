@@ -62,6 +62,7 @@ public final class Ranker {
                 .limit(2 * SUSPECTS_MAX)
                 .forEach(candidate -> harms.put(candidate, new Harm(candidate.anomalies, requests)));
         harms.keySet().forEach(candidate -> demoteIfQueueing(candidate, harms));
+        LostSpans.demote(harms.keySet());
         List<Ranked> ranked = new ArrayList<>();
         harms.forEach((candidate, harm) -> ranked.add(describe(candidate, harm)));
         UntracedLogs.addTo(ranked, sample, baseline.totals, service);

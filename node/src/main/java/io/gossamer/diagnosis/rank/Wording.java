@@ -158,7 +158,8 @@ public final class Wording {
         affected = affected.isEmpty() ? headline.all() : affected;
         double mean = Series.robustMean(Series.sortedValues(affected));
         String operation = name(key.operation());
-        String longer = time(mean) + " instead of " + time(headline.before());
+        String longer =
+                time(mean) + (baseline.knows(key.service()) ? " instead of " + time(headline.before()) : " and is new");
         double share = Series.share(affected, headline.isBad());
         String fails = (share < 0.95 ? " in " + percent(share) + " of cases" : "") + withMessage(headline);
         boolean own = key.service().equals(candidate.name);
@@ -202,7 +203,11 @@ public final class Wording {
     private CauseSuspect.Evidence evidence(Anomaly anomaly) {
         SeriesKey key = anomaly.key();
         String where = name(key.operation()) + " in " + name(key.service());
-        String times = time(anomaly.after()) + " on average (normally " + time(anomaly.before()) + ")";
+        String times = time(anomaly.after()) + " on average ("
+                + (baseline.knows(key.service())
+                        ? "normally " + time(anomaly.before())
+                        : "the service is not in the baseline")
+                + ")";
         String shares = percent(anomaly.after()) + " of "
                 + Series.counted(anomaly.all()).size() + " sampled (normally " + percent(anomaly.before()) + ")";
         String text =
@@ -238,9 +243,9 @@ public final class Wording {
         SampledSpan.Log log = profile.logExamples.getOrDefault(event, baseline.logExamples.get(event));
         String action = log == null ? "calls " + name(event.name()) : "logs " + quote(log.example());
         if (anomaly.vanished()) {
-            return (anomaly.after() == 0 ? "no longer " : "less often ") + action;
+            return anomaly.after() == 0 ? "no longer " + action : action + " less often";
         }
-        return (anomaly.before() == 0 ? "now " : "more often ") + action;
+        return anomaly.before() == 0 ? "now " + action : action + " more often";
     }
 
     /** The most common message of the failed spans, from their status, exception or error logs. */
@@ -321,7 +326,7 @@ public final class Wording {
                 + '"';
     }
 
-    private static String name(String text) {
+    static String name(String text) {
         return Escape.truncate(text, 64);
     }
 
