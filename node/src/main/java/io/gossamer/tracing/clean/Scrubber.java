@@ -171,7 +171,7 @@ final class Scrubber implements SpanProcessor {
         String name = text(scope.getName(), NAME_CHARS_MAX);
         List<KeyValue> scopeAttributes = attributes(scope.getAttributesList());
         List<KeyValue> attributes = marked(attributes(origin.resource().getAttributesList()));
-        if (origin.service().isEmpty() && !origin.isZipkin()) {
+        if (origin.service().isBlank() && !origin.isZipkin()) {
             report.repaired("no_service_name");
             attributes = Stream.concat(
                             attributes.stream()

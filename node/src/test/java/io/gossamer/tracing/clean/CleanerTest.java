@@ -60,6 +60,13 @@ class CleanerTest implements Cleaner.Listener {
     }
 
     @Test
+    void aBlankServiceNameCountsAsMissing() {
+        assertThat(cleaner.spans(List.of(new SpanRecord(Origin.of(" "), span().build())), NOW, this))
+                .extracting(record -> record.origin().service())
+                .containsExactly("unknown_service");
+    }
+
+    @Test
     void credentialsInTextAreMasked() {
         Redactor redactor = new Redactor(RedactionRules.DEFAULT);
         for (String text : List.of(
