@@ -56,7 +56,8 @@ final class ZipkinSpanBuilder {
 
     void tag(EncodedAttribute tag) {
         fields.add(tag);
-        failed |= tag.key().equals("error");
+        failed |= tag.key().equals("error")
+                || (tag.key().equals("otel.status_code") && tag.text().equals("ERROR"));
     }
 
     void annotation(long micros, String value) {

@@ -148,16 +148,26 @@ final class TraceQueriesTest {
     private void assertDependencies(List<List<Span>> traces, String what) {
         DependencyLinker linker = new DependencyLinker();
         traces.forEach(linker::putTrace);
-        assertThat(new TraceQueries(mesh, () -> TestMesh.NOW_MILLIS, () -> 0)
-                        .serviceDependencies(ALL).getDependenciesList().stream()
-                                .filter(edge -> !edge.getMessaging())
-                                .map(edge -> edge.getCaller() + ">" + edge.getCallee() + " " + edge.getCalls() + "/"
-                                        + edge.getErrors()))
+        List<String> zipkins = linker.link().stream()
+                .map(link -> link.parent() + ">" + link.child() + " " + link.callCount() + "/" + link.errorCount())
+                .toList();
+        TraceQueries queries = new TraceQueries(mesh, () -> TestMesh.NOW_MILLIS, () -> 0);
+        assertThat(calls(queries.run(run -> queries.services().exactDependencies(run, TimeRange.ALL))))
                 .as(what)
-                .containsExactlyInAnyOrderElementsOf(linker.link().stream()
-                        .map(link ->
-                                link.parent() + ">" + link.child() + " " + link.callCount() + "/" + link.errorCount())
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(zipkins);
+
+        // The map adds outside hosts that Zipkin does not know.
+        List<ServiceDependency> map = queries.serviceDependencies(ALL).getDependenciesList().stream()
+                .filter(edge -> !edge.getCallee().equals("archiver.st.internal"))
+                .toList();
+        assertThat(calls(map)).as(what).containsExactlyInAnyOrderElementsOf(zipkins);
+    }
+
+    private static List<String> calls(List<ServiceDependency> edges) {
+        return edges.stream()
+                .filter(edge -> !edge.getMessaging())
+                .map(edge -> edge.getCaller() + ">" + edge.getCallee() + " " + edge.getCalls() + "/" + edge.getErrors())
+                .toList();
     }
 
     @Test
