@@ -30,6 +30,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,9 +98,10 @@ class ReadSoakIT {
                 statuses.forEach((route, counts) -> System.out.println(counts + " " + route));
             }
 
-            // 400 is a read beyond its budget, and 503 one that waited too long for its turn.
+            // 400 is a read beyond its budget, 503 one that waited too long for its turn, and 504 one that ran too
+            // long.
             statuses.forEach(
-                    (route, counts) -> assertThat(counts.keySet()).as(route).isSubsetOf(200, 400, 503));
+                    (route, counts) -> assertThat(counts.keySet()).as(route).isSubsetOf(200, 400, 503, 504));
             assertThat(server.get("/api/v1/traces?service=classpath")).contains("\"spans\":30000");
             List<Event> alerts = new ArrayList<>();
             holder.api()
@@ -116,7 +118,13 @@ class ReadSoakIT {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port(4) + route))
                 .timeout(Duration.ofMinutes(3))
                 .build();
-        int status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        HttpResponse<String> reply = http.send(
+                request,
+                head -> head.statusCode() == 404
+                        ? HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8)
+                        : HttpResponse.BodySubscribers.replacing(""));
+        // A trace's holder that is too busy to answer must be named.
+        int status = reply.body().contains("did not answer: n1") ? 503 : reply.statusCode();
         statuses.computeIfAbsent(route, absent -> new ConcurrentSkipListMap<>()).merge(status, 1, Integer::sum);
     }
 

@@ -240,7 +240,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         return written;
     }
 
-    private static FullHttpResponse response(HttpReply reply, boolean headOnly) {
+    static FullHttpResponse response(HttpReply reply, boolean headOnly) {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(reply.status()),

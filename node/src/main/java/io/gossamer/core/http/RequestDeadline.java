@@ -1,5 +1,6 @@
 package io.gossamer.core.http;
 
+import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.model.Tally;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,6 +9,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,6 +24,7 @@ final class RequestDeadline extends ChannelDuplexHandler {
     private long deadlineNanos; // event loop only
     private String waitingFor = "request";
     private boolean streaming;
+    private boolean unanswered;
 
     RequestDeadline(Duration request, Duration reply, Tally tally) {
         this.request = request;
@@ -39,6 +42,7 @@ final class RequestDeadline extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof LastHttpContent) {
+            unanswered = true;
             arm(reply, "reply");
         }
         context.fireChannelRead(message);
@@ -46,6 +50,7 @@ final class RequestDeadline extends ChannelDuplexHandler {
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        unanswered &= !(message instanceof HttpResponse);
         if (message instanceof FullHttpResponse) {
             promise.addListener(written -> arm(request, "request"));
         } else if (message instanceof HttpResponse) {
@@ -67,6 +72,14 @@ final class RequestDeadline extends ChannelDuplexHandler {
         }
         if (leftNanos <= 0) {
             tally.count("connections_closed", "slow_" + waitingFor);
+            if (unanswered) {
+                HttpReply late = HttpReply.error(
+                        504,
+                        "the request took longer than " + reply.toSeconds() + " s",
+                        "ask for less, or try again when the node is less busy",
+                        Map.of("connection", "close"));
+                context.writeAndFlush(HttpConnection.response(late, false));
+            }
             context.close();
             return;
         }
