@@ -85,7 +85,8 @@ function optionsOf({ series, bands, marks, range, words, height, width }) {
       setSelect: [(plot) => {
         if (plot.select.width < 8) return;
         const at = (x) => plot.posToVal(x, "x");
-        zoomTo(at(plot.select.left), at(plot.select.left + plot.select.width));
+        // Charts that share a cursor all get the selection, but only one has the mouse event.
+        if (plot.cursor.event) zoomTo(at(plot.select.left), at(plot.select.left + plot.select.width));
         plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
       }],
     },

@@ -32,7 +32,8 @@ public enum PreviousRelease {
     public Path home() {
         Path script = ClusterTest.checkout().resolve("cluster-tests/previous-release");
         try {
-            Command.Outcome outcome = Command.run(System.getenv(), BUILD_SECONDS_MAX, List.of(script.toString(), version));
+            Command.Outcome outcome =
+                    Command.run(System.getenv(), BUILD_SECONDS_MAX, List.of(script.toString(), version));
             Needs.that(outcome.code() != NOT_IN_HISTORY, "the git history is complete (git fetch --unshallow)");
             if (outcome.code() != 0) {
                 throw new IllegalStateException("Failed to build release " + version + ":\n" + outcome.text());

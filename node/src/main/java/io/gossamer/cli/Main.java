@@ -1,6 +1,6 @@
 package io.gossamer.cli;
 
-import io.gossamer.cli.client.ClientPreloader;
+import io.gossamer.cli.client.ClientDefaults;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.NeedsAllVerbs;
@@ -55,7 +55,7 @@ public final class Main extends Verb {
 
     public static void main(String[] args) {
         if (args.length > 0 && (QUERIES.contains(args[0]) || args[0].equals("train"))) {
-            ClientPreloader.start();
+            ClientDefaults.apply();
         }
         // Picocli looks for Groovy, and a class that is nowhere makes the JVM open every jar; and it prepares to read
         // types that

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares the supported Java API with each release's, using japicmp. */
 @Tag("extended")
 class JavaApiCompatibilityIT {
-    private static final Pattern NODE_API = Pattern.compile(
-            "io\\.gossamer\\.(cli\\.Main|daemon\\.Daemon|config\\..*|notify\\.(Notifier|Message)"
+    private static final Pattern NODE_API =
+            Pattern.compile("io\\.gossamer\\.(cli\\.Main|daemon\\.Daemon|config\\..*|notify\\.(Notifier|Message)"
                     + "|detect\\.(Detector|RuleDefinition)|tracing\\.clean\\.SpanProcessor)");
     private static final Pattern OWN_TYPE = Pattern.compile("io\\.gossamer(\\.[a-z]+)+\\.[A-Z][\\w$]*");
 
@@ -57,8 +57,11 @@ class JavaApiCompatibilityIT {
                 .toList());
         assertThat(incompatibilities(released, withoutNode))
                 .contains(
-                        "io.gossamer.daemon.Daemon: CLASS_REMOVED", "io.gossamer.cli.command.Terminal: CLASS_REMOVED",
- "io.gossamer.tracing.clean.SpanProcessor: CLASS_REMOVED", "io.gossamer.notify.NotifyDriver$Sender: CLASS_REMOVED", "io.gossamer.text.Url: CLASS_REMOVED");
+                        "io.gossamer.daemon.Daemon: CLASS_REMOVED",
+                        "io.gossamer.cli.command.Terminal: CLASS_REMOVED",
+                        "io.gossamer.tracing.clean.SpanProcessor: CLASS_REMOVED",
+                        "io.gossamer.notify.NotifyDriver$Sender: CLASS_REMOVED",
+                        "io.gossamer.text.Url: CLASS_REMOVED");
     }
 
     private static List<String> incompatibilities(Jars before, Jars after) throws Exception {

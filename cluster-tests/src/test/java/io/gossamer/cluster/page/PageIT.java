@@ -121,7 +121,7 @@ class PageIT extends ClusterTest {
         assertThat(shown.api().status(StatusRequest.getDefaultInstance()).getWorstIncident())
                 .startsWith("critical: ")
                 .contains("n5");
-        assertThat(browser.attribute("#verdict", "data-level")).isEqualTo("bad");
+        browser.await("#verdict[data-level=bad]");
     }
 
     /** On a busy machine another alert, about that, may have been firing before. */

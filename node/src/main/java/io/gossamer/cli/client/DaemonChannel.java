@@ -39,7 +39,6 @@ final class DaemonChannel extends Channel implements AutoCloseable {
     private boolean encrypted;
 
     DaemonChannel(Endpoint endpoint, ClientCredentials given, Duration timeout) {
-        ClientPreloader.await();
         this.endpoint = endpoint;
         this.given = given;
         this.timeout = timeout;

@@ -3,7 +3,6 @@ package io.gossamer.cli.host;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.CannedMesh;
-import io.gossamer.cli.client.ClientPreloader;
 import io.gossamer.cli.client.FilledMessage;
 import io.gossamer.cli.command.NeedsAllVerbs;
 import io.gossamer.cli.command.TopLevel;
@@ -100,7 +99,6 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
 
     @Override
     protected ExitCode run() throws IOException {
-        ClientPreloader.await();
         CommandLine commands = everything.get();
         try (CannedMesh mesh = new CannedMesh(answers())) {
             WORDS.forEach(words -> say(commands, words, mesh.address()));
