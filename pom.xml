@@ -85,6 +85,8 @@
     <!-- Parallel JVMs for unit tests, and for integration tests, which mostly wait (at most four: see FreePorts). -->
     <test.jvms>2</test.jvms>
     <it.jvms>3</it.jvms>
+    <!-- The unit tests to leave out, as a JUnit tag expression. -->
+    <unit.skip>soak</unit.skip>
     <!-- The integration tests to run, as JUnit tag expressions. The profiles below select other tiers. -->
     <it.tier>!(extended | alone | soak)</it.tier>
     <it.serial>alone | soak</it.serial>
@@ -514,6 +516,7 @@
                 jqwik.reporting.onlyfailures = true
               </configurationParameters>
             </properties>
+            <excludedGroups>${unit.skip}</excludedGroups>
             <!-- Two JVMs, each with every other class: most of a test's time is waiting. They share no file. -->
             <forkCount>${test.jvms}</forkCount>
             <systemPropertyVariables>
@@ -680,6 +683,17 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <profile>
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.skip>nothing</unit.skip>
+      </properties>
+    </profile>
     <!-- Integration tests that are slow, or need root, a browser or other programs. -->
     <profile>
       <id>extended</id>
@@ -691,6 +705,7 @@
       <id>soak</id>
       <properties>
         <it.tier>soak</it.tier>
+        <unit.skip>!soak</unit.skip>
       </properties>
     </profile>
   </profiles>

@@ -263,7 +263,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>daemons</excludedGroups>
+              <excludedGroups>daemons | ${unit.skip}</excludedGroups>
             </configuration>
           </execution>
           <execution>

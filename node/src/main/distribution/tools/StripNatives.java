@@ -1,13 +1,17 @@
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 
 /**
  * Reduces a distribution to one Linux platform. Arguments: its lib directory, then the name of the directory to keep in lib/native.
@@ -53,11 +57,21 @@ public final class StripNatives {
             return;
         }
         FileTime modified = Files.getLastModifiedTime(jar);
-        try (FileSystem content = FileSystems.newFileSystem(jar)) {
-            for (String name : unused) {
-                Files.delete(content.getPath(name));
+        Path copy = jar.resolveSibling(jar.getFileName() + ".new");
+        try (ZipFile zip = new ZipFile(jar.toFile());
+                ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
+            // The package's own compression does better across files than a jar's does on each.
+            out.setLevel(Deflater.NO_COMPRESSION);
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                if (!unused.contains(entry.getName())) {
+                    ZipEntry kept = new ZipEntry(entry.getName());
+                    kept.setTime(entry.getTime());
+                    out.putNextEntry(kept);
+                    zip.getInputStream(entry).transferTo(out);
+                }
             }
         }
+        Files.move(copy, jar, StandardCopyOption.REPLACE_EXISTING);
         Files.setLastModifiedTime(jar, modified);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.sim.fault.FaultPlan;
 import io.gossamer.sim.fault.FaultRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class FaultsTest {
 
     /** Each a quarter of a second: what happens in one plan of twenty only is found here, and not by somebody's mesh. */
     @Test
+    @Tag("soak")
     void soDoFiftyOtherPlans() {
         for (long seed = 100; seed < 150; seed++) {
             FaultPlan plan = FaultPlan.random(seed, 10 + (int) (seed % 7), 150 * Simulation.SECOND, 24);

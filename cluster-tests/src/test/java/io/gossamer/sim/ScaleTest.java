@@ -8,6 +8,7 @@ import io.gossamer.sim.trial.SpreadTrial;
 import io.gossamer.sim.trial.StallTrial;
 import io.gossamer.sim.watch.Verdicts;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class ScaleTest {
     }
 
     @Test
+    @Tag("soak")
     void ofAThousandTheLastSurvivorKnowsOfACrashInTime() {
         CrashTrial trial = CrashTrial.of(1_000, 4);
         trial.run(1, Simulation.SECOND / 2);

@@ -3,6 +3,7 @@ package io.gossamer.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.sim.trial.LinkFaultTrial;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class SitesApartTest {
 
     /** Two thirds of all members would have to answer accusations in the same second, and not all would be heard in time. */
     @Test
+    @Tag("soak")
     void ofHundredsNobodyIsTakenForGoneEither() {
         LinkFaultTrial trial = new LinkFaultTrial(SimSettings.of(1), 300, 1);
         trial.sitesApart(8 * Simulation.SECOND);

@@ -9,6 +9,7 @@ import io.gossamer.wire.record.Notice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ class SwimDepartureTest {
 
     @ParameterizedTest
     @CsvSource({"6, 1, 120", "6, 3, 300", "40, 20, 300"})
+    @Tag("soak")
     void whoWasCutOffForLongerThanTheDeadAreKeptComesBack(int count, int cutOff, int seconds) {
         SimMesh mesh = shortMemory(count, 1);
         mesh.partition(mesh.nodes.subList(count - cutOff, count));
@@ -134,6 +136,7 @@ class SwimDepartureTest {
 
     /** Two sites that do not reach each other ask the others: also where most of the table has left. */
     @Test
+    @Tag("soak")
     void manyWhoLeftTakeNobodyTheHelpersAway() {
         SimMesh mesh = SimMesh.of(120, 6);
         List<Node> staying = mesh.nodes.subList(0, 9);

@@ -6,6 +6,7 @@ import io.gossamer.model.MemberState;
 import io.gossamer.swim.SimMesh.Node;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who joins has to learn who is gone, too: it would wait for their word otherwise, and take others for their neighbours. */
@@ -34,6 +35,7 @@ class SwimJoinTest {
     }
 
     @Test
+    @Tag("soak")
     void whoJoinsWhileManyComeLearnsWhoIsGone() {
         SimMesh mesh = SimMesh.of(70, 2);
         List<Node> gone = List.copyOf(mesh.nodes.subList(60, 66));

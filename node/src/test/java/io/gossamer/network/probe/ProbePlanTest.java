@@ -23,6 +23,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -202,6 +203,7 @@ class ProbePlanTest {
 
     @ParameterizedTest
     @CsvSource({"2000, 20", "5000, 100", "10000, 200", "10000, 1"})
+    @Tag("soak")
     void theLargestMeshesKeepTheInvariantsToo(int count, int zones) {
         largeMeshesKeepTheirInvariants(count + zones, count, zones);
     }

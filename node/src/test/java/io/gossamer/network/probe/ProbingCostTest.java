@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ class ProbingCostTest {
         "64,9000,true,true",
         "1000,1500,true,true",
     })
+    @Tag("soak")
     void aNodeProbesForNoMoreThan180KilobitsASecond(int count, int deviceBytes, boolean authenticated, boolean six) {
         Packets packets = new Packets(authenticated, six);
         List<Member> members = ProbePlanTest.mesh(count, count, Math.min(200, count / 20));

@@ -17,11 +17,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two epochs of one mesh that meet: real Raft servers and gRPC on loopback. */
 class TwoGroupsTest extends OnLoopback {
     @Test
+    @Tag("soak")
     void aMajorityThatReturnsAfterARecoveryJoinsTheNewerGroup() throws Exception {
         mesh.meshOf(5);
         mesh.awaitVoters(5);
@@ -81,6 +83,7 @@ class TwoGroupsTest extends OnLoopback {
     }
 
     @Test
+    @Tag("soak")
     void aFalseClaimOfANewerEpochMovesNobody() throws Exception {
         mesh.meshOf(4);
         mesh.awaitVoters(3);
