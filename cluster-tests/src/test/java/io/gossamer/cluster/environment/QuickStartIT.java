@@ -41,10 +41,10 @@ class QuickStartIT {
         }
     }
 
-    /** Builds the last commit offline on each host, with a copy of the local Maven repository. */
+    /** Builds the last commit offline, with a copy of the local Maven repository. The hosts share the clone, to build it only once. */
     @Test
     @Tag("soak")
-    void fromAGitUrl() throws Exception {
+    void fromAGitUrl(@TempDir Path clone) throws Exception {
         String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
         String setup = """
                 git clone -q --bare 'file://%s' /mnt/home/origin.git
@@ -52,10 +52,13 @@ class QuickStartIT {
                 mount -t overlay overlay -o 'lowerdir=%s,upperdir=/mnt/upper,workdir=/mnt/work' /mnt/repository
                 find /mnt/repository -name _remote.repositories -delete
                 echo '<settings><offline>true</offline><localRepository>/mnt/repository</localRepository></settings>' >/mnt/home/.m2/settings.xml
+                mkdir /mnt/home/gossamer
+                mount --bind '%s' /mnt/home/gossamer
                 chown -R 65534 /mnt/home
-                """.formatted(ClusterTest.checkout(), repository);
+                """.formatted(ClusterTest.checkout(), repository, clone);
         String install = """
-                git clone -q file:///mnt/home/origin.git gossamer && export PATH=$PWD/gossamer:$PATH
+                [ -d gossamer/.git ] || git clone -q file:///mnt/home/origin.git gossamer
+                export PATH=$PWD/gossamer:$PATH
                 MAVEN_OPTS=-Duser.home=/mnt/home gossamer version""";
         try (QuickStart user = new QuickStart(setup, install)) {
             user.followReadme();
