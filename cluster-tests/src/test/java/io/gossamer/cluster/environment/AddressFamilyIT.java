@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A mesh on hosts that have only one of the two address families. */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class AddressFamilyIT {
     @Test
     void aMeshFormsWhereThereIsNoIpv4() throws Exception {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code gossamer agent} without a word more, on hosts where little is as one is used to. */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class BareHostIT {
     /** Where a daemon without any setting would keep its state is not the host's own. */
     private static final String NO_STATE = """

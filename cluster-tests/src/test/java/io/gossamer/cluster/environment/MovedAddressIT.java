@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A host that gets another address while its daemon runs, as by DHCP: two hosts, and a cable between them. */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class MovedAddressIT {
     enum Family {
         IPV4("10.77.0.", "/24", ""),

@@ -35,7 +35,7 @@ final class QuickStart implements AutoCloseable {
                     install -d -m 700 -o 65534 -g 65534 /mnt/home
                     mount -t tmpfs tmpfs /var/tmp
                     install -m 644 '%s' /mnt/home/opentelemetry-javaagent.jar
-                    /mnt/java/bin/jar -cf /mnt/home/shop.jar -e %s -C '%s' %s.class
+                    /mnt/java/bin/jar --create --file /mnt/home/shop.jar --main-class %s -C '%s' %s.class
                     %s""".formatted(
                             TracingTools.JAVA_AGENT,
                             PlainApplication.class.getName(),

@@ -103,7 +103,7 @@ public final class ServiceQueries {
             totals.ask(run, counts.summarizingNodes(), counts.occupied());
         }
         boolean whole = summarized
-                ? StatsScan.readAll(run, counts.oldNodes, counts.oldMinutes, sink)
+                ? StatsScan.readOwn(run, counts.oldNodes, counts.oldMinutes, sink)
                 : new StatsScan(run, counts.occupied(), true, sink).read(counts.holders, 0, 1);
         if (!whole) {
             run.warn("Not all spans could be counted in time, so the figures are too low. Choose a shorter range.");

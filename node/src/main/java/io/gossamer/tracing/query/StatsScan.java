@@ -34,10 +34,16 @@ final class StatsScan {
     private final QueryRun run;
     private final TimeRange range;
     private final boolean forMap;
+    private final boolean looksUp;
     private final Sink sink;
 
     /** @param forMap also read each span's deployment, peer and links */
     StatsScan(QueryRun run, TimeRange range, boolean forMap, Sink sink) {
+        this(run, range, forMap, true, sink);
+    }
+
+    private StatsScan(QueryRun run, TimeRange range, boolean forMap, boolean looksUp, Sink sink) {
+        this.looksUp = looksUp;
         this.run = run;
         this.range = range;
         this.forMap = forMap;
@@ -46,6 +52,16 @@ final class StatsScan {
 
     /** Reads any number of spans, given their counts by minute, a chunk at a time. False if some had to be left out. */
     static boolean readAll(QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, Sink sink) {
+        return readAll(run, nodes, minutes, true, sink);
+    }
+
+    /** Reads only what these nodes received themselves. A lookup by id would add their copies of other nodes' kept traces. */
+    static boolean readOwn(QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, Sink sink) {
+        return readAll(run, nodes, minutes, false, sink);
+    }
+
+    private static boolean readAll(
+            QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, boolean looksUp, Sink sink) {
         boolean whole = true;
         Long first = minutes.isEmpty() ? null : minutes.firstKey();
         while (first != null) {
@@ -62,7 +78,8 @@ final class StatsScan {
             TimeRange chunk = new TimeRange(first * TimeRange.MINUTE_NANOS, (last + 1) * TimeRange.MINUTE_NANOS);
             int partitions = (int) (1 + spans / CHUNK_SPANS);
             for (int partition = 0; partition < partitions; partition++) {
-                whole &= !run.isOverdue() && new StatsScan(run, chunk, false, sink).read(nodes, partition, partitions);
+                whole &= !run.isOverdue()
+                        && new StatsScan(run, chunk, false, looksUp, sink).read(nodes, partition, partitions);
             }
             first = minutes.higherKey(last);
         }
@@ -91,7 +108,7 @@ final class StatsScan {
         NavigableMap<TraceId, SpanTree> incomplete = new TreeMap<>();
         SpanRows.forEachTrace(replies, (id, spans) -> {
             SpanTree tree = new SpanTree(spans);
-            if (!needsContext(tree)) {
+            if (!looksUp || !needsContext(tree)) {
                 count(id, tree);
                 return;
             }
