@@ -12,10 +12,16 @@ import io.gossamer.proto.RaftRequest;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.swarm.Swarm;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -57,13 +63,6 @@ class LargeMeshPageIT extends ClusterTest {
     private static final int MATRIX_NODES_MAX = 500;
 
     private static final int OVERVIEW_BYTES_MAX = 64 * 1024;
-
-    private static final String SEND_200_SERVICES = """
-            const spans = Array.from({ length: 200 }, (_, n) => ({ traceId: String(1e15 + n), id: String(1e15 + n), name: "get", kind: "SERVER",
-              timestamp: Date.now() * 1000, duration: 1000, localEndpoint: { serviceName: "service-" + n } }));
-            fetch("api/v2/spans", { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(spans) })
-              .then((reply) => arguments[0](reply.status));
-            """;
 
     private static final String TIME_UNTIL_USABLE = """
             new MutationObserver(() => {
@@ -113,11 +112,29 @@ class LargeMeshPageIT extends ClusterTest {
         }
     }
 
+    private static void send200Services(DaemonProcess daemon) throws Exception {
+        String span =
+                "{\"traceId\":\"%016x\",\"id\":\"%<016x\",\"name\":\"get\",\"kind\":\"SERVER\",\"timestamp\":%d,\"duration\":1000,"
+                        + "\"localEndpoint\":{\"serviceName\":\"service-%d\"}}";
+        String spans = IntStream.rangeClosed(1, 200)
+                .mapToObj(n -> span.formatted(n, System.currentTimeMillis() * 1000, n))
+                .collect(Collectors.joining(",", "[", "]"));
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + daemon.port(4) + "/api/v2/spans"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(spans))
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(202);
+    }
+
     /** Home and the incident page must not request any list that grows with the mesh. */
-    private static void measureFirstViews(Browser browser, DaemonProcess daemon) {
+    private static void measureFirstViews(Browser browser, DaemonProcess daemon) throws Exception {
         browser.onEachLoad(TIME_UNTIL_USABLE);
         browser.open("#/");
-        assertThat(browser.waitInPage(SEND_200_SERVICES)).isEqualTo(202L);
+        send200Services(daemon);
         browser.await("[data-incident]");
         for (String view : List.of("#/", browser.attribute("[data-incident] h2 a", "href"))) {
             double[] millis = new double[3];
