@@ -78,7 +78,7 @@ final class QuickStart implements AutoCloseable {
         assertThat(attempt(2, "gossamer security").text()).contains("enforced");
 
         succeed(hosts.get(1), path + readme.get(2));
-        awaitOutput(0, readme.get(3), "GET /orders");
+        awaitOutput(0, readme.get(3), "shop");
 
         succeed(hosts.get(0), path + readme.get(4).replace("https://hooks.example.org/gossamer", network.webhookUrl()));
         succeed(hosts.get(0), path + readme.get(5));
