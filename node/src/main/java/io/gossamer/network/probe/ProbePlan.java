@@ -30,7 +30,7 @@ import java.util.TreeSet;
  * <p>A node that comes or goes touches its own links and those that it displaced or set free: under twice the degree.
  *
  * <p>Ranking every node for every other is quadratic. Once all members support it, a large mesh ranks only a {@link SampledOrder sample}
- * of each large zone.
+ * of each large zone. A change then touches a few more links: under three times the degree.
  */
 public final class ProbePlan {
     /** Fewer cannot tell a bad host from a bad path. */
