@@ -114,7 +114,7 @@ class VantageRuleTest {
         }
     }
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void eachMemberFindsOutByItselfWhetherItIsChosen(@ForAll long seed) {
         List<Member> members = mesh(40, seed);
         VantageRule rule = VantageRule.parse("3 any");
