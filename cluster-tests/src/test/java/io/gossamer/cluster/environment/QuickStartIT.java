@@ -51,6 +51,7 @@ class QuickStartIT {
                 mkdir /mnt/upper /mnt/work /mnt/repository /mnt/home/.m2
                 mount -t overlay overlay -o 'lowerdir=%s,upperdir=/mnt/upper,workdir=/mnt/work' /mnt/repository
                 find /mnt/repository -name _remote.repositories -delete
+                find /mnt/repository -type d -exec chown 65534 {} +
                 echo '<settings><offline>true</offline><localRepository>/mnt/repository</localRepository></settings>' >/mnt/home/.m2/settings.xml
                 mkdir /mnt/home/gossamer
                 mount --bind '%s' /mnt/home/gossamer
