@@ -137,14 +137,16 @@ final class RootCauseAnalysis {
             warnings.add("There is no healthy traffic before the range, so its first third served as the baseline.");
         }
         MeshInfrastructure infrastructure = infrastructure(nodes, range, period);
+        TimeRange examined = range;
+        List<AlertRecord> firing = firing(range);
         List<CauseSuspect> suspects =
                 infrastructure.qualify(Ranker.rank(sample, baseline, infrastructure, request.getService())).stream()
-                        .map(Ranked::suspect)
+                        .map(ranked -> Onsets.correct(ranked.suspect(), examined, firing))
                         .toList();
         if (request.getService().isEmpty()) {
             suspects = NetworkSuspects.merge(
                     suspects,
-                    firing(range),
+                    firing,
                     await(probes, warnings),
                     sample.traces().isEmpty() ? infrastructure.shortages(Set.of()) : List.of());
         }

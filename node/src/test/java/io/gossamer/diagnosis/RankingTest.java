@@ -245,6 +245,48 @@ class RankingTest {
         assertThat(ranked.stream().filter(Ranked::isConfident)).containsExactly(ranked.get(0));
     }
 
+    /** Learns a baseline of the shop as it is now, and ranks a minute with the fault. */
+    private List<Ranked> confidentAfter(Runnable fault) throws Exception {
+        store(shop.requests(start, start + MINUTE / 2, 200));
+        Baseline own = new Baseline(draw(start, start + MINUTE / 2, Sampler.Size.BASELINE));
+        fault.run();
+        store(shop.requests(start + MINUTE / 2, start + MINUTE, 150));
+        return Ranker.rank(draw(start + MINUTE / 2, start + MINUTE, Sampler.Size.RANGE), own, infrastructure, "")
+                .stream()
+                .filter(Ranked::isConfident)
+                .toList();
+    }
+
+    @Test
+    void aCallWithoutTraceContextLeadsToTheCauseBehindItsName() throws Exception {
+        shop.untraced.add("payments");
+        assertThat(confidentAfter(shop::lockDatabase)).singleElement().satisfies(cause -> {
+            assertThat(cause.suspect().getDependency()).isEqualTo("mysql db1");
+            assertThat(cause.errorShares()).containsOnlyKeys("payments", "checkout", "frontend");
+        });
+    }
+
+    @Test
+    void aCallWithoutTraceContextIsPairedByTimeIfItsAddressNamesNoService() throws Exception {
+        shop.untraced.add("stock");
+        shop.addresses.put("stock", "10.0.0.7");
+        assertThat(confidentAfter(() -> shop.slow.put("stock", 200.0)))
+                .singleElement()
+                .satisfies(cause -> {
+                    assertThat(cause.suspect().getSubject()).isEqualTo("stock");
+                    assertThat(cause.suspect().getAffectedServicesList()).containsExactly("checkout", "frontend");
+                });
+    }
+
+    @Test
+    void aSlowOutsideApiStaysApartFromASlowService() throws Exception {
+        shop.untraced.addAll(List.of("stock", "search"));
+        shop.unreported.add("stock");
+        assertThat(confidentAfter(() -> shop.slow.putAll(Map.of("stock", 200.0, "search", 200.0))))
+                .extracting(cause -> cause.suspect().getSubject())
+                .containsExactlyInAnyOrder("stock.shop", "search");
+    }
+
     @Test
     void aNewServiceThatSlowsItsCallersIsNamed() throws Exception {
         shop.checksFraud = true;

@@ -43,6 +43,12 @@ public final class Shop {
     final Map<String, String> versions = new HashMap<>();
     final Set<String> down = new HashSet<>();
     final Set<String> unreported = new HashSet<>();
+    /** Callees that get no trace context. */
+    final Set<String> untraced = new HashSet<>();
+
+    /** Addresses in client spans, by callee. */
+    final Map<String, String> addresses = new HashMap<>();
+
     double databaseMillis = 3;
     String databaseError = "";
     int queries = 1;
@@ -125,12 +131,16 @@ public final class Shop {
     private void call(Origin origin, Span.Builder parent, String callee) {
         long start = parent.getEndTimeUnixNano();
         Span.Builder client = span("GET", SpanKind.SPAN_KIND_CLIENT, id(parent), start)
-                .addAttributes(Attributes.of("server.address", callee + ".shop"));
+                .addAttributes(Attributes.of("server.address", addresses.getOrDefault(callee, callee + ".shop")));
         long way = nanos(0.5 + transit.getOrDefault(origin.service() + ">" + callee, 0.0) / 2);
         if (down.contains(callee)) {
             fail(client.setEndTimeUnixNano(start + way), "connection refused");
         } else {
-            Span.Builder server = serve(callee, id(client), start + way);
+            TraceId own = trace;
+            boolean cut = untraced.contains(callee);
+            trace = cut ? new TraceId(random.nextLong(), random.nextLong()) : own;
+            Span.Builder server = serve(callee, cut ? 0 : id(client), start + way);
+            trace = own;
             long deadline = start + (long) (timeoutMillis * 1e6);
             client.setEndTimeUnixNano(Math.min(deadline, server.getEndTimeUnixNano() + way));
             if (client.getEndTimeUnixNano() == deadline) {

@@ -33,6 +33,8 @@ public final class RootCauseBench {
     private int cases;
     private int first;
     private int amongThree;
+    private int firstByDefault;
+    private int amongThreeByDefault;
     private int periods;
     private int periodsPaging;
     private int periodsMedium;
@@ -80,6 +82,8 @@ public final class RootCauseBench {
         figures.put("cases", cases);
         figures.atLeast("top_1", first, Math.ceil(cases * 42 / 48.0));
         figures.atLeast("top_3", amongThree, Math.ceil(cases * 45 / 48.0));
+        figures.put("top_1_default_baseline", firstByDefault);
+        figures.put("top_3_default_baseline", amongThreeByDefault);
         figures.put("fault_free_periods", periods);
         figures.atMost("periods_that_would_page", periodsPaging, Math.floor(0.05 * periods));
         figures.put("periods_with_a_medium_suspect_at_most", periodsMedium);
@@ -123,17 +127,21 @@ public final class RootCauseBench {
         for (JsonElement each : index.getAsJsonArray("cases")) {
             String service = each.getAsJsonObject().get("service").getAsString();
             List<CauseSuspect> suspects = ask(range("&", each) + baseline);
-            int rank =
-                    1 + suspects.stream().map(CauseSuspect::getService).toList().indexOf(service);
+            int rank = rank(suspects, service);
+            // The default baseline holds the earlier cases, which no alert marks as unhealthy.
+            int byDefault = rank(ask(range("&", each)), service);
+            firstByDefault += byDefault == 1 ? 1 : 0;
+            amongThreeByDefault += byDefault >= 1 && byDefault <= 3 ? 1 : 0;
             cases++;
             first += rank == 1 ? 1 : 0;
             amongThree += rank >= 1 && rank <= 3 ? 1 : 0;
             System.out.printf(
-                    "%s/%s %s: rank %s; %s%n",
+                    "%s/%s %s: rank %s (%s with the default baseline); %s%n",
                     system.getFileName(),
                     each.getAsJsonObject().get("file").getAsString(),
                     service,
                     rank == 0 ? "none" : rank,
+                    byDefault == 0 ? "none" : byDefault,
                     suspects.isEmpty() ? "nothing stands out" : suspects.get(0).getSummary());
         }
         for (JsonElement period : index.getAsJsonArray("periods")) {
@@ -149,6 +157,11 @@ public final class RootCauseBench {
                     .forEach(suspect -> System.out.println(
                             system.getFileName() + " without a labelled fault: " + suspect.getSummary()));
         }
+    }
+
+    /** From 1; 0 if the service is not among the suspects. */
+    private static int rank(List<CauseSuspect> suspects, String service) {
+        return 1 + suspects.stream().map(CauseSuspect::getService).toList().indexOf(service);
     }
 
     private static String range(String prefix, JsonElement range) {

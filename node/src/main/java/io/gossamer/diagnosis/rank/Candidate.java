@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A suspect while its evidence is collected. */
 final class Candidate {
@@ -15,6 +16,8 @@ final class Candidate {
     final String name;
     final List<Anomaly> anomalies = new ArrayList<>();
 
+    /** Anomalies elsewhere that follow from it. They count towards its harm, and say nothing about its cause. */
+    final List<Anomaly> victims = new ArrayList<>();
     /** Evidence that does not come from a series. */
     final List<CauseSuspect.Evidence> notes = new ArrayList<>();
 
@@ -38,6 +41,10 @@ final class Candidate {
 
     boolean isService() {
         return kind.equals("service");
+    }
+
+    List<Anomaly> withVictims() {
+        return Stream.concat(anomalies.stream(), victims.stream()).toList();
     }
 
     Anomaly lead() {

@@ -78,6 +78,7 @@ final class HostBlame {
         };
         for (Candidate victim : victims) {
             host.anomalies.addAll(victim.anomalies);
+            host.victims.addAll(victim.victims);
             victim.notes.forEach(note -> host.note(note.getSignal(), note.getText()));
         }
         host.weigh();

@@ -53,14 +53,16 @@ public final class Ranker {
         assign(new Comparison(profile, baseline).tested);
         List<Candidate> found = new ArrayList<>(candidates.values());
         found.forEach(Candidate::weigh);
-        found.removeIf(candidate -> candidate.score < SCORE_MIN || !concerns(candidate, service));
+        found.removeIf(candidate -> candidate.score < SCORE_MIN);
+        UntracedCalls.merge(found);
+        found.removeIf(candidate -> !concerns(candidate, service));
         found.forEach(this::locate);
         HostBlame.apply(found, profile, infrastructure);
         found.sort(Comparator.comparingDouble(candidate -> -candidate.score));
         Map<Candidate, Harm> harms = new LinkedHashMap<>();
         found.stream()
                 .limit(2 * SUSPECTS_MAX)
-                .forEach(candidate -> harms.put(candidate, new Harm(candidate.anomalies, requests)));
+                .forEach(candidate -> harms.put(candidate, new Harm(candidate.withVictims(), requests)));
         harms.keySet().forEach(candidate -> demoteIfQueueing(candidate, harms));
         LostSpans.demote(harms.keySet());
         List<Ranked> ranked = new ArrayList<>();
@@ -77,7 +79,7 @@ public final class Ranker {
         if (service.isEmpty() || candidate.name.equalsIgnoreCase(service)) {
             return true;
         }
-        return candidate.anomalies.stream()
+        return candidate.withVictims().stream()
                 .flatMap(anomaly -> anomaly.bad().stream())
                 .anyMatch(each -> Stream.iterate(each.culprit(), Objects::nonNull, span -> span.parent)
                         .anyMatch(span -> span.service().equalsIgnoreCase(service)));
@@ -213,7 +215,7 @@ public final class Ranker {
                 other.score = Math.max(other.score, candidate.score);
                 candidate.score = 0.5 * Math.min(candidate.score, other.score);
                 other.anomalies.addAll(candidate.anomalies);
-                entry.setValue(new Harm(other.anomalies, requests));
+                entry.setValue(new Harm(other.withVictims(), requests));
                 return;
             }
         }

@@ -267,7 +267,9 @@ public final class Wording {
         }
         return byTemplate.values().stream()
                 .max(Comparator.comparingInt(List::size))
-                .map(messages -> " with " + quote(messages.get(0)))
+                .map(messages ->
+                        (messages.stream().map(Wording::quote).distinct().count() > 1 ? " with errors like " : " with ")
+                                + quote(messages.get(0)))
                 .orElse("");
     }
 
@@ -302,6 +304,15 @@ public final class Wording {
         String summary = suspect.getSummary()
                 .replace(since(Timestamps.toNanos(suspect.getOnset())), since(Timestamps.toNanos(onset)));
         return suspect.toBuilder().setOnset(onset).setSummary(summary).build();
+    }
+
+    /** The same suspect, whose fault may have begun before the range that was examined. */
+    public static CauseSuspect withOpenOnset(CauseSuspect suspect) {
+        String since = since(Timestamps.toNanos(suspect.getOnset()));
+        return suspect.toBuilder()
+                .setOnsetMayBeEarlier(true)
+                .setSummary(suspect.getSummary().replace(since, since + " or earlier"))
+                .build();
     }
 
     private static String list(List<String> services, int named) {
