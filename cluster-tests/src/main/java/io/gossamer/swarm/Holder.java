@@ -1,5 +1,12 @@
 package io.gossamer.swarm;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import io.gossamer.history.reports.ReportBuilder;
+import io.gossamer.history.series.PartialSums;
+import io.gossamer.proto.LocateTraceReply;
+import io.gossamer.proto.TraceExchangeGrpc;
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.core.rpc.BindFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.LocalAccessPolicy;
@@ -31,7 +38,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The gRPC server of one simulated member. It relays queries and reads its trace store with the daemon's own code. Its link history is
+ * The gRPC server of one simulated member. It relays queries, reads its trace store and adds up history with the daemon's own code. Its link history is
  * made up: one link, with the same counts in the first step of any period.
  */
 @NullMarked
@@ -40,6 +47,7 @@ public final class Holder implements AutoCloseable {
     public static final int PROBES_LOST = 3;
 
     private final Tally tally = new Tally("holder");
+    private final Map<String, List<String>> directory = new ConcurrentHashMap<>();
     private final PeerChannels peers;
     private final GrpcServer server;
     private volatile Optional<TraceStore> store = Optional.empty();
@@ -62,11 +70,13 @@ public final class Holder implements AutoCloseable {
         relays.declare(TraceShardGrpc.getReadShardMethod(), LocalShard::merge);
         relays.declare(ArchiveGrpc.getHoldingsMethod());
         relays.declare(ArchiveGrpc.getIncidentsMethod());
+        relays.declare(HistorySumsGrpc.getSumPeriodMethod(), PartialSums::merge);
         RpcRegistry rpcs = new RpcRegistry();
         relays.register(rpcs);
         LocalShard shard = new LocalShard(() -> store, minute -> List.of(), () -> name);
         rpcs.unary(TraceShardGrpc.getReadShardMethod(), Permission.PEER, (request, caller) -> {
             onQuery.run();
+            tally.add("fetches", "", request.hasFetch() ? 1 : 0);
             return shard.read(request);
         });
         rpcs.unary(ArchiveGrpc.getHoldingsMethod(), Permission.PEER, (request, caller) -> {
@@ -75,7 +85,24 @@ public final class Holder implements AutoCloseable {
                     .addAllOriginals(origin.stream().toList())
                     .build();
         });
-        rpcs.unary(ArchiveGrpc.getScanSeriesMethod(), Permission.PEER, (request, caller) -> history(request));
+        rpcs.unary(ArchiveGrpc.getScanSeriesMethod(), Permission.PEER, (request, caller) -> {
+tally.count("pages_read");
+return history(request);
+});
+        rpcs.async(
+                HistorySumsGrpc.getSumPeriodMethod(),
+                Permission.PEER,
+                (request, caller) -> {
+                    onQuery.run();
+                    return PartialSums.ofOwnHistory(
+                        origin.orElseThrow(),
+                        request,
+                        ReportBuilder.fold(request),
+                        page -> CompletableFuture.completedFuture(history(page)));
+                });
+        rpcs.unary(TraceExchangeGrpc.getLocateTraceMethod(), Permission.PEER, (request, caller) -> LocateTraceReply.newBuilder()
+                .addAllHolders(directory.getOrDefault(request.getTraceId(), List.of()))
+                .build());
         rpcs.unary(
                 ArchiveGrpc.getIncidentsMethod(),
                 Permission.READ,
@@ -113,6 +140,21 @@ public final class Holder implements AutoCloseable {
     public void hold(TraceStore traces, SeriesEnd self) {
         store = Optional.of(traces);
         origin = Optional.of(self);
+    }
+
+    /** Makes it an owner of a trace's directory entry, with the sorted ids of the holders. */
+    public void list(String traceId, List<String> holders) {
+        directory.put(traceId, holders);
+    }
+
+    /** Requests for the spans of traces. */
+    public long fetches() {
+        return tally.value("fetches", "");
+    }
+
+    /** Requests for history that was not added up here. */
+    public long pagesRead() {
+        return tally.value("pages_read", "");
     }
 
     public long queriesRelayed() {

@@ -1,5 +1,6 @@
 package io.gossamer.history;
 
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.Permission;
@@ -48,6 +49,7 @@ final class ArchiveService implements AutoCloseable {
         nodes.serve(rpcs, ArchiveGrpc.getScanSeriesMethod(), Permission.PEER, request -> new LocalSeries(
                         store.requireArchive())
                 .scan(request));
+        nodes.serveSums(rpcs, HistorySumsGrpc.getSumGroupsMethod(), Aggregation::fold);
         nodes.serve(rpcs, ArchiveGrpc.getHistoryUsageMethod(), Permission.READ, request -> store.requireArchive()
                 .usage(ArchiveConfig.policy(context.config())));
         nodes.serve(

@@ -1,5 +1,13 @@
 package io.gossamer.history;
 
+import io.gossamer.history.series.SeriesFold;
+import io.gossamer.history.series.PartialSums;
+import java.util.function.Function;
+import io.gossamer.proto.ScanSeriesRequest;
+import io.gossamer.proto.HoldingsRequest;
+import io.gossamer.proto.HistorySumsGrpc;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import com.google.protobuf.Message;
 import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.core.rpc.CallFailure;
@@ -46,6 +54,7 @@ public final class MeshNodes implements ArchiveNodes {
     private final Duration fanoutTimeout;
     private final WorkerPool readers;
     private final Map<String, RelayedQuery<?, ?>> relayed = new HashMap<>();
+    private final Map<String, RelayedQuery<SumSeriesRequest, SeriesSums>> summed = new HashMap<>();
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
 
     /** Answers from this node's disk. */
@@ -64,6 +73,33 @@ public final class MeshNodes implements ArchiveNodes {
                         ArchiveGrpc.getIncidentsMethod(),
                         ReportsGrpc.getScanSpansMethod())
                 .forEach(method -> relayed.put(method.getFullMethodName(), relays.declare(method)));
+        Stream.of(HistorySumsGrpc.getSumGroupsMethod(), HistorySumsGrpc.getSumPeriodMethod())
+                .forEach(method -> summed.put(method.getFullMethodName(), relays.declare(method, PartialSums::merge)));
+    }
+
+    /** Offers sums over this node's own history as an RPC. */
+    public void serveSums(
+            RpcRegistry rpcs,
+            MethodDescriptor<SumSeriesRequest, SeriesSums> method,
+            Function<SumSeriesRequest, SeriesFold> folds) {
+        rpcs.async(method, Permission.PEER, (request, caller) -> {
+            SeriesFold fold = folds.apply(request);
+            return asArchived(request.getScan())
+                    .thenCompose(self -> PartialSums.ofOwnHistory(
+                            self, request, fold, page -> askSelf(ArchiveGrpc.getScanSeriesMethod(), page)));
+        });
+    }
+
+    /** This node with the name, zone and tags by which the asking node selected it. */
+    private CompletableFuture<SeriesEnd> asArchived(ScanSeriesRequest scan) {
+        HoldingsRequest period = HoldingsRequest.newBuilder()
+                .setStartUnixMillis(scan.getStartUnixMillis())
+                .setEndUnixMillis(scan.getEndUnixMillis())
+                .build();
+        return askSelf(ArchiveGrpc.getHoldingsMethod(), period).thenApply(held -> held.getOriginalsList().stream()
+                .filter(origin -> origin.getId().equals(members.self().toString()))
+                .findAny()
+                .orElseThrow(() -> new CallFailure(CallFailure.Kind.NOT_FOUND, "no history in that period", "")));
     }
 
     /** Sets how this node answers a method. */
@@ -130,6 +166,21 @@ public final class MeshNodes implements ArchiveNodes {
                         (Message) request,
                         fanoutTimeout,
                         (from, reply) -> replies.accept(from.get(0), (R) reply));
+    }
+
+    @Override
+    public void askForSums(
+            List<NodeRef> holders,
+            MethodDescriptor<SumSeriesRequest, SeriesSums> method,
+            SumSeriesRequest request,
+            BiConsumer<List<NodeRef>, SeriesSums> sums) {
+        Objects.requireNonNull(summed.get(method.getFullMethodName()))
+                .gather(
+                        holders.stream().filter(node -> !members.isSelf(node)).toList(),
+                        request,
+                        PartialSums.TIMEOUT,
+                        sums)
+                .join();
     }
 
     @Override

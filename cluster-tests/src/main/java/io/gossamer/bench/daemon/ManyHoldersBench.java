@@ -1,5 +1,9 @@
 package io.gossamer.bench.daemon;
 
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.keep.Placement;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import io.gossamer.bench.report.Call;
@@ -99,8 +103,10 @@ public final class ManyHoldersBench {
                 bench.fill(swarm.members(), directory);
                 swarm.join();
                 bench.measure("search", bench::search);
+                bench.figures.put("fetchesPerSearch", bench.total(Holder::fetches) / (ROUNDS + 2.0));
                 bench.measure("services", bench::services);
                 bench.measure("report", bench::report);
+                bench.figures.put("pagesPerReport", bench.total(Holder::pagesRead) / (ROUNDS + 2.0));
             } finally {
                 bench.holders.values().parallelStream().forEach(Holder::close);
             }
@@ -151,6 +157,29 @@ public final class ManyHoldersBench {
                     .build();
             holder(member.name()).hold(store, self);
         }
+        fillDirectory(members, withData);
+    }
+
+    /** The entries that the daemon would own stay unknown, so it must ask all holders for those traces. */
+    private void fillDirectory(List<Member> members, List<Member> withData) {
+        Map<String, Holder> byId = members.stream()
+                .collect(Collectors.toMap(member -> member.id().toString(), member -> holder(member.name())));
+        List<String> ids = new ArrayList<>(byId.keySet());
+        ids.add(daemon.api().status(StatusRequest.getDefaultInstance()).getNode().getId());
+        Placement placement = new Placement(ids);
+        for (int i = 0; i < holding; i++) {
+            TraceId trace = new TraceId(1, i + 1L);
+            List<String> holdersOfTrace = Stream.of(withData.get(i), withData.get((i + 1) % holding))
+                    .map(member -> member.id().toString())
+                    .sorted()
+                    .toList();
+            placement.owners(trace).forEach(owner -> Optional.ofNullable(byId.get(owner))
+                    .ifPresent(holder -> holder.list(trace.toString(), holdersOfTrace)));
+        }
+    }
+
+    private long total(ToLongFunction<Holder> count) {
+        return holders.values().stream().mapToLong(count).sum();
     }
 
     private Holder holder(String name) {

@@ -1,5 +1,7 @@
 package io.gossamer.bench.history;
 
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.history.reports.ReportBuilder;
 import io.gossamer.history.reports.ReportsConfig;
 import io.gossamer.history.reports.export.Exporter;
@@ -77,6 +79,13 @@ final class HeapProbe implements ArchiveNodes {
         replies.accept(self, ask(self, method, request).join());
         return List.of();
     }
+
+    @Override
+    public void askForSums(
+            List<NodeRef> holders,
+            MethodDescriptor<SumSeriesRequest, SeriesSums> method,
+            SumSeriesRequest request,
+            BiConsumer<List<NodeRef>, SeriesSums> sums) {}
 
     @Override
     @SuppressWarnings("unchecked") // the request's type determines the reply's

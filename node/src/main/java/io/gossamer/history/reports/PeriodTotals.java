@@ -1,5 +1,12 @@
 package io.gossamer.history.reports;
 
+import io.gossamer.history.series.EndSelector;
+import io.gossamer.history.series.WorstLinks;
+import io.gossamer.history.series.SeriesFold;
+import io.gossamer.proto.GroupSum;
+import io.gossamer.proto.HistorySumsGrpc;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.MeshScan;
 import io.gossamer.history.series.SeriesGroup;
@@ -15,57 +22,65 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Everything a report needs from one period, folded from one scan. Only the worst links are kept, so memory is bounded. */
-final class PeriodTotals {
-    private static final int WORST_LINKS = 10;
-    private static final int GROUPS_MAX = 500;
-    private static final Comparator<PeriodFigures> BEST_FIRST = Comparator.comparingDouble(
-                    PeriodFigures::getDownSeconds)
-            .thenComparingDouble(PeriodFigures::getLossRatio)
-            .thenComparingDouble(PeriodFigures::getRttP50Seconds);
+final class PeriodTotals implements SeriesFold {
+    /** The row of the zone pairs or targets beyond their limit. */
+    static final String OTHERS = "(others)";
+
+    private static final int ZONE_PAIRS_MAX = 500;
+    private static final int TARGETS_MAX = 2_000;
+
+    // The first part of a group's key.
+    private static final String OVERALL = "overall";
+    private static final String OBJECTIVE = "objective";
+    private static final String ZONE_PAIR = "zones";
+    private static final String TARGET = "target";
 
     final SeriesGroup overall;
     final List<SeriesGroup> objectiveGroups;
     final Map<String, SeriesGroup> zonePairs = new TreeMap<>();
     final Map<String, SeriesGroup> targets = new TreeMap<>();
-    /** Worst first. */
-    final List<Link> worstLinks = new ArrayList<>();
+    final WorstLinks worstLinks = new WorstLinks();
 
     private final TimeRange range;
-    private final List<ReportsConfig.Objective> objectives;
-    private final int zoneLevels;
-    private final Predicate<String> wantedLinks;
+    private final SumSeriesRequest request;
+    private final List<Objective> objectives;
     private SeriesGroup link;
     private String linkName = "";
 
-    /** The totals of one link. */
-    record Link(String name, PeriodFigures figures) {}
+    private record Objective(EndSelector from, EndSelector to, boolean targets) {}
 
-    PeriodTotals(
-            MeshScan scan,
-            TimeRange range,
-            List<ReportsConfig.Objective> objectives,
-            int zoneLevels,
-            Predicate<String> wantedLinks) {
+    PeriodTotals(TimeRange range, SumSeriesRequest request) {
         this.range = range;
-        this.objectives = objectives;
-        this.zoneLevels = zoneLevels;
-        this.wantedLinks = wantedLinks;
+        this.request = request;
+        objectives = request.getObjectivesList().stream()
+                .map(objective -> new Objective(
+                        EndSelector.parse(objective.getFrom()),
+                        EndSelector.parse(objective.getTo()),
+                        objective.getTargets()))
+                .toList();
         overall = new SeriesGroup(range, range.chartStepMillis(), true);
         objectiveGroups = objectives.stream().map(objective -> newGroup()).toList();
         link = newGroup();
-        scan.run(this::add);
-        closeLink();
-        scan.missing().forEach(this::addMissing);
+    }
+
+    /** The totals of the whole scan. */
+    static PeriodTotals of(MeshScan scan, TimeRange range, SumSeriesRequest request) {
+        PeriodTotals totals = new PeriodTotals(range, request);
+        scan.sum(HistorySumsGrpc.getSumPeriodMethod(), request, totals);
+        totals.closeLink();
+        scan.missing().forEach(totals::addMissing);
+        return totals;
     }
 
     private SeriesGroup newGroup() {
         return new SeriesGroup(range, range.chartStepMillis(), false);
     }
 
-    private void add(SeriesEnd from, SeriesSlice slice) {
+    @Override
+    public void add(SeriesEnd from, SeriesSlice slice) {
         SeriesEnd to = slice.getTo();
         for (int i = 0; i < objectives.size(); i++) {
-            ReportsConfig.Objective objective = objectives.get(i);
+            Objective objective = objectives.get(i);
             if (objective.targets() == to.getTarget()
                     && objective.from().matches(from)
                     && objective.to().matches(to)) {
@@ -73,11 +88,11 @@ final class PeriodTotals {
             }
         }
         if (to.getTarget()) {
-            group(targets, to.getName(), 4 * GROUPS_MAX).add(from, slice);
+            group(targets, to.getName(), TARGETS_MAX).add(from, slice);
             return;
         }
         overall.add(from, slice);
-        group(zonePairs, zonePrefix(from) + Aggregation.zone(to, zoneLevels), GROUPS_MAX)
+        group(zonePairs, zonePrefix(from) + Aggregation.zone(to, request.getZoneLevels()), ZONE_PAIRS_MAX)
                 .add(from, slice);
         if (!link.isLastLink(from, to)) {
             closeLink();
@@ -86,23 +101,55 @@ final class PeriodTotals {
         link.add(from, slice);
     }
 
+    @Override
+    public void add(SeriesSums sums) {
+        for (GroupSum sum : sums.getGroupsList()) {
+            SeriesGroup group =
+                    switch (sum.getKey(0)) {
+                        case OVERALL -> overall;
+                        case OBJECTIVE -> objectiveGroups.get(Integer.parseInt(sum.getKey(1)));
+                        case ZONE_PAIR -> group(zonePairs, sum.getKey(1), ZONE_PAIRS_MAX);
+                        case TARGET -> group(targets, sum.getKey(1), TARGETS_MAX);
+                        default -> throw new IllegalStateException("a node sent sums of an unknown kind");
+                    };
+            group.add(sum);
+        }
+        sums.getWorstLinksList().forEach(worstLinks::offer);
+    }
+
+    @Override
+    public SeriesSums sums() {
+        // What is among the others here may have a row of its own in the report, which would then lack it.
+        if (zonePairs.containsKey(OTHERS) || targets.containsKey(OTHERS)) {
+            throw new IllegalArgumentException("too many zone pairs or targets to add up");
+        }
+        closeLink();
+        SeriesSums.Builder sums = SeriesSums.newBuilder()
+                .addAllWorstLinks(worstLinks.list())
+                .addGroups(overall.toSum(List.of(OVERALL)));
+        for (int i = 0; i < objectiveGroups.size(); i++) {
+            sums.addGroups(objectiveGroups.get(i).toSum(List.of(OBJECTIVE, String.valueOf(i))));
+        }
+        zonePairs.forEach((name, group) -> sums.addGroups(group.toSum(List.of(ZONE_PAIR, name))));
+        targets.forEach((name, group) -> sums.addGroups(group.toSum(List.of(TARGET, name))));
+        return sums.build();
+    }
+
     private String zonePrefix(SeriesEnd from) {
-        return Aggregation.zone(from, zoneLevels) + " → ";
+        return Aggregation.zone(from, request.getZoneLevels()) + " → ";
     }
 
     private SeriesGroup group(Map<String, SeriesGroup> groups, String name, int max) {
         return groups.computeIfAbsent(
-                groups.size() < max || groups.containsKey(name) ? name : "(others)", absent -> newGroup());
+                groups.size() < max || groups.containsKey(name) ? name : OTHERS, absent -> newGroup());
     }
 
     private void closeLink() {
-        if (link.links() > 0 && wantedLinks.test(linkName)) {
-            worstLinks.add(new Link(linkName, link.total()));
-            worstLinks.sort(
-                    Comparator.comparing(Link::figures, BEST_FIRST.reversed()).thenComparing(Link::name));
-            if (worstLinks.size() > WORST_LINKS) {
-                worstLinks.remove(WORST_LINKS);
-            }
+        if (link.links() > 0 && (request.getAllLinks() || request.getLinksList().contains(linkName))) {
+            worstLinks.offer(SeriesSums.Link.newBuilder()
+                    .setName(linkName)
+                    .setFigures(link.total())
+                    .build());
         }
         link = newGroup();
     }

@@ -1,5 +1,9 @@
 package io.gossamer.history.reports;
 
+import io.gossamer.history.series.PartialSums;
+import io.gossamer.history.series.SeriesFold;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.history.reports.render.Figures;
 import io.gossamer.history.series.Aggregation;
@@ -77,11 +81,17 @@ public final class ReportBuilder {
         List<ReportsConfig.Objective> objectives = Stream.concat(Stream.of(allTargets), config.objectives().stream())
                 .toList();
         MeshScan scan = scan(range);
-        int levels = zoneLevels(scan.origins());
-        PeriodTotals now = new PeriodTotals(scan, range, objectives, levels, link -> true);
-        Set<String> worst = now.worstLinks.stream().map(PeriodTotals.Link::name).collect(Collectors.toSet());
-        PeriodTotals before =
-                new PeriodTotals(scan(range.previous()), range.previous(), objectives, levels, worst::contains);
+        SumSeriesRequest.Builder tables = SumSeriesRequest.newBuilder().setZoneLevels(zoneLevels(scan.origins()));
+        objectives.forEach(objective -> tables.addObjectivesBuilder()
+                .setFrom(objective.from().toString())
+                .setTo(objective.to().toString())
+                .setTargets(objective.targets()));
+        PeriodTotals now = PeriodTotals.of(scan, range, tables.setAllLinks(true).build());
+        now.worstLinks.list().forEach(link -> tables.addLinks(link.getName()));
+        PeriodTotals before = PeriodTotals.of(
+                scan(range.previous()),
+                range.previous(),
+                tables.setAllLinks(false).build());
 
         report.setOverall(line("All links", now.overall, before.overall, config.availability()))
                 .setNodes(now.overall.sources())
@@ -97,13 +107,13 @@ public final class ReportBuilder {
         }
         report.addAllZonePairs(lines("zone pairs", now.zonePairs, before.zonePairs))
                 .addAllTargets(lines("targets", now.targets, before.targets));
-        for (PeriodTotals.Link link : now.worstLinks) {
+        for (SeriesSums.Link link : now.worstLinks.list()) {
             ReportLine.Builder line =
-                    judged(link.name(), link.figures(), config.availability()).setLinks(1);
-            before.worstLinks.stream()
-                    .filter(earlier -> earlier.name().equals(link.name()))
+                    judged(link.getName(), link.getFigures(), config.availability()).setLinks(1);
+            before.worstLinks.list().stream()
+                    .filter(earlier -> earlier.getName().equals(link.getName()))
                     .findFirst()
-                    .ifPresent(earlier -> line.setPrevious(earlier.figures()));
+                    .ifPresent(earlier -> line.setPrevious(earlier.getFigures()));
             report.addWorstLinks(line);
         }
         report.addNotes("An objective is “incomplete” if it was reached but less than "
@@ -114,6 +124,15 @@ public final class ReportBuilder {
         addIncidents();
         services.addTo(report);
         return report.build();
+    }
+
+    /** The fold of one node's part of a period. */
+    public static SeriesFold fold(SumSeriesRequest request) {
+        TimeRange period = PartialSums.range(request);
+        if (request.getScan().getStepMillis() != period.chartStepMillis()) {
+            throw new IllegalArgumentException("this node divides the period into other steps");
+        }
+        return new PeriodTotals(period, request);
     }
 
     private MeshScan scan(TimeRange period) {
@@ -133,6 +152,10 @@ public final class ReportBuilder {
     }
 
     private List<ReportLine> lines(String what, Map<String, SeriesGroup> now, Map<String, SeriesGroup> before) {
+        if (now.containsKey(PeriodTotals.OTHERS)) {
+            report.addNotes("Only " + (now.size() - 1) + " " + what + " were judged one by one, and the rest together as "
+                    + PeriodTotals.OTHERS + ". Select fewer to see each.");
+        }
         if (now.size() > ROWS_MAX) {
             report.addNotes("Only the worst " + ROWS_MAX + " of " + now.size() + " " + what + " are listed.");
         }

@@ -1,5 +1,6 @@
 package io.gossamer.history.reports;
 
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.QueryParameters;
@@ -70,6 +71,7 @@ public final class ReportsModule implements NodeModule {
                 this::writeReport);
         files.addRoute("/export/{file}", ReportsModule::exportRequest, this::writeExport);
         history.nodes().serve(registry.rpcs(), ReportsGrpc.getScanSpansMethod(), Permission.PEER, traces::spans);
+        history.nodes().serveSums(registry.rpcs(), HistorySumsGrpc.getSumPeriodMethod(), ReportBuilder::fold);
         registry.addProblems(() -> mailer.problems(config()));
     }
 

@@ -1,5 +1,11 @@
 package io.gossamer.history.series;
 
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import io.gossamer.proto.HistorySumsGrpc;
+import io.gossamer.proto.SeriesSlice;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.AggregateGroup;
 import io.gossamer.proto.AggregateReply;
@@ -18,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Answers one {@link AggregateRequest}. */
 public final class Aggregation {
-    private static final int STEPS_MAX = 2000;
     private static final long HEAP_BYTES_MAX = 10 << 20;
     private static final String NONE = "(none)";
 
@@ -34,9 +39,9 @@ public final class Aggregation {
         long step = keepsSteps
                 ? TimeRange.parseStep(request.getStep())
                 : Math.max(TieredHistory.HOUR_MILLIS, range.chartStepMillis());
-        if (range.steps(step) > STEPS_MAX) {
+        if (range.steps(step) > PartialSums.STEPS_MAX) {
             throw new IllegalArgumentException(
-                    "the range has more than " + STEPS_MAX + " steps: use a longer step, or `gossamer export`");
+                    "the range has more than " + PartialSums.STEPS_MAX + " steps: use a longer step, or `gossamer export`");
         }
         Function<SeriesEnd, String> label = grouping(request.getBy());
         MeshScan scan = new MeshScan(
@@ -48,21 +53,14 @@ public final class Aggregation {
                         EndSelector.parse(request.getTo()),
                         !request.getTargets(),
                         request.getTargets()));
-        Map<Key, SeriesGroup> groups =
-                new TreeMap<>(Comparator.comparing(Key::from).thenComparing(Key::to));
-        AtomicLong heapBytes = new AtomicLong();
-        scan.run((from, slice) -> {
-            SeriesEnd to = slice.getTo();
-            SeriesGroup group = groups.computeIfAbsent(
-                    new Key(label.apply(from), to.getTarget() ? to.getName() : label.apply(to)),
-                    key -> new SeriesGroup(range, step, keepsSteps));
-            long before = group.links() == 0 ? 0 : group.heapBytes();
-            group.add(from, slice);
-            if (heapBytes.addAndGet(group.heapBytes() - before) > HEAP_BYTES_MAX) {
-                throw new IllegalArgumentException(
-                        "the result is too large: select fewer nodes, use a longer step, or use `gossamer export`");
-            }
-        });
+        Groups groups = new Groups(range, step, keepsSteps, label);
+        scan.sum(
+                HistorySumsGrpc.getSumGroupsMethod(),
+                SumSeriesRequest.newBuilder()
+                        .setBy(request.getBy())
+                        .setKeepSteps(keepsSteps)
+                        .build(),
+                groups);
         AggregateReply.Builder reply = AggregateReply.newBuilder()
                 .setStart(Timestamps.fromMillis(range.startMillis()))
                 .setEnd(Timestamps.fromMillis(range.endMillis()))
@@ -70,7 +68,7 @@ public final class Aggregation {
         List<String> missing = request.getTargets()
                 ? List.of()
                 : scan.missing().stream().map(label).toList();
-        groups.forEach((key, group) -> {
+        groups.byKey.forEach((key, group) -> {
             missing.stream().filter(key.from::equals).forEach(node -> group.addMissingNode());
             reply.addGroups(AggregateGroup.newBuilder()
                     .setFrom(key.from)
@@ -80,6 +78,59 @@ public final class Aggregation {
                     .addAllPoints(group.steps(false)));
         });
         return reply.build();
+    }
+
+    /** The fold of one node's part of an aggregate. */
+    public static SeriesFold fold(SumSeriesRequest request) {
+        return new Groups(
+                PartialSums.range(request),
+                request.getScan().getStepMillis(),
+                request.getKeepSteps(),
+                grouping(request.getBy()));
+    }
+
+    private static final class Groups implements SeriesFold {
+        private final Map<Key, SeriesGroup> byKey =
+                new TreeMap<>(Comparator.comparing(Key::from).thenComparing(Key::to));
+        private final Supplier<SeriesGroup> newGroup;
+        private final Function<SeriesEnd, String> label;
+        private long heapBytes;
+
+        Groups(TimeRange range, long stepMillis, boolean keepsSteps, Function<SeriesEnd, String> label) {
+            this.newGroup = () -> new SeriesGroup(range, stepMillis, keepsSteps);
+            this.label = label;
+        }
+
+        @Override
+        public void add(SeriesEnd from, SeriesSlice slice) {
+            SeriesEnd to = slice.getTo();
+            update(
+                    new Key(label.apply(from), to.getTarget() ? to.getName() : label.apply(to)),
+                    group -> group.add(from, slice));
+        }
+
+        @Override
+        public void add(SeriesSums sums) {
+            sums.getGroupsList().forEach(sum -> update(new Key(sum.getKey(0), sum.getKey(1)), group -> group.add(sum)));
+        }
+
+        private void update(Key key, Consumer<SeriesGroup> change) {
+            SeriesGroup group = byKey.computeIfAbsent(key, absent -> newGroup.get());
+            heapBytes -= group.links() == 0 ? 0 : group.heapBytes();
+            change.accept(group);
+            heapBytes += group.heapBytes();
+            if (heapBytes > HEAP_BYTES_MAX) {
+                throw new IllegalArgumentException(
+                        "the result is too large: select fewer nodes, use a longer step, or use `gossamer export`");
+            }
+        }
+
+        @Override
+        public SeriesSums sums() {
+            SeriesSums.Builder sums = SeriesSums.newBuilder();
+            byKey.forEach((key, group) -> sums.addGroups(group.toSum(List.of(key.from, key.to))));
+            return sums.build();
+        }
     }
 
     private static Function<SeriesEnd, String> grouping(String by) {

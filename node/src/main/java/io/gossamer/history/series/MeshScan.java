@@ -1,5 +1,10 @@
 package io.gossamer.history.series;
 
+import java.util.HashSet;
+import java.util.Set;
+import io.grpc.MethodDescriptor;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.HoldingsRequest;
 import io.gossamer.proto.NodeRef;
@@ -132,15 +137,52 @@ public final class MeshScan {
     }
 
     /**
+     * Adds all measurements to the fold. Nodes add up their own, and relays their groups. The rest is read in pages: this node, copies,
+     * and nodes that gave no sums, such as those of an older release.
+     *
+     * @param request from which {@code method} builds a fold like this one; its scan is filled in here
+     */
+    public void sum(MethodDescriptor<SumSeriesRequest, SeriesSums> method, SumSeriesRequest request, SeriesFold fold) {
+        Set<String> summed = new HashSet<>();
+        List<RuntimeException> failures = new ArrayList<>();
+        nodes.askForSums(
+                sources.stream().filter(Source::isFirstHand).map(Source::holder).toList(),
+                method,
+                request.toBuilder().setScan(template).build(),
+                (holders, sums) -> {
+                    holders.forEach(holder -> summed.add(holder.getId()));
+                    try {
+                        if (failures.isEmpty()) {
+                            fold.add(sums);
+                        }
+                    } catch (RuntimeException e) {
+                        failures.add(e); // the fold holds a part of these sums, so it cannot be completed
+                    }
+                });
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+        read(
+                sources.stream()
+                        .filter(source -> !summed.contains(source.origin.getId()))
+                        .toList(),
+                fold::add);
+    }
+
+    /**
      * Visits slices ordered by measuring node, link and time. Returns false if a node failed part-way; it is then listed in {@link
      * #unreached}.
      */
     public boolean run(BiConsumer<SeriesEnd, SeriesSlice> visitor) {
+        return read(sources, visitor);
+    }
+
+    private boolean read(List<Source> wanted, BiConsumer<SeriesEnd, SeriesSlice> visitor) {
         Deque<CompletableFuture<ScanSeriesReply>> firstPages = new ArrayDeque<>();
-        Iterator<Source> ahead = sources.iterator();
-        int readAhead = Math.min(READ_AHEAD_MAX, READ_AHEAD + sources.size() / NODES_PER_READ_AHEAD);
+        Iterator<Source> ahead = wanted.iterator();
+        int readAhead = Math.min(READ_AHEAD_MAX, READ_AHEAD + wanted.size() / NODES_PER_READ_AHEAD);
         boolean complete = true;
-        for (Source source : sources) {
+        for (Source source : wanted) {
             while (ahead.hasNext() && firstPages.size() < readAhead) {
                 firstPages.add(page(ahead.next(), template.toBuilder()));
             }

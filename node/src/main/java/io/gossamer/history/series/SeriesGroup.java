@@ -1,5 +1,6 @@
 package io.gossamer.history.series;
 
+import io.gossamer.proto.GroupSum;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.PeriodFigures;
 import io.gossamer.proto.SeriesEnd;
@@ -18,6 +19,8 @@ import java.util.stream.IntStream;
  * The group's coverage is the mean over its nodes. A target is covered whenever any node measures it.
  */
 public final class SeriesGroup {
+    private static final String CURRENT_NODE = "";
+
     private final TimeRange range;
     private final long stepMillis;
     private final boolean keepsSteps;
@@ -52,21 +55,79 @@ public final class SeriesGroup {
         }
         lastFrom = from.getId();
         lastTo = to.getId();
-        long[] best = bestMillis.computeIfAbsent(to.getTarget() ? to.getName() : "", source -> {
+        long[] best = best(to.getTarget() ? to.getName() : CURRENT_NODE);
+        for (SeriesStep step : slice.getStepsList()) {
+            int index = index(step);
+            best[index] = Math.max(best[index], Totals.measuredMillis(step));
+            total.add(step);
+            keep(step);
+        }
+    }
+
+    /** Adds the links of nodes that are not added in any other way. */
+    public void add(GroupSum sum) {
+        links += sum.getLinks();
+        sources += sum.getNodes();
+        total.add(sum.getTotal());
+        sum.getStepsList().forEach(this::keep);
+        for (int i = 0; i < sum.getNodesCovered().getMillisCount(); i++) {
+            coveredMillis[i] += sum.getNodesCovered().getMillis(i);
+        }
+        sum.getTargetsCoveredMap().forEach((target, covered) -> {
+            long[] best = best(target);
+            Arrays.setAll(best, i -> Math.max(best[i], covered.getMillis(i)));
+        });
+    }
+
+    /** What {@link #add(GroupSum)} takes. */
+    public GroupSum toSum(List<String> key) {
+        GroupSum.Builder sum = GroupSum.newBuilder()
+                .addAllKey(key)
+                .setLinks(links)
+                .setTotal(total.toStep(range.startMillis(), range.lengthMillis()));
+        steps.forEach((index, step) -> sum.addSteps(step.toStep(startMillis(index), stepMillis)));
+        long[] ofNodes = coveredMillis.clone();
+        bestMillis.forEach((source, best) -> {
+            if (source.equals(CURRENT_NODE)) {
+                Arrays.setAll(ofNodes, i -> ofNodes[i] + best[i]);
+            } else {
+                sum.putTargetsCovered(source, toCoverage(best));
+            }
+        });
+        sum.setNodes(sources - sum.getTargetsCoveredCount());
+        return sum.getNodes() == 0
+                ? sum.build()
+                : sum.setNodesCovered(toCoverage(ofNodes)).build();
+    }
+
+    private static GroupSum.Coverage toCoverage(long[] millis) {
+        GroupSum.Coverage.Builder coverage = GroupSum.Coverage.newBuilder();
+        Arrays.stream(millis).forEach(coverage::addMillis);
+        return coverage.build();
+    }
+
+    private long[] best(String source) {
+        return bestMillis.computeIfAbsent(source, unseen -> {
             sources++;
             return new long[coveredMillis.length];
         });
-        for (SeriesStep step : slice.getStepsList()) {
-            int index = (int) (step.getStartUnixMillis() / stepMillis - range.startMillis() / stepMillis);
-            best[index] = Math.max(best[index], Totals.measuredMillis(step));
-            total.add(step);
-            if (keepsSteps) {
-                Totals known = steps.get(index);
-                stepBytes -= known == null ? 0 : known.heapBytes();
-                stepBytes += steps.computeIfAbsent(index, absent -> new Totals())
-                        .add(step)
-                        .heapBytes();
-            }
+    }
+
+    private int index(SeriesStep step) {
+        return (int) (step.getStartUnixMillis() / stepMillis - range.startMillis() / stepMillis);
+    }
+
+    private long startMillis(int index) {
+        return (range.startMillis() / stepMillis + index) * stepMillis;
+    }
+
+    private void keep(SeriesStep step) {
+        if (keepsSteps) {
+            Totals known = steps.get(index(step));
+            stepBytes -= known == null ? 0 : known.heapBytes();
+            stepBytes += steps.computeIfAbsent(index(step), absent -> new Totals())
+                    .add(step)
+                    .heapBytes();
         }
     }
 
@@ -117,7 +178,7 @@ public final class SeriesGroup {
         return IntStream.range(0, coveredMillis.length)
                 .filter(index -> includeEmpty || steps.containsKey(index))
                 .mapToObj(index -> {
-                    long start = (range.startMillis() / stepMillis + index) * stepMillis;
+                    long start = startMillis(index);
                     return steps.getOrDefault(index, new Totals())
                             .figures()
                             .setStart(Timestamps.fromMillis(start))
