@@ -1,12 +1,5 @@
 package io.gossamer.swarm;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletableFuture;
-import io.gossamer.history.reports.ReportBuilder;
-import io.gossamer.history.series.PartialSums;
-import io.gossamer.proto.LocateTraceReply;
-import io.gossamer.proto.TraceExchangeGrpc;
-import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.core.rpc.BindFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.LocalAccessPolicy;
@@ -15,17 +8,22 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.Relays;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.grpc.GrpcServer;
+import io.gossamer.history.reports.ReportBuilder;
+import io.gossamer.history.series.PartialSums;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.ArchiveGrpc;
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.HoldingsReply;
+import io.gossamer.proto.LocateTraceReply;
 import io.gossamer.proto.PastIncidentsReply;
 import io.gossamer.proto.ScanSeriesReply;
 import io.gossamer.proto.ScanSeriesRequest;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.SeriesSlice;
 import io.gossamer.proto.SeriesStep;
+import io.gossamer.proto.TraceExchangeGrpc;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.tracing.query.LocalShard;
@@ -34,6 +32,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
@@ -86,23 +86,23 @@ public final class Holder implements AutoCloseable {
                     .build();
         });
         rpcs.unary(ArchiveGrpc.getScanSeriesMethod(), Permission.PEER, (request, caller) -> {
-tally.count("pages_read");
-return history(request);
-});
-        rpcs.async(
-                HistorySumsGrpc.getSumPeriodMethod(),
+            tally.count("pages_read");
+            return history(request);
+        });
+        rpcs.async(HistorySumsGrpc.getSumPeriodMethod(), Permission.PEER, (request, caller) -> {
+            onQuery.run();
+            return PartialSums.ofOwnHistory(
+                    origin.orElseThrow(),
+                    request,
+                    ReportBuilder.fold(request),
+                    page -> CompletableFuture.completedFuture(history(page)));
+        });
+        rpcs.unary(
+                TraceExchangeGrpc.getLocateTraceMethod(),
                 Permission.PEER,
-                (request, caller) -> {
-                    onQuery.run();
-                    return PartialSums.ofOwnHistory(
-                        origin.orElseThrow(),
-                        request,
-                        ReportBuilder.fold(request),
-                        page -> CompletableFuture.completedFuture(history(page)));
-                });
-        rpcs.unary(TraceExchangeGrpc.getLocateTraceMethod(), Permission.PEER, (request, caller) -> LocateTraceReply.newBuilder()
-                .addAllHolders(directory.getOrDefault(request.getTraceId(), List.of()))
-                .build());
+                (request, caller) -> LocateTraceReply.newBuilder()
+                        .addAllHolders(directory.getOrDefault(request.getTraceId(), List.of()))
+                        .build());
         rpcs.unary(
                 ArchiveGrpc.getIncidentsMethod(),
                 Permission.READ,

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -124,7 +125,7 @@ final class SwarmUplinks implements AutoCloseable {
         if (isRelayed()) {
             var unused = uplink.bundler().add(settings.daemon(), batch).thenAccept(ack -> {
                 if (ack.getUndelivered()) {
-                    fail("a relay could not deliver a batch");
+                    fail("undelivered; failed bundles: " + failedBundles());
                 } else {
                     acknowledged.incrementAndGet();
                 }
@@ -136,6 +137,12 @@ final class SwarmUplinks implements AutoCloseable {
                 .pushSummaries(
                         batch,
                         new Observer<SummaryAck>(acknowledged::incrementAndGet, failure -> fail(failure.toString()))));
+    }
+
+    private List<String> failedBundles() {
+        return Stream.of("timeout", "busy", "unavailable", "no_address")
+                .map(reason -> reason + " " + tally.value("bundles_failed", reason))
+                .toList();
     }
 
     private void fail(String reason) {

@@ -1,6 +1,5 @@
 package io.gossamer.history;
 
-import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.Permission;
@@ -14,6 +13,7 @@ import io.gossamer.history.timeline.IncidentArchive;
 import io.gossamer.history.timeline.MeshTimeline;
 import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.BackupPage;
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.PastIncidentsReply;
 import io.gossamer.proto.PastIncidentsRequest;
 import io.gossamer.proto.RestoreReply;

@@ -1,13 +1,5 @@
 package io.gossamer.history;
 
-import io.gossamer.history.series.SeriesFold;
-import io.gossamer.history.series.PartialSums;
-import java.util.function.Function;
-import io.gossamer.proto.ScanSeriesRequest;
-import io.gossamer.proto.HoldingsRequest;
-import io.gossamer.proto.HistorySumsGrpc;
-import io.gossamer.proto.SeriesSums;
-import io.gossamer.proto.SumSeriesRequest;
 import com.google.protobuf.Message;
 import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.core.rpc.CallFailure;
@@ -18,14 +10,21 @@ import io.gossamer.core.rpc.Relays;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.history.series.ArchiveNodes;
+import io.gossamer.history.series.PartialSums;
+import io.gossamer.history.series.SeriesFold;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.ArchiveGrpc;
+import io.gossamer.proto.HistorySumsGrpc;
+import io.gossamer.proto.HoldingsRequest;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.ReportsGrpc;
+import io.gossamer.proto.ScanSeriesRequest;
 import io.gossamer.proto.SeriesEnd;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.database.StorageException;
 import io.grpc.MethodDescriptor;
@@ -42,6 +41,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reaches other members through the fan-out, and this node through its handlers. Thread-safe. */

@@ -179,6 +179,10 @@ public final class LargeMeshBench {
         expected.put("delay", alert -> is(alert, "shared_rtt", List.of(Swarm.zone(2), Swarm.zone(3))));
         earlier = watch(daemon, expected, FAULT_SECONDS_MAX, Map.of(), 0);
         figures.put("faultCores", printCpu("three faults", daemon, before));
+        System.out.println("  " + swarm.counts());
+        figures.put(
+                "undeliveredRatio",
+                (double) swarm.counts().refused() / swarm.counts().batches());
     }
 
     private void loseZone(DaemonProcess daemon, Swarm swarm) throws Exception {

@@ -1,9 +1,5 @@
 package io.gossamer.bench.daemon;
 
-import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
-import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.keep.Placement;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import io.gossamer.bench.report.Call;
@@ -28,10 +24,12 @@ import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.storage.trace.StoreLimits;
+import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.swarm.Holder;
 import io.gossamer.swarm.Swarm;
 import io.gossamer.tracing.codec.ZipkinMapper;
+import io.gossamer.tracing.keep.Placement;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -51,8 +49,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import zipkin2.Span;
 
@@ -165,7 +165,10 @@ public final class ManyHoldersBench {
         Map<String, Holder> byId = members.stream()
                 .collect(Collectors.toMap(member -> member.id().toString(), member -> holder(member.name())));
         List<String> ids = new ArrayList<>(byId.keySet());
-        ids.add(daemon.api().status(StatusRequest.getDefaultInstance()).getNode().getId());
+        ids.add(daemon.api()
+                .status(StatusRequest.getDefaultInstance())
+                .getNode()
+                .getId());
         Placement placement = new Placement(ids);
         for (int i = 0; i < holding; i++) {
             TraceId trace = new TraceId(1, i + 1L);

@@ -1,7 +1,5 @@
 package io.gossamer.bench.history;
 
-import io.gossamer.proto.SeriesSums;
-import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.history.reports.ReportBuilder;
 import io.gossamer.history.reports.ReportsConfig;
 import io.gossamer.history.reports.export.Exporter;
@@ -15,6 +13,8 @@ import io.gossamer.proto.PastIncidentsReply;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.ScanSeriesRequest;
 import io.gossamer.proto.SeriesEnd;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.proto.TableExportRequest;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.archive.HistoryArchive;

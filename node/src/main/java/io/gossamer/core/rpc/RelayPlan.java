@@ -127,6 +127,20 @@ public final class RelayPlan {
         return groupOf(member).map(Group::relays).orElse(List.of());
     }
 
+    /**
+     * The relays through which a member calls a voter: those of its group, then one of another group. Empty, for the direct path, in a
+     * small mesh, on voters and on a group's first relay.
+     */
+    public List<NodeId> uplinks(Member member, NodeId voter) {
+        List<NodeId> relays = new ArrayList<>(relaysOf(member.id()));
+        if (relays.indexOf(member.id()) == 0 || member.profile().raftSeat().isPresent()) {
+            return List.of();
+        }
+        foreignRelaysOf(member.id()).stream().findFirst().ifPresent(relays::add);
+        relays.removeAll(List.of(member.id(), voter));
+        return relays;
+    }
+
     /** The first relay of each other group, in an order that all members of a group share and that starts far from them. */
     public List<NodeId> foreignRelaysOf(NodeId member) {
         int own = groupOf(member).map(Group::number).orElse(0);

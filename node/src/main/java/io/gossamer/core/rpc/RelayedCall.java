@@ -71,9 +71,14 @@ final class RelayedCall<Q extends Message, A extends Message> {
         }
         List<CompletableFuture<Void>> parts = new ArrayList<>();
         parts.add(callDirectly(direct, plan.isDirect() ? Fanout.CONCURRENCY_MAX : Fanout.GROUP_CONCURRENCY_MAX));
-        groups.forEach((group, inGroup) -> parts.add(callThrough(group.relays(), inGroup)));
+        groups.forEach((group, inGroup) -> parts.add(callThrough(group.relays(), inGroup, RELAYED_MEMBERS_MIN)));
         return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> result());
+    }
+
+    /** Calls one member through the first of these relays that works. */
+    CompletableFuture<List<Unreached>> start(List<NodeId> relays, NodeRef member) {
+        return callThrough(relays, List.of(member), 1).thenApply(done -> result());
     }
 
     private synchronized List<Unreached> result() {
@@ -86,14 +91,14 @@ final class RelayedCall<Q extends Message, A extends Message> {
                 .thenAccept(this::addUnreached);
     }
 
-    private CompletableFuture<Void> callThrough(List<NodeId> relays, List<NodeRef> members) {
-        if (relays.isEmpty() || members.size() < RELAYED_MEMBERS_MIN) {
+    private CompletableFuture<Void> callThrough(List<NodeId> relays, List<NodeRef> members, int relayedMin) {
+        if (relays.isEmpty() || members.size() < relayedMin) {
             return callDirectly(members, Fanout.GROUP_CONCURRENCY_MAX);
         }
         List<NodeId> others = relays.subList(1, relays.size());
         Optional<Channel> channel = fanout.peers().channel(relays.get(0));
         if (channel.isEmpty()) {
-            return callThrough(others, members);
+            return callThrough(others, members, relayedMin);
         }
         Map<String, NodeRef> pending = new LinkedHashMap<>();
         members.forEach(member -> pending.put(member.getId(), member));
@@ -105,7 +110,7 @@ final class RelayedCall<Q extends Message, A extends Message> {
                     if (!left.isEmpty()) {
                         tally.count("relays_bypassed", "query");
                     }
-                    return callThrough(others, left);
+                    return callThrough(others, left, relayedMin);
                 }));
     }
 

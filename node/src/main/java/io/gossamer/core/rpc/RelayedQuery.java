@@ -1,6 +1,7 @@
 package io.gossamer.core.rpc;
 
 import com.google.protobuf.Message;
+import io.gossamer.model.NodeId;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.Unreached;
 import io.grpc.MethodDescriptor;
@@ -12,7 +13,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only RPC that is sent to many members: directly to a few, and through relays to more. Thread-safe; never blocks. */
+/** An RPC between one member and many, which passes through relays in a large mesh. Thread-safe; never blocks. */
 @NullMarked
 public final class RelayedQuery<Q extends Message, A extends Message> {
     private final Relays relays;
@@ -44,6 +45,17 @@ public final class RelayedQuery<Q extends Message, A extends Message> {
         RelayPlan plan = members.size() <= relays.directMax() ? RelayPlan.DIRECT : relays.plan();
         return new RelayedCall<>(relays.fanout().withTimeout(timeout), method, request, onReply, relays.tally())
                 .start(plan, members);
+    }
+
+    /**
+     * Calls one voter and discards its reply. In a large mesh the call passes through this node's relay, so that a voter which every
+     * member calls needs no connection to each.
+     *
+     * @return the voter, if it did not answer
+     */
+    public CompletableFuture<List<Unreached>> sendToVoter(NodeRef voter, Q request) {
+        return new RelayedCall<>(relays.fanout(), method, request, (from, reply) -> {}, relays.tally())
+                .start(relays.uplinks(NodeId.parse(voter.getId())), voter);
     }
 
     MethodDescriptor<Q, A> method() {

@@ -2,6 +2,7 @@ package io.gossamer.core.rpc;
 
 import com.google.protobuf.Message;
 import io.gossamer.model.MembershipView;
+import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.RelayFrame;
 import io.gossamer.proto.RelayGrpc;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The current {@link RelayPlan}, and the read-only RPCs that this node asks and serves through relays. Thread-safe. */
+/** The current {@link RelayPlan}, and the RPCs that this node asks and serves through relays. Thread-safe. */
 @NullMarked
 public final class Relays {
     private final Supplier<MembershipView> views;
@@ -52,7 +53,7 @@ public final class Relays {
         return views.get().members().size() > directMax;
     }
 
-    /** Declares a read-only unary RPC as relayable. Call it on every node before the servers start. */
+    /** Declares a unary RPC as relayable. It must be safe to repeat, and must not depend on its caller. Call it on every node before the servers start. */
     public <Q extends Message, A extends Message> RelayedQuery<Q, A> declare(MethodDescriptor<Q, A> method) {
         return add(method, null);
     }
@@ -92,6 +93,12 @@ public final class Relays {
         } catch (RuntimeException refused) {
             out.onError(CallFailure.of(refused).toStatus().asRuntimeException());
         }
+    }
+
+    /** The relays through which this node calls a voter. */
+    List<NodeId> uplinks(NodeId voter) {
+        MembershipView view = views.get();
+        return view.member(view.self()).map(self -> plan().uplinks(self, voter)).orElse(List.of());
     }
 
     int directMax() {

@@ -1,25 +1,21 @@
 package io.gossamer.history.reports;
 
-import io.gossamer.history.series.EndSelector;
-import io.gossamer.history.series.WorstLinks;
-import io.gossamer.history.series.SeriesFold;
-import io.gossamer.proto.GroupSum;
-import io.gossamer.proto.HistorySumsGrpc;
-import io.gossamer.proto.SeriesSums;
-import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.history.series.Aggregation;
+import io.gossamer.history.series.EndSelector;
 import io.gossamer.history.series.MeshScan;
+import io.gossamer.history.series.SeriesFold;
 import io.gossamer.history.series.SeriesGroup;
 import io.gossamer.history.series.TimeRange;
-import io.gossamer.proto.PeriodFigures;
+import io.gossamer.history.series.WorstLinks;
+import io.gossamer.proto.GroupSum;
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.SeriesSlice;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Everything a report needs from one period, folded from one scan. Only the worst links are kept, so memory is bounded. */
 final class PeriodTotals implements SeriesFold {
@@ -124,9 +120,8 @@ final class PeriodTotals implements SeriesFold {
             throw new IllegalArgumentException("too many zone pairs or targets to add up");
         }
         closeLink();
-        SeriesSums.Builder sums = SeriesSums.newBuilder()
-                .addAllWorstLinks(worstLinks.list())
-                .addGroups(overall.toSum(List.of(OVERALL)));
+        SeriesSums.Builder sums =
+                SeriesSums.newBuilder().addAllWorstLinks(worstLinks.list()).addGroups(overall.toSum(List.of(OVERALL)));
         for (int i = 0; i < objectiveGroups.size(); i++) {
             sums.addGroups(objectiveGroups.get(i).toSum(List.of(OBJECTIVE, String.valueOf(i))));
         }

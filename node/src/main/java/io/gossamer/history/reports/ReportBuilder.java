@@ -1,15 +1,13 @@
 package io.gossamer.history.reports;
 
-import io.gossamer.history.series.PartialSums;
-import io.gossamer.history.series.SeriesFold;
-import io.gossamer.proto.SeriesSums;
-import io.gossamer.proto.SumSeriesRequest;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.history.reports.render.Figures;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.EndSelector;
 import io.gossamer.history.series.MeshScan;
+import io.gossamer.history.series.PartialSums;
+import io.gossamer.history.series.SeriesFold;
 import io.gossamer.history.series.SeriesGroup;
 import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.timeline.MeshTimeline;
@@ -19,15 +17,15 @@ import io.gossamer.proto.PeriodFigures;
 import io.gossamer.proto.ReportLine;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.SeriesEnd;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +106,8 @@ public final class ReportBuilder {
         report.addAllZonePairs(lines("zone pairs", now.zonePairs, before.zonePairs))
                 .addAllTargets(lines("targets", now.targets, before.targets));
         for (SeriesSums.Link link : now.worstLinks.list()) {
-            ReportLine.Builder line =
-                    judged(link.getName(), link.getFigures(), config.availability()).setLinks(1);
+            ReportLine.Builder line = judged(link.getName(), link.getFigures(), config.availability())
+                    .setLinks(1);
             before.worstLinks.list().stream()
                     .filter(earlier -> earlier.getName().equals(link.getName()))
                     .findFirst()
@@ -153,8 +151,9 @@ public final class ReportBuilder {
 
     private List<ReportLine> lines(String what, Map<String, SeriesGroup> now, Map<String, SeriesGroup> before) {
         if (now.containsKey(PeriodTotals.OTHERS)) {
-            report.addNotes("Only " + (now.size() - 1) + " " + what + " were judged one by one, and the rest together as "
-                    + PeriodTotals.OTHERS + ". Select fewer to see each.");
+            report.addNotes(
+                    "Only " + (now.size() - 1) + " " + what + " were judged one by one, and the rest together as "
+                            + PeriodTotals.OTHERS + ". Select fewer to see each.");
         }
         if (now.size() > ROWS_MAX) {
             report.addNotes("Only the worst " + ROWS_MAX + " of " + now.size() + " " + what + " are listed.");

@@ -1,6 +1,5 @@
 package io.gossamer.history.reports;
 
-import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.QueryParameters;
@@ -19,6 +18,7 @@ import io.gossamer.history.timeline.MeshTimeline;
 import io.gossamer.model.RaftView;
 import io.gossamer.notify.Mailer;
 import io.gossamer.proto.Event;
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.ReportsGrpc;

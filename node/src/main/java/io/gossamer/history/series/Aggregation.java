@@ -1,24 +1,23 @@
 package io.gossamer.history.series;
 
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import io.gossamer.proto.HistorySumsGrpc;
-import io.gossamer.proto.SeriesSlice;
-import io.gossamer.proto.SeriesSums;
-import io.gossamer.proto.SumSeriesRequest;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.AggregateGroup;
 import io.gossamer.proto.AggregateReply;
 import io.gossamer.proto.AggregateRequest;
+import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.SeriesEnd;
+import io.gossamer.proto.SeriesSlice;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.storage.archive.TieredHistory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,8 +39,8 @@ public final class Aggregation {
                 ? TimeRange.parseStep(request.getStep())
                 : Math.max(TieredHistory.HOUR_MILLIS, range.chartStepMillis());
         if (range.steps(step) > PartialSums.STEPS_MAX) {
-            throw new IllegalArgumentException(
-                    "the range has more than " + PartialSums.STEPS_MAX + " steps: use a longer step, or `gossamer export`");
+            throw new IllegalArgumentException("the range has more than " + PartialSums.STEPS_MAX
+                    + " steps: use a longer step, or `gossamer export`");
         }
         Function<SeriesEnd, String> label = grouping(request.getBy());
         MeshScan scan = new MeshScan(

@@ -1,9 +1,9 @@
 package io.gossamer.history.series;
 
-import io.gossamer.proto.SeriesSums;
-import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.SeriesEnd;
+import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.proto.Unreached;
 import io.grpc.MethodDescriptor;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossamer.history.series;
 
-import io.gossamer.proto.GroupSum;
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.GroupSum;
 import io.gossamer.proto.PeriodFigures;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.SeriesSlice;

@@ -11,8 +11,8 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.links.LinksModule;
@@ -60,6 +60,7 @@ public final class ServiceAlertsModule implements NodeModule {
     private final Duration interval;
     private final WorkerPool worker;
     private final FaultyLinks faultyLinks;
+    private final RelayedQuery<ServiceHealthReport, Empty> toLeader;
     private final RequestWindow window = new RequestWindow();
     private final LinkAlertImpact impact = new LinkAlertImpact();
     private final Map<NodeId, Received> received = new ConcurrentHashMap<>();
@@ -84,6 +85,7 @@ public final class ServiceAlertsModule implements NodeModule {
         this.queries = queries;
         interval = context.config().section(ServiceAlertConfig.SECTION).interval();
         worker = new WorkerPool(Niceness.threads("gossamer-service-alerts"), 1, context.apiTally());
+        toLeader = membership.relays().declare(ServiceHealthGrpc.getReportServiceHealthMethod());
         faultyLinks = new FaultyLinks(membership.directory(), queries, traces -> tracing.keep(traces, "link"));
         links.windows()
                 .subscribe(closed -> faultyLinks.observe(closed, context.clock().wallMillis()));
@@ -200,9 +202,7 @@ public final class ServiceAlertsModule implements NodeModule {
         if (raft.hasLeader() && membership.directory().isSelf(raft.getLeader())) {
             receive(report);
         } else if (raft.hasLeader()) {
-            membership
-                    .fanout()
-                    .one(raft.getLeader(), Fanout.call(ServiceHealthGrpc.getReportServiceHealthMethod(), report));
+            toLeader.sendToVoter(raft.getLeader(), report);
         }
     }
 

@@ -30,13 +30,17 @@ import java.util.stream.Collectors;
 
 /** Connects the {@link TraceRouter} to the network: delivers its notices and looks up the holders of traces. Thread-safe. */
 public final class DirectoryService {
+    /** No notices are routed through a peer for this long after a call to it failed. */
+    private static final long AVOID_MILLIS = 30_000;
+
     private final String self;
     private final TraceRouter router;
     private final TracePeers peers;
     private final Supplier<TracingConfig> config;
     private final Clock clock;
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
-    private Set<String> members = Set.of();
+    private final Map<String, Long> failedMillis = new ConcurrentHashMap<>();
+    private volatile Set<String> members = Set.of();
     private volatile boolean active;
 
     public DirectoryService(
@@ -86,6 +90,10 @@ public final class DirectoryService {
                 .filter(member -> member.state() == MemberState.ALIVE)
                 .map(member -> member.id().toString())
                 .collect(Collectors.toSet());
+        failedMillis.values().removeIf(at -> nowMillis() - at > AVOID_MILLIS);
+        router.avoid(members.stream()
+                .filter(peer -> !alive.contains(peer) || failedMillis.containsKey(peer))
+                .collect(Collectors.toSet()));
         router.take(peer -> !alive.contains(peer)).values().forEach(router::retry);
         Map<String, List<TraceNotice>> batches = router.take(peer -> alive.contains(peer) && inFlight.add(peer));
         Function<String, List<TraceNotice>> batchOf = peer -> batches.getOrDefault(peer, List.of());
@@ -97,6 +105,7 @@ public final class DirectoryService {
                                 .build(),
                         (peer, ack) -> inFlight.remove(peer))
                 .thenAccept(failed -> failed.forEach(each -> {
+                    failedMillis.put(each.getNode().getId(), nowMillis());
                     router.retry(batchOf.apply(each.getNode().getId()));
                     inFlight.remove(each.getNode().getId());
                 }));

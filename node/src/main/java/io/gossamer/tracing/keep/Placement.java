@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Which nodes own a trace's directory entry, and how notices reach them. Nodes that know the same members compute the same answers. Immutable. */
@@ -47,18 +48,28 @@ public final class Placement {
         return owners;
     }
 
-    /** With the nodes in a square, a notice moves along its row and then its column, so a node talks to about 2√N others instead of all. */
-    String nextHop(String from, String to) {
+    /**
+     * With the nodes in a square, a notice moves along its row and then its column, so a node talks to about 2√N others instead of all.
+     * If the corner is to be avoided, the next node of that column stands in, so that failures do not add connections.
+     */
+    String nextHop(String from, String to, Set<String> avoided) {
         int width = (int) Math.ceil(Math.sqrt(nodes.size()));
         int source = Collections.binarySearch(nodes, from);
         int target = Collections.binarySearch(nodes, to);
         if (source < 0 || target < 0) {
             return to;
         }
-        int corner = source - source % width + target % width;
-        if (corner >= nodes.size()) {
-            corner -= width;
+        int column = target % width;
+        if (source % width == column) {
+            return to;
         }
-        return corner == source ? to : nodes.get(corner);
+        int rows = (nodes.size() - column + width - 1) / width;
+        for (int step = 0; step < rows; step++) {
+            String hop = nodes.get((source / width + step) % rows * width + column);
+            if (!avoided.contains(hop)) {
+                return hop;
+            }
+        }
+        return to;
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class TraceRouter {
     private final Map<TraceId, Entry> directory = new LinkedHashMap<>();
     private final Map<String, List<TraceNotice>> outbox = new HashMap<>();
     private Placement placement;
+    private Set<String> avoided = Set.of();
     private boolean large;
     private int queued;
     private long dropped;
@@ -56,6 +58,11 @@ public final class TraceRouter {
         take(peer -> Collections.binarySearch(members.nodes(), peer) < 0)
                 .values()
                 .forEach(this::retry);
+    }
+
+    /** Names the nodes through which no notice is to pass. */
+    public synchronized void avoid(Set<String> nodes) {
+        avoided = nodes;
     }
 
     public synchronized boolean usesDirectory() {
@@ -139,11 +146,11 @@ public final class TraceRouter {
         return batches;
     }
 
-    /** Queues an undelivered batch again, this time without a relay. */
+    /** Queues an undelivered batch again, by a route that is not avoided. */
     public synchronized void retry(List<TraceNotice> batch) {
         for (TraceNotice notice : batch) {
             if (Collections.binarySearch(placement.nodes(), notice.getTo()) >= 0) {
-                enqueue(notice.getTo(), notice);
+                enqueue(nextHop(notice.getTo()), notice);
             }
         }
     }
@@ -165,8 +172,12 @@ public final class TraceRouter {
         if (notice.getTo().equals(self)) {
             receive(notice.build(), nowMillis);
         } else {
-            enqueue(large ? placement.nextHop(self, notice.getTo()) : notice.getTo(), notice.build());
+            enqueue(nextHop(notice.getTo()), notice.build());
         }
+    }
+
+    private String nextHop(String to) {
+        return large ? placement.nextHop(self, to, avoided) : to;
     }
 
     /** When the outbox is full, short queues still grow: unreachable peers must not block notices to the others. */

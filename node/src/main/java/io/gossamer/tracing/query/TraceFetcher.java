@@ -64,15 +64,24 @@ public final class TraceFetcher {
 
     /** Passes the traces that exist to the sink, in one or more batches. A batch is charged to the budget until the sink returns. */
     public static void many(QueryRun run, List<TraceId> ids, Consumer<List<AssembledTrace>> sink) {
-        many(run, ids, List.of(), sink);
+        many(run, ids, Set.of(), List.of(), sink);
     }
 
-    /** Of a trace that is too large, spans that meet one of the TraceQL {@code filters} are read first. */
-    static void many(QueryRun run, List<TraceId> ids, List<String> filters, Consumer<List<AssembledTrace>> sink) {
+    /**
+     * Of a trace that is too large, spans that meet one of the TraceQL {@code filters} are read first.
+     *
+     * @param foundOn nodes that are known to hold spans of these traces, whether or not the directory has heard from them
+     */
+    static void many(
+            QueryRun run,
+            List<TraceId> ids,
+            Set<String> foundOn,
+            List<String> filters,
+            Consumer<List<AssembledTrace>> sink) {
         Set<TraceId> left = new LinkedHashSet<>(ids);
         int stores = run.stores().size();
         if (stores > DIRECTORY_STORES_MIN && DIRECTORY_CALLS_PER_TRACE * ids.size() < stores) {
-            fetchFromHolders(run, left, filters, sink);
+            fetchFromHolders(run, left, foundOn, filters, sink);
         }
         if (!left.isEmpty()) {
             fetch(run, run.stores(), List.copyOf(left), filters, sink);
@@ -81,9 +90,13 @@ public final class TraceFetcher {
 
     /** Removes from {@code ids} the traces that were whole on the nodes that the directory names. */
     private static void fetchFromHolders(
-            QueryRun run, Set<TraceId> ids, List<String> filters, Consumer<List<AssembledTrace>> sink) {
+            QueryRun run,
+            Set<TraceId> ids,
+            Set<String> foundOn,
+            List<String> filters,
+            Consumer<List<AssembledTrace>> sink) {
         Map<TraceId, Set<String>> holders = run.shards().holders(List.copyOf(ids));
-        Set<String> nodes = new HashSet<>();
+        Set<String> nodes = new HashSet<>(foundOn);
         holders.values().forEach(nodes::addAll);
         if (holders.isEmpty()) {
             return;

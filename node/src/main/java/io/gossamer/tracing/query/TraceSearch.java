@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * One page of a search whose conditions may be met by different spans on different nodes.
@@ -39,8 +40,8 @@ public final class TraceSearch<T> {
 
     private record Match<T>(T value, Position hit) {}
 
-    /** Every hit before {@code frontier}, newest first. */
-    private record Hits(List<Position> hits, Position frontier) {}
+    /** Every hit before {@code frontier}, newest first, and a node that has each. */
+    private record Hits(List<Position> hits, Map<TraceId, String> foundOn, Position frontier) {}
 
     private static final Comparator<Position> NEWEST_FIRST =
             Comparator.comparingLong(Position::nanos).reversed().thenComparing(Position::id);
@@ -144,7 +145,7 @@ public final class TraceSearch<T> {
             int next = 0;
             do {
                 int end = Math.min(candidates.size(), next + batch);
-                check(candidates.subList(next, end));
+                check(candidates.subList(next, end), round.foundOn());
                 next = end;
                 batch = Math.min(BATCH_MAX, 2 * batch);
                 Position unchecked = next < candidates.size() ? candidates.get(next) : round.frontier();
@@ -197,6 +198,7 @@ public final class TraceSearch<T> {
     /** Nodes before 0.3.0 return every hit that ties with the first or last, which is merely more than is needed. */
     private Hits find(Find condition, Position from, int wanted) {
         List<Position> hits = new ArrayList<>();
+        Map<TraceId, String> foundOn = new HashMap<>();
         Position frontier = EXHAUSTED;
         ShardRequest.Builder request = range.request()
                 .setToNanos(from.nanos() + 1)
@@ -212,8 +214,11 @@ public final class TraceSearch<T> {
             if (reply.getUnreadBeforeNanos() > 0) {
                 frontier = earlier(frontier, new Position(reply.getUnreadBeforeNanos() - 1, FIRST_ID));
             }
-            reply.getHitsList()
-                    .forEach(hit -> hits.add(new Position(hit.getStartNanos(), TraceId.of(hit.getTraceId()))));
+            for (ShardReply.Hit hit : reply.getHitsList()) {
+                TraceId id = TraceId.of(hit.getTraceId());
+                hits.add(new Position(hit.getStartNanos(), id));
+                foundOn.put(id, answer.getKey());
+            }
             if (reply.getTruncated()) {
                 frontier = earlier(frontier, successor(hits.get(hits.size() - 1), from));
             }
@@ -225,7 +230,8 @@ public final class TraceSearch<T> {
         if (frontier.equals(EXHAUSTED) && from.equals(top())) {
             complete.put(condition, ids);
         }
-        return new Hits(hits, frontier);
+        foundOn.keySet().retainAll(ids);
+        return new Hits(hits, foundOn, frontier);
     }
 
     /** The first position after a node's last hit. */
@@ -237,14 +243,15 @@ public final class TraceSearch<T> {
                 : new Position(last.nanos(), next);
     }
 
-    private void check(List<Position> candidates) {
+    private void check(List<Position> candidates, Map<TraceId, String> foundOn) {
         Map<TraceId, Long> hitNanos = new LinkedHashMap<>();
         candidates.stream().filter(hit -> checked.add(hit.id())).forEach(hit -> hitNanos.put(hit.id(), hit.nanos()));
         List<String> filters = conditions.stream()
                 .map(Find::getTraceql)
                 .filter(filter -> !filter.isEmpty())
                 .toList();
-        TraceFetcher.many(run, List.copyOf(hitNanos.keySet()), filters, traces -> {
+        Set<String> nodes = hitNanos.keySet().stream().map(foundOn::get).collect(Collectors.toSet());
+        TraceFetcher.many(run, List.copyOf(hitNanos.keySet()), nodes, filters, traces -> {
             Map<TraceId, T> selected =
                     select.apply(traces.stream().filter(this::meetsConditions).toList());
             for (AssembledTrace trace : traces) {

@@ -57,14 +57,16 @@ class RelayedQueryTest {
         final Tally tally = new Tally("api");
         final PeerChannels peers = new PeerChannels(id -> Optional.ofNullable(world.get(id)), loops, workers, tally);
         final Relays relays =
-                new Relays(() -> view, DIRECT_MAX, new Fanout(peers, Duration.ofSeconds(20), tally), tally);
+                new Relays(this::ownView, DIRECT_MAX, new Fanout(peers, Duration.ofSeconds(20), tally), tally);
         final RelayedQuery<StatusRequest, StatusReply> query = relays.declare(
                 MeshGrpc.getStatusMethod(),
                 (request, replies) -> count(
                         replies.stream().mapToInt(StatusReply::getAlertsFiring).sum()));
         final GrpcServer server;
+        final NodeId id;
 
         Node(NodeId id) throws BindFailure {
+            this.id = id;
             RpcRegistry rpcs = new RpcRegistry();
             relays.register(rpcs);
             rpcs.unary(MeshGrpc.getStatusMethod(), Permission.READ, (request, caller) -> {
@@ -80,6 +82,12 @@ class RelayedQueryTest {
                     tally);
             server.start();
             world.put(id, new Endpoint("127.0.0.1", server.port()));
+        }
+
+        private MembershipView ownView() {
+            return view.member(id).isEmpty()
+                    ? view
+                    : new MembershipView(1, id, new NodeId(0, 1), view.members(), Optional.empty(), false, 0);
         }
     }
 
@@ -225,6 +233,36 @@ class RelayedQueryTest {
             assertThat(outcome.unreached()).containsExactly(firstRelay().toString());
             assertThat(outcome.sum()).isEqualTo(SIZE - 1);
         }
+    }
+
+    private List<Unreached> sendToAsker(Node from) {
+        NodeRef voter = NodeRef.newBuilder().setId(asker.id.toString()).build();
+        return from.query.sendToVoter(voter, StatusRequest.getDefaultInstance()).join();
+    }
+
+    @Test
+    void aVoterThatEveryMemberCallsHasOneConnectionPerGroup() {
+        AtomicInteger calls = new AtomicInteger();
+        onRequest = calls::incrementAndGet;
+
+        nodes.values().forEach(node -> assertThat(sendToAsker(node)).isEmpty());
+
+        assertThat(calls).hasValue(SIZE);
+        assertThat(asker.tally.value("connections", ""))
+                .isEqualTo(asker.relays.plan().groups().size());
+    }
+
+    @Test
+    void aCallToAVoterArrivesWhenAllRelaysAreDead() {
+        RelayPlan plan = asker.relays.plan();
+        plan.groups().forEach(group -> group.relays()
+                .forEach(relay -> nodes.get(relay).server.close()));
+        AtomicInteger calls = new AtomicInteger();
+        onRequest = calls::incrementAndGet;
+
+        nodes.values().forEach(node -> assertThat(sendToAsker(node)).isEmpty());
+
+        assertThat(calls).hasValue(SIZE);
     }
 
     @Test

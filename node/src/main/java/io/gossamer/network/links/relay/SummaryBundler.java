@@ -15,6 +15,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -87,7 +88,7 @@ public final class SummaryBundler {
         }
         Optional<Channel> channel = peers.channel(voter);
         if (channel.isEmpty()) {
-            settle(pending, List.of());
+            fail(pending, "no_address");
             return;
         }
         PeerGrpc.newStub(channel.get())
@@ -102,18 +103,23 @@ public final class SummaryBundler {
 
                     @Override
                     public void onError(Throwable failure) {
-                        settle(pending, List.of());
+                        fail(pending, CallFailure.of(failure).kind().name().toLowerCase(Locale.ROOT));
                     }
 
                     @Override
                     public void onCompleted() {
+                        tally.count("bundles_sent");
                         settle(pending, acks);
                     }
                 });
     }
 
-    private void settle(Pending pending, List<SummaryAck> acks) {
-        tally.count(acks.isEmpty() ? "bundles_failed" : "bundles_sent");
+    private void fail(Pending pending, String reason) {
+        tally.count("bundles_failed", reason);
+        settle(pending, List.of());
+    }
+
+    private static void settle(Pending pending, List<SummaryAck> acks) {
         for (int i = 0; i < pending.acks.size(); i++) {
             pending.acks.get(i).complete(i < acks.size() ? acks.get(i) : UNDELIVERED);
         }
