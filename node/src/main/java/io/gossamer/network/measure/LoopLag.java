@@ -7,7 +7,7 @@ import java.util.Arrays;
  *
  * <p>A window is impaired when one tick was {@value #STALL_MILLIS} ms late or more, or when one in a hundred, and two at least, were
  * {@value #LAG_P99_MILLIS_MAX} ms late: the first could pass for loss, the second for delay. Two at least, because a window of ten
- * seconds has eighty ticks, and one garbage collection in it is no illness.
+ * seconds has eighty ticks, and one late tick in it is no illness.
  */
 public final class LoopLag {
     static final long STALL_MILLIS = 500;
@@ -21,13 +21,20 @@ public final class LoopLag {
 
     private final long[] atNanos = new long[TICKS_MAX];
     private final long[] lagNanos = new long[TICKS_MAX];
+    private final long[] unexcusedNanos = new long[TICKS_MAX];
     private long ticks;
     private long windowStart;
 
     public void tick(long nowNanos, long latenessNanos) {
+        tick(nowNanos, latenessNanos, 0);
+    }
+
+    /** {@code excusedNanos} of the lateness show in {@link #p99Nanos}, but impair no window. */
+    public void tick(long nowNanos, long latenessNanos, long excusedNanos) {
         int slot = (int) (ticks++ % TICKS_MAX);
         atNanos[slot] = nowNanos;
         lagNanos[slot] = Math.max(0, latenessNanos);
+        unexcusedNanos[slot] = Math.max(0, latenessNanos - excusedNanos);
     }
 
     /** Of the last minute; 0 when nothing ticked in it. */
@@ -43,11 +50,11 @@ public final class LoopLag {
     public boolean isWindowImpaired() {
         long from = Math.max(windowStart, ticks - TICKS_MAX);
         for (long tick = from; tick < ticks; tick++) {
-            if (lagNanos[(int) (tick % TICKS_MAX)] >= STALL_MILLIS * 1_000_000) {
+            if (unexcusedNanos[(int) (tick % TICKS_MAX)] >= STALL_MILLIS * 1_000_000) {
                 return true;
             }
         }
-        long[] sorted = sortedSince(from);
+        long[] sorted = sortedSince(unexcusedNanos, from);
         int rank = Math.min(p99Rank(sorted.length), sorted.length - LATE_TICKS_MIN);
         return rank >= 0 && sorted[rank] >= LAG_P99_MILLIS_MAX * 1_000_000;
     }
@@ -57,7 +64,7 @@ public final class LoopLag {
     }
 
     private long p99Since(long from) {
-        long[] sorted = sortedSince(from);
+        long[] sorted = sortedSince(lagNanos, from);
         return sorted.length == 0 ? 0 : sorted[p99Rank(sorted.length)];
     }
 
@@ -65,10 +72,10 @@ public final class LoopLag {
         return (count * 99 + 99) / 100 - 1;
     }
 
-    private long[] sortedSince(long from) {
+    private long[] sortedSince(long[] ring, long from) {
         long[] sorted = new long[(int) (ticks - from)];
         for (int i = 0; i < sorted.length; i++) {
-            sorted[i] = lagNanos[(int) ((from + i) % TICKS_MAX)];
+            sorted[i] = ring[(int) ((from + i) % TICKS_MAX)];
         }
         Arrays.sort(sorted);
         return sorted;

@@ -14,9 +14,11 @@ import java.util.function.Supplier;
  * the kernel dropped replies for want of room     the first: they would be counted as lost
  * probes were not sent in their time              {@value #SKIPPED_PERCENT_MIN} % of the window's
  * the kernel denied the daemon CPU time           a timer was {@value #STARVED_LATE_MILLIS} ms late as well
+ * garbage collections stopped the daemon          for half of the window, which can move a median
  * </pre>
  *
- * <p>Garbage collections stop the probing thread and show as its lateness; they are named where they took most of a stall.
+ * <p>Lateness that a garbage collection explains does not count while it stays below the probe timeout. Such a pause loses no probe in
+ * either direction, and it comes from the daemon's own work, such as a large query, not from a shortage on the host.
  */
 public final class SelfJudge {
     static final int SKIPPED_PERCENT_MIN = 5;
@@ -26,6 +28,12 @@ public final class SelfJudge {
     private static final long MILLI = 1_000_000;
 
     private final LoopLag lag = new LoopLag();
+    private final long probeTimeoutNanos;
+    private long windowStartNanos;
+    private long collectedNanos;
+    /** The current tick follows a harmless collection. */
+    private boolean resumed;
+
     private long worstNanos;
     private long repliesDropped;
     private long sent;
@@ -50,14 +58,22 @@ public final class SelfJudge {
         }
     }
 
+    public SelfJudge(long probeTimeoutNanos, long nowNanos) {
+        this.probeTimeoutNanos = probeTimeoutNanos;
+        this.windowStartNanos = nowNanos;
+    }
+
     /** Sets the source of the reason why the daemon is denied CPU time, if it is. Any thread. */
     public void setStarvation(Supplier<Optional<String>> source) {
         starvation = source;
     }
 
-    /** A timer fired, so much later than asked for. */
-    public void tick(long nowNanos, long latenessNanos) {
-        lag.tick(nowNanos, latenessNanos);
+    /** A timer fired, so much later than asked for. {@code pauseNanos}: the time in garbage collections since the last tick. */
+    public void tick(long nowNanos, long latenessNanos, long pauseNanos) {
+        long excusedNanos = latenessNanos < probeTimeoutNanos ? pauseNanos : 0;
+        lag.tick(nowNanos, latenessNanos, excusedNanos);
+        resumed = excusedNanos > 0 && excusedNanos * 2 >= latenessNanos;
+        collectedNanos += pauseNanos;
         worstNanos = Math.max(worstNanos, latenessNanos);
     }
 
@@ -69,14 +85,18 @@ public final class SelfJudge {
     /** A probe went out, and so many before it were left out because their time had passed. */
     public void sent(long skippedBefore) {
         sent++;
-        skipped += skippedBefore;
+        skipped += resumed ? 0 : skippedBefore;
     }
 
-    /** Judges the window that ends now, and begins the next. {@code collectionMillis}: garbage collections in it, together. */
-    public Health closeWindow(long collectionMillis) {
+    /** Judges the window that ends now, and begins the next. */
+    public Health closeWindow(long nowNanos) {
+        long collectionMillis = collectedNanos / MILLI;
+        long windowMillis = (nowNanos - windowStartNanos) / MILLI;
         List<String> impairments = new ArrayList<>();
         if (lag.isWindowImpaired()) {
             impairments.add(late(collectionMillis));
+        } else if (collectionMillis * 2 > windowMillis) {
+            impairments.add("garbage collections took " + collectionMillis + " of " + windowMillis + " ms");
         }
         if (worstNanos >= STARVED_LATE_MILLIS * MILLI) {
             starvation.get().ifPresent(impairments::add);
@@ -88,6 +108,8 @@ public final class SelfJudge {
             impairments.add(skipped + " of its " + (sent + skipped) + " probes were not sent in time");
         }
         lag.startWindow();
+        windowStartNanos = nowNanos;
+        collectedNanos = 0;
         worstNanos = 0;
         repliesDropped = 0;
         sent = 0;

@@ -53,6 +53,8 @@ public final class LinkMeter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkMeter.class);
     private static final long PUBLISH_NANOS = 1_000_000_000L;
 
+    private static final List<GarbageCollectorMXBean> COLLECTORS = pausingCollectors();
+
     private final NodeId self;
     private final GossamerConfig.Probe config;
     private final Clock clock;
@@ -111,9 +113,16 @@ public final class LinkMeter implements AutoCloseable {
         this.live = new LiveProbes(clock, random, wire, tally);
     }
 
+    /** The time of a concurrent collector's cycles is no pause. */
+    private static List<GarbageCollectorMXBean> pausingCollectors() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(collector -> !collector.getName().endsWith("Cycles"))
+                .toList();
+    }
+
     private static long collectionMillis() {
         long millis = 0;
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+        for (GarbageCollectorMXBean collector : COLLECTORS) {
             millis += Math.max(0, collector.getCollectionTime());
         }
         return millis;

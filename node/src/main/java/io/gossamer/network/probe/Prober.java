@@ -62,7 +62,7 @@ final class Prober {
     private final Map<NodeId, ProbedLink> links = new TreeMap<>();
     private final Map<Integer, List<ProbedLink>> bySession = new HashMap<>();
     private final WindowSchedule windows;
-    private final SelfJudge self = new SelfJudge();
+    private final SelfJudge self;
     private final LongSupplier collectionMillis;
     private long collectedMillis;
     private volatile Map<NodeId, Long> baselines = Map.of();
@@ -100,6 +100,7 @@ final class Prober {
             LinkMeterListener listener,
             Tally tally) {
         this.node = self;
+        this.self = new SelfJudge(config.timeout().toNanos(), clock.monotonicNanos());
         this.collectionMillis = collectionMillis;
         this.collectedMillis = collectionMillis.getAsLong();
         this.epoch = epoch;
@@ -171,7 +172,9 @@ final class Prober {
     /** @param latenessNanos how much later than asked for this tick comes */
     void tick(long latenessNanos) {
         long nowNanos = clock.monotonicNanos();
-        self.tick(nowNanos, latenessNanos);
+        long collectedBefore = collectedMillis;
+        collectedMillis = collectionMillis.getAsLong();
+        self.tick(nowNanos, latenessNanos, (collectedMillis - collectedBefore) * 1_000_000);
         if (latenessNanos >= STALL_NANOS) {
             boosts.forget();
         }
@@ -226,9 +229,7 @@ final class Prober {
 
     private void closeWindow(long nowNanos) {
         SelfJudge.Health before = health;
-        long collectedBefore = collectedMillis;
-        collectedMillis = collectionMillis.getAsLong();
-        health = self.closeWindow(collectedMillis - collectedBefore);
+        health = self.closeWindow(nowNanos);
         if (health.isImpaired()) {
             tally.count("windows_impaired");
         }
