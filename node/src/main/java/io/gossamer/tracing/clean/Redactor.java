@@ -69,6 +69,8 @@ final class Redactor {
                     // JSON within a JSON string: the value ends at a quote that has one backslash.
                     "(?i)(?:" + ANY_SECRET + ")\\\\\" ?: ?\\\\\"((?:[^\"\\\\]++|\\\\\\\\\\\\.|\\\\[^\"])++)",
                     "(?i)<[\\w:.-]{0,64}?(?:" + ANY_SECRET + ")(?: [^<>]{0,512}+(?<!/))?>([^<]++)(?=</)",
+                    // Adjacent CDATA sections are one value, and a truncated one has no end.
+                    "(?i)<(?!/)[\\w:.-]{0,64}?(?:" + ANY_SECRET + ")(?: [^<>]{0,512}+(?<!/))?>\\s*+<!\\[CDATA\\[((?:[^\\]]++|\\](?!\\]>)|\\]\\]><!\\[CDATA\\[)++)",
                     "(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+)")
             .map(Pattern::compile)
             .toList();
