@@ -8,11 +8,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** The mean and quantiles of the observations reported in each step. Buckets keep their own bounds, which change as an exponential histogram rescales. */
 final class HistogramSteps extends MetricSteps {
     /** Holds the values above {@code lower}, up to {@code upper}. */
     private record Bucket(double lower, double upper) {
+        double middle() {
+            return Double.isInfinite(upper) ? lower : Double.isInfinite(lower) ? upper : (lower + upper) / 2;
+        }
+
         double shareUpTo(double value) {
             return value >= upper ? 1 : value <= lower ? 0 : (value - lower) / (upper - lower);
         }
@@ -27,6 +32,7 @@ final class HistogramSteps extends MetricSteps {
     private final Map<Bucket, Long> buckets = new HashMap<>();
     private long step;
     private double sum;
+    private boolean sumKnown = true;
     private long count;
 
     HistogramSteps(TimeRange range, long stepNanos, boolean cumulative) {
@@ -46,7 +52,9 @@ final class HistogramSteps extends MetricSteps {
             step = stepOf(point.minuteNanos());
         }
         // After a reset, all observations are new.
-        MetricPoint base = previous != null && point.count() >= previous.count() ? previous : null;
+        MetricPoint base = previous == null || isReset(previous, point) ? null : previous;
+        noteReading(point, previous != null && base == null);
+        sumKnown &= point.hasValue() && (base == null || base.hasValue());
         sum += point.value() - (base == null ? 0 : base.value());
         count += point.count() - (base == null ? 0 : base.count());
         List<Double> bounds = point.bounds();
@@ -67,6 +75,16 @@ final class HistogramSteps extends MetricSteps {
         }
     }
 
+    /** A new process may have passed the old one's count already, but rarely in every bucket. */
+    private static boolean isReset(MetricPoint previous, MetricPoint point) {
+        int comparable = point.bounds().equals(previous.bounds())
+                ? Math.min(point.buckets().size(), previous.buckets().size())
+                : 0;
+        return point.count() < previous.count()
+                || IntStream.range(0, comparable)
+                        .anyMatch(i -> point.buckets().get(i) < previous.buckets().get(i));
+    }
+
     /** A cumulative histogram only ever merges buckets, so each earlier bucket lies within one of {@code bounds}. */
     private static void add(long[] counts, List<Double> bounds, MetricPoint point, int sign) {
         for (int i = 0; i < point.buckets().size(); i++) {
@@ -78,8 +96,14 @@ final class HistogramSteps extends MetricSteps {
     }
 
     private void closeStep() {
-        if (count > 0) {
-            Point.Builder point = point(step, sum / count).setCount((double) count);
+        if (count > 0 && !sumKnown) {
+            caveats.add(
+                    buckets.isEmpty()
+                            ? "has points with neither a sum nor buckets, which cannot be plotted."
+                            : "has no sum, so its mean is estimated from its buckets.");
+        }
+        if (count > 0 && (sumKnown || !buckets.isEmpty())) {
+            Point.Builder point = point(step, sumKnown ? sum / count : meanOfBuckets()).setCount((double) count);
             double[] edges = buckets.keySet().stream()
                     .flatMapToDouble(bucket -> DoubleStream.of(bucket.lower(), bucket.upper()))
                     .filter(Double::isFinite)
@@ -93,7 +117,18 @@ final class HistogramSteps extends MetricSteps {
         }
         buckets.clear();
         sum = 0;
+        sumKnown = true;
         count = 0;
+    }
+
+    private double meanOfBuckets() {
+        double total = 0;
+        double observations = 0;
+        for (Map.Entry<Bucket, Long> bucket : buckets.entrySet()) {
+            total += bucket.getKey().middle() * bucket.getValue();
+            observations += bucket.getValue();
+        }
+        return total / observations;
     }
 
     /** Values are taken to be spread evenly within their bucket. */

@@ -43,6 +43,7 @@ final class MetricQuery {
             boolean allFit = metrics.values().stream().allMatch(metric -> metric.getSeries() <= SERIES_MAX);
             run.ask(holders, read.setLimit(allFit ? SERIES_MAX : Math.max(1, SERIES_MAX / holders.size())))
                     .forEach((node, shard) -> {
+                        shard.getMetrics().getCoverage().getWarningsList().forEach(run::warn);
                         shard.getMetrics()
                                 .getSeriesList()
                                 .forEach(series ->
@@ -63,6 +64,7 @@ final class MetricQuery {
         TimeRange range = new TimeRange(request.getFromNanos(), request.getToNanos());
         AppMetricsReply.Builder out = reply.getMetricsBuilder();
         Map<String, AppMetric> metrics = new TreeMap<>();
+        Set<String> warnings = new TreeSet<>();
         AtomicLong listBytes = new AtomicLong();
         store.series(name -> wanted.getName().isEmpty() || wanted.getName().equals(name), series -> {
             if (!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service())) {
@@ -79,9 +81,7 @@ final class MetricQuery {
             AppMetric known = metrics.get(series.name());
             if ((known == null || !known.getServicesList().contains(series.service()))
                     && listBytes.addAndGet(metric.getSerializedSize()) > LIST_BYTES_MAX) {
-                out.getCoverageBuilder()
-                        .clearWarnings()
-                        .addWarnings("There are too many metrics to list. Choose a service to see the rest.");
+                warnings.add("There are too many metrics to list. Choose a service to see the rest.");
                 return;
             }
             metrics.merge(series.name(), metric, MetricQuery::merge);
@@ -89,7 +89,7 @@ final class MetricQuery {
                 reply.setTruncated(true);
                 return;
             }
-            List<AppMetricSeries.Point> points = MetricSteps.read(store, series, range, stepNanos(range));
+            List<AppMetricSeries.Point> points = MetricSteps.read(store, series, range, stepNanos(range), warnings::add);
             if (!points.isEmpty()) {
                 AppMetricSeries.Builder plotted = out.addSeriesBuilder()
                         .setService(series.service())
@@ -99,7 +99,7 @@ final class MetricQuery {
                         .ifPresent(id -> plotted.putAttributes("service.instance.id", id));
             }
         });
-        out.addAllMetrics(metrics.values());
+        out.addAllMetrics(metrics.values()).getCoverageBuilder().addAllWarnings(warnings);
     }
 
     private static long stepNanos(TimeRange range) {

@@ -6,7 +6,11 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.MetricPoint;
 import io.gossamer.storage.trace.MetricSeries;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.text.Escape;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /** Turns a series' stored points into points to plot: a gauge's mean, a counter's rate, or a histogram's mean and quantiles. */
@@ -18,6 +22,12 @@ abstract class MetricSteps implements ObjLongConsumer<MetricPoint> {
     final TimeRange range;
 
     final long stepNanos;
+
+    /** Predicates of sentences about the metric. */
+    final Set<String> caveats = new LinkedHashSet<>();
+
+    private long readings;
+    private long resets;
 
     MetricSteps(TimeRange range, long stepNanos) {
         this.range =
@@ -33,7 +43,7 @@ abstract class MetricSteps implements ObjLongConsumer<MetricPoint> {
         };
     }
 
-    static List<Point> read(TraceStore store, MetricSeries series, TimeRange range, long stepNanos)
+    static List<Point> read(TraceStore store, MetricSeries series, TimeRange range, long stepNanos, Consumer<String> warnings)
             throws StorageException {
         MetricSteps steps =
                 switch (type(series)) {
@@ -42,13 +52,27 @@ abstract class MetricSteps implements ObjLongConsumer<MetricPoint> {
                     default -> new HistogramSteps(range, stepNanos, series.cumulative());
                 };
         store.points(series.id(), Math.max(0, range.fromNanos() - MARGIN_NANOS), range.toNanos() + MARGIN_NANOS, steps);
-        return steps.finish().stream()
+        List<Point> points = steps.finish();
+        if (steps.resets >= 3 && steps.resets * 5 > steps.readings) {
+            steps.caveats.add("falls again and again and has no start times, so its figures may be far too high."
+                    + " If several processes write it, give each its own service.instance.id.");
+        }
+        steps.caveats.forEach(caveat -> warnings.accept(Escape.truncate(series.name(), 100) + " " + caveat));
+        return points.stream()
                 .filter(point -> Double.isFinite(point.getValue()))
                 .toList();
     }
 
     /** Called once, after all points were passed in order of their minute. */
     abstract List<Point> finish();
+
+    /** Counts the points that have no start time. Two writers of such a series look like one that keeps restarting. */
+    void noteReading(MetricPoint point, boolean reset) {
+        if (point.startNanos() == 0) {
+            readings++;
+            resets += reset ? 1 : 0;
+        }
+    }
 
     long stepOf(long nanos) {
         return nanos / stepNanos * stepNanos;

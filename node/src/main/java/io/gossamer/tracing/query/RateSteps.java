@@ -44,6 +44,7 @@ final class RateSteps extends MetricSteps {
             return;
         }
         Reading previous = writers.get(point.startNanos());
+        noteReading(point, previous != null && point.value() < previous.value());
         if (previous == null && startedRecently(point, timeNanos)) {
             previous = new Reading(point.startNanos(), 0);
         }

@@ -11,6 +11,7 @@ import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.nio.file.Path;
@@ -145,6 +146,78 @@ class MetricArithmeticTest {
                 .isCloseTo(10, within(1e-6)));
         assertThat(points("delta", 60, 3_600)).hasSize(14).allSatisfy(point -> assertThat(point.getValue())
                 .isCloseTo(10, within(1e-6)));
+    }
+
+    @Test
+    void resetsWithoutStartTimesLoseNothingWhereverTheyFall() throws Exception {
+        for (int seed = 0; seed < 30; seed++) {
+            Random random = new Random(seed);
+            String name = "restarts" + seed;
+            int interval = 5 + random.nextInt(40);
+            // A reset can be seen only if the total falls, so each process exports at least twice.
+            int exportsLeft = 0;
+            double total = 0;
+            for (int time = 0; time < 1_300; time += interval) {
+                if (exportsLeft-- == 0) {
+                    exportsLeft = 1 + random.nextInt(20);
+                    total = 0;
+                }
+                total += 10.0 * interval;
+                sum(name, false, true, 0, nanos(time), total);
+            }
+            assertThat(points(name, 0, 1_200)).hasSize(20).allSatisfy(point -> assertThat(point.getValue())
+                    .as(name)
+                    .isCloseTo(10, within(1e-6)));
+        }
+    }
+
+    @Test
+    void twoWritersWithoutStartTimesGetAWarning() throws Exception {
+        for (int time = 0; time < 600; time += 30) {
+            sum("shared", false, true, 0, nanos(time), 100_000 + 10.0 * time);
+            sum("shared", false, true, 0, nanos(time + 7), 10.0 * time);
+            sum("alone", false, true, 0, nanos(time), 10.0 * (time % 300));
+        }
+        assertThat(query("shared", 0, 600).getCoverage().getWarningsList())
+                .singleElement()
+                .asString()
+                .contains("shared falls", "service.instance.id");
+        assertThat(query("alone", 0, 600).getCoverage().getWarningsList()).isEmpty();
+    }
+
+    /** A histogram without a sum or a start time, with the bounds 10 and 30. */
+    private void bare(String name, boolean delta, int time, long low, long high) throws Exception {
+        Metric.Builder metric = Metric.newBuilder().setName(name);
+        metric.getHistogramBuilder().setAggregationTemporalityValue(delta ? 1 : 2);
+        HistogramDataPoint point = HistogramDataPoint.newBuilder()
+                .setTimeUnixNano(nanos(time))
+                .setCount(low + high)
+                .addAllExplicitBounds(List.of(10.0, 30.0))
+                .addAllBucketCounts(List.of(low, high, 0L))
+                .build();
+        mesh.stores.get("n1").appendMetric(new MetricSample(Origin.of("shop"), metric.build(), point));
+    }
+
+    @Test
+    void theMeanOfAHistogramWithoutASumIsEstimatedFromItsBuckets() throws Exception {
+        bare("delta", true, 10, 1, 1);
+        bare("delta", true, 20, 0, 2);
+        bare("total", false, 10, 5, 5);
+        bare("total", false, 20, 6, 8);
+        for (String name : List.of("delta", "total")) {
+            assertThat(points(name, 0, 60)).extracting(Point::getValue).containsExactly((5 + 3 * 20) / 4.0);
+            assertThat(query(name, 0, 60).getCoverage().getWarningsList())
+                    .containsExactly(name + " has no sum, so its mean is estimated from its buckets.");
+        }
+    }
+
+    @Test
+    void aHistogramWithoutStartTimesIsResetWhenABucketFalls() throws Exception {
+        bare("latency", false, 50, 5, 5);
+        bare("latency", false, 70, 1, 20);
+        bare("latency", false, 80, 2, 30);
+        bare("latency", false, 90, 0, 3);
+        assertThat(points("latency", 60, 120)).extracting(Point::getCount).containsExactly(35.0);
     }
 
     @Test

@@ -57,6 +57,9 @@ final class DataPoints {
                 .setFlags(a.getFlags() & b.getFlags())
                 .setCount(a.getCount() + b.getCount())
                 .setSum(a.getSum() + b.getSum());
+        if (!hasSum(a) || !hasSum(b)) {
+            sum.clearSum();
+        }
         for (int i = 0; i < Math.min(a.getBucketCountsCount(), b.getBucketCountsCount()); i++) {
             sum.setBucketCounts(i, a.getBucketCounts(i) + b.getBucketCounts(i));
         }
@@ -76,6 +79,9 @@ final class DataPoints {
                 .setCount(a.getCount() + b.getCount())
                 .setSum(a.getSum() + b.getSum())
                 .setZeroCount(a.getZeroCount() + b.getZeroCount());
+        if (!hasSum(a) || !hasSum(b)) {
+            sum.clearSum();
+        }
         if (a.hasMin() && (!b.hasMin() || a.getMin() < b.getMin())) {
             sum.setMin(a.getMin());
         }
@@ -130,7 +136,8 @@ final class DataPoints {
                                 point.getSum(),
                                 point.getCount(),
                                 point.getExplicitBoundsList(),
-                                point.getBucketCountsList()));
+                                point.getBucketCountsList(),
+ hasSum(point)));
             }
             case EXPONENTIAL_HISTOGRAM -> {
                 ExponentialHistogramDataPoint point = ExponentialHistogramDataPoint.parseFrom(bytes);
@@ -198,7 +205,24 @@ final class DataPoints {
                 point.getSum(),
                 point.getCount(),
                 List.copyOf(counts.keySet()),
-                buckets);
+                buckets,
+                hasSum(point));
+    }
+
+    private static boolean hasSum(HistogramDataPoint point) {
+        return point.hasSum() || point.getCount() == 0;
+    }
+
+    private static boolean hasSum(ExponentialHistogramDataPoint point) {
+        return point.hasSum() || point.getCount() == 0;
+    }
+
+    /** The part of a cumulative point that only a reset lowers. */
+    static double total(Message point) {
+        if (point instanceof NumberDataPoint number) {
+            return value(number);
+        }
+        return ((Number) point.getField(point.getDescriptorForType().findFieldByName("count"))).doubleValue();
     }
 
     private static double value(NumberDataPoint point) {

@@ -8,6 +8,7 @@ import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,6 +30,9 @@ final class MetricStore {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final long BRIEF_NANOS = 500_000_000;
     private static final int MINUTE_OFFSET = 13;
+
+    /** Of a series without start times: enough for several resets. */
+    private static final int POINTS_PER_MINUTE_MAX = 16;
 
     /** About 50 MB of heap, with their bounds. */
     private static final int BUCKETS_PER_READ_MAX = 1_000_000;
@@ -147,6 +151,12 @@ final class MetricStore {
         if (DataPoints.isDelta(sample.metric())) {
             return writeDelta(id, sample);
         }
+        boolean resettable = sample.metric().hasSum()
+                ? sample.metric().getSum().getIsMonotonic()
+                : !sample.metric().hasGauge();
+        if (resettable && sample.startNanos() == 0) {
+            return writeWithoutStart(id, sample);
+        }
         byte[] key = pointKey(id, sample, sample.metric().hasGauge() ? 0 : sample.startNanos());
         byte[] value = sample.point().toByteArray();
         byte[] stored = database.get(database.metrics, key);
@@ -157,6 +167,45 @@ final class MetricStore {
             database.put(database.metrics, key, value);
         }
         return MetricOutcome.STORED;
+    }
+
+    /**
+     * Without a start time, only a falling total reveals a reset. So points are stored under their own times, and one is replaced only
+     * if it lies between two others of its minute and the total does not fall on either side.
+     */
+    private MetricOutcome writeWithoutStart(long id, MetricSample sample) throws IOException {
+        long minute = sample.timeNanos() / SegmentInfo.MINUTE_NANOS;
+        byte[] first = pointKey((int) (minute / 60), id, (int) (minute % 60));
+        byte[] end = pointKey((int) (minute / 60), id, (int) (minute % 60) + 1);
+        List<MetricSample> stored = new ArrayList<>();
+        database.scan(database.metrics, first, end, (key, value) -> {
+            MetricSample other = sample.withPoint(sample.point().getParserForType().parseFrom(value));
+            if (other.startNanos() == 0) {
+                stored.add(other);
+            }
+        });
+        if (stored.stream().anyMatch(other -> other.point().equals(sample.point()))) {
+            return MetricOutcome.DUPLICATE;
+        }
+        int last = stored.size() - 1;
+        boolean full = stored.size() >= POINTS_PER_MINUTE_MAX;
+        boolean newest = last < 0 || sample.timeNanos() > stored.get(last).timeNanos();
+        if (full && !newest) {
+            return MetricOutcome.STORED;
+        }
+        boolean replaces = full
+                || (newest && last > 0 && rises(stored.get(last - 1), stored.get(last)) && rises(stored.get(last), sample));
+        database.write(batch -> {
+            if (replaces) {
+                batch.delete(database.metrics, pointKey(id, sample, stored.get(last).timeNanos()));
+            }
+            batch.put(database.metrics, pointKey(id, sample, sample.timeNanos()), sample.point().toByteArray());
+        });
+        return MetricOutcome.STORED;
+    }
+
+    private static boolean rises(MetricSample earlier, MetricSample later) {
+        return DataPoints.total(earlier.point()) <= DataPoints.total(later.point());
     }
 
     /**
