@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -20,8 +21,8 @@ import org.rocksdb.RocksIterator;
  * value  u64 wall milliseconds of the append | entry
  * </pre>
  *
- * An entry's age is measured by the monotonic clock from its append, or from the start of this process with what the wall
- * clock says it had then: a clock that jumps empties nothing. Any thread may call.
+ * An entry's age is measured by the monotonic clock from its append or from the start of this process. The stored time counts
+ * only once the wall clock has run evenly for an hour, so a clock that jumps, also across a restart, empties nothing. Any thread may call.
  */
 final class EntryLog {
     private static final int HEADER_BYTES = Long.BYTES;
@@ -31,6 +32,7 @@ final class EntryLog {
     private final Family family;
     private final Bounds bounds;
     private final TreeMap<Long, Kept> index = new TreeMap<>();
+    private final Retention retention;
     private long bytes;
     private long lastSequence;
     private int indexGeneration = -1;
@@ -38,12 +40,14 @@ final class EntryLog {
     /** @param name for the tally */
     record Bounds(String name, int entriesMax, long bytesMax, long ageMillisMax) {}
 
-    private record Kept(long bornNanos, int bytes) {}
+    /** {@code bornMillis} is present for entries that were loaded, whose monotonic age is only a lower bound. */
+    private record Kept(long bornNanos, OptionalLong bornMillis, int bytes) {}
 
     EntryLog(RocksStore store, Family family, Bounds bounds) {
         this.store = store;
         this.family = family;
         this.bounds = bounds;
+        this.retention = new Retention(bounds.ageMillisMax());
     }
 
     /** Returns the entry's sequence number. */
@@ -56,7 +60,7 @@ final class EntryLog {
                 .array();
         store.write((handle, batch) -> batch.put(handle.family(family), key(sequence), value));
         lastSequence = sequence;
-        keep(sequence, new Kept(store.clock().monotonicNanos(), value.length));
+        keep(sequence, new Kept(store.clock().monotonicNanos(), OptionalLong.empty(), value.length));
         try {
             trim();
         } catch (StorageException laterThen) {
@@ -106,9 +110,12 @@ final class EntryLog {
 
     private void trim() throws StorageException {
         long nowNanos = store.clock().monotonicNanos();
+        long limitMillis =
+                retention.limitUnixMillis(nowNanos, store.clock().wallNanos()).orElse(Long.MIN_VALUE);
         while (!index.isEmpty()) {
             Kept oldest = index.firstEntry().getValue();
-            boolean old = nowNanos - oldest.bornNanos() > bounds.ageMillisMax() * MILLI_NANOS;
+            boolean old = nowNanos - oldest.bornNanos() > bounds.ageMillisMax() * MILLI_NANOS
+                    || oldest.bornMillis().orElse(Long.MAX_VALUE) < limitMillis;
             if (!old && index.size() <= bounds.entriesMax() && bytes <= bounds.bytesMax()) {
                 return;
             }
@@ -143,7 +150,6 @@ final class EntryLog {
     }
 
     private void readAll(RocksIterator iterator) throws RocksDBException {
-        long nowMillis = store.clock().wallMillis();
         long nowNanos = store.clock().monotonicNanos();
         for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
             byte[] value = iterator.value();
@@ -151,10 +157,9 @@ final class EntryLog {
                 continue;
             }
             long bornMillis = ByteBuffer.wrap(value).getLong();
-            long ageMillis = Math.max(0, Math.min(nowMillis - bornMillis, bounds.ageMillisMax() + 1));
             lastSequence =
                     Math.max(lastSequence, ByteBuffer.wrap(iterator.key()).getLong());
-            keep(ByteBuffer.wrap(iterator.key()).getLong(), new Kept(nowNanos - ageMillis * MILLI_NANOS, value.length));
+            keep(ByteBuffer.wrap(iterator.key()).getLong(), new Kept(nowNanos, OptionalLong.of(bornMillis), value.length));
         }
         iterator.status();
     }

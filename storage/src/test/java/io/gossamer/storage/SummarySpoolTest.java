@@ -71,12 +71,44 @@ class SummarySpoolTest {
     void oldBatchesGoAndAreCountedAlsoThoseOfAnEarlierRun() throws StorageException {
         spool.put(batch(1, 10));
         clock.advance(40 * MINUTE_NANOS);
-        long young = spool.put(batch(2, 10)).orElseThrow();
         store.close();
         open();
+        spool.put(batch(2, 10));
+        clock.advance(40 * MINUTE_NANOS);
+        long young = spool.put(batch(3, 10)).orElseThrow();
         clock.advance(30 * MINUTE_NANOS);
         assertThat(spool.keys()).containsExactly(young);
-        assertThat(store.tally().value("spool_dropped", "age")).isEqualTo(1);
+        assertThat(store.tally().value("spool_dropped", "age")).isEqualTo(2);
+    }
+
+    @Test
+    void restartsWithAClockFortyDaysAheadDropNothing() throws StorageException {
+        long step = 40 * 24 * 60 * MINUTE_NANOS;
+        long key = spool.put(batch(1, 10)).orElseThrow();
+        new EventJournal(store).append(new byte[] {0});
+        clock.stepWall(step);
+        for (byte run = 1; run <= 2; run++) {
+            store.close();
+            open();
+            new EventJournal(store).append(new byte[] {run});
+            assertThat(spool.keys()).containsExactly(key);
+            clock.advance(MINUTE_NANOS);
+        }
+        clock.stepWall(-step);
+        EventJournal journal = new EventJournal(store);
+        assertThat(journal.newest(10)).hasSize(3);
+        clock.advance(120 * MINUTE_NANOS);
+        assertThat(journal.newest(10)).hasSize(3);
+    }
+
+    @Test
+    void eventsFromBeforeALongOutageGoOnceTheClockHasRunEvenly() throws StorageException {
+        new EventJournal(store).append(new byte[] {0});
+        clock.advance(40 * 24 * 60 * MINUTE_NANOS);
+        EventJournal journal = new EventJournal(store);
+        journal.append(new byte[] {1});
+        clock.advance(61 * MINUTE_NANOS);
+        assertThat(journal.newest(10)).containsExactly(new byte[] {1});
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Reports a history database that was set aside as damaged: once as an event, and as a problem for a week or until it is deleted. */
+/** Reports a history database that was damaged: once as an event, and as a problem for a week or until it is deleted. */
 @NullMarked
 public final class QuarantineModule implements NodeModule {
     private static final Duration PERIOD = Duration.ofSeconds(30);
@@ -42,8 +42,9 @@ public final class QuarantineModule implements NodeModule {
         for (String store : List.of("history", "archive")) {
             long sinceMillis = context.clock().wallMillis() - SHOWN.toMillis();
             for (Path aside : new Quarantine(context.dataDirectory().resolve(store)).keptSince(sinceMillis)) {
-                String text = "The " + store
-                        + " database was damaged and has been replaced by an empty one. Check the disk, run `gossamer restore` if you have a backup, then delete "
+                String text = "The " + store + " database was damaged and has been "
+                        + Quarantine.outcome(aside).map(lost -> "rebuilt; " + lost).orElse("set aside")
+                        + ". Check the disk, run `gossamer restore` if you have a backup, then delete "
                         + aside + " to clear this problem";
                 found.add(text);
                 if (!problems.contains(text)

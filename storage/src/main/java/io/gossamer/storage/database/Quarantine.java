@@ -9,11 +9,16 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sets a damaged directory aside as {@code NAME.corrupt-<time>} and keeps the newest {@value #KEPT_MAX} of them. */
 public final class Quarantine {
     static final int KEPT_MAX = 2;
+    private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
+    private static final String OUTCOME_FILE = "SALVAGED";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
     private final Path directory;
@@ -40,6 +45,24 @@ public final class Quarantine {
             delete(old);
         }
         return aside;
+    }
+
+    /** Leaves a note on what a salvage lost. A full disk may refuse it. */
+    static void saveOutcome(Path aside, String outcome) {
+        try {
+            Files.writeString(aside.resolve(OUTCOME_FILE), outcome);
+        } catch (IOException e) {
+            LOG.warn("Failed to write {}: {}", aside.resolve(OUTCOME_FILE), e.getMessage());
+        }
+    }
+
+    /** What the salvage of a directory lost, as a clause. Empty if that is unknown, as for one that an earlier release set aside. */
+    public static Optional<String> outcome(Path aside) {
+        try {
+            return Optional.of(Files.readString(aside.resolve(OUTCOME_FILE))).filter(text -> !text.isEmpty());
+        } catch (IOException absent) {
+            return Optional.empty();
+        }
     }
 
     /** Those set aside since a time, or none if they cannot be listed. */

@@ -4,6 +4,7 @@ import io.gossamer.model.Tally;
 import io.gossamer.storage.database.RocksHandle.Family;
 import io.gossamer.time.Clock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A RocksDB database, open as long as the daemon lives: it fences every native call, sets damage aside, pauses writing
+ * A RocksDB database, open as long as the daemon lives: it fences every native call, salvages a damaged database, pauses writing
  * before the disk is full, and reopens what does not recover by itself.
  *
  * <p>Any thread may call. {@link #upkeep} does what time brings; whoever opens the store calls it, on a thread of its own.
@@ -77,7 +78,7 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * Opens or makes {@code directory}. A damaged one is set aside and a fresh one opened: that is said in the log and in
+     * Opens or makes {@code directory}. A damaged one is rebuilt from its readable files: that is said in the log and in
      * {@link #health}. Throws when there can be none: no space, no rights, held by another process, no native library.
      */
     public static RocksStore open(Path directory, StorageLimits limits, Clock clock, Tally tally)
@@ -131,6 +132,10 @@ public final class RocksStore implements AutoCloseable {
             return work.with(opened());
         } catch (RocksDBException wrong) {
             tally.count("read_failed", RocksFault.of(wrong).name());
+            if (RocksFault.isCorruption(wrong)) {
+                problem = "history is damaged (" + wrong.getMessage() + ")";
+                damaged = true;
+            }
             throw RocksFault.of(wrong).exception("history cannot be read", wrong);
         } finally {
             fence.readLock().unlock();
@@ -249,9 +254,6 @@ public final class RocksStore implements AutoCloseable {
                 handle.close();
                 handle = null;
             }
-            if (damaged) {
-                setAside(problem);
-            }
             openHandle();
         } finally {
             fence.writeLock().unlock();
@@ -261,45 +263,59 @@ public final class RocksStore implements AutoCloseable {
     private void openHandle() throws StorageException {
         try {
             PrivateDirectory.create(directory);
-            handle = openOrSetAside();
+            handle = openOrSalvage();
             generation.incrementAndGet();
             damaged = false;
             failingSinceNanos = OptionalLong.empty();
             problem = "";
         } catch (IOException wrong) {
-            throw new StorageException("cannot create " + directory + ": " + wrong, wrong);
+            throw new StorageException("cannot create or rebuild " + directory + ": " + wrong, wrong);
         } catch (RocksDBException wrong) {
             throw RocksFault.of(wrong).exception("history in " + directory + " cannot be opened", wrong);
         }
     }
 
-    private RocksHandle openOrSetAside() throws RocksDBException, StorageException {
-        try {
-            return new RocksHandle(directory, schema);
-        } catch (RocksDBException wrong) {
-            if (RocksFault.of(wrong) != RocksFault.DAMAGE) {
-                throw wrong;
+    private RocksHandle openOrSalvage() throws RocksDBException, IOException {
+        Path source = Salvage.sourceOf(directory);
+        if (!damaged) {
+            try {
+                RocksHandle opened = new RocksHandle(directory, schema);
+                return Files.exists(source) ? salvage(source, opened) : opened;
+            } catch (RocksDBException wrong) {
+                if (RocksFault.of(wrong) != RocksFault.DAMAGE) {
+                    throw wrong;
+                }
+                problem = String.valueOf(wrong.getMessage());
             }
-            setAside(wrong.getMessage());
-            return new RocksHandle(directory, schema);
         }
+        LOG.error("History in {} is damaged ({}); copying what is readable, which may take minutes", directory, problem);
+        if (Files.exists(source)) {
+            new Quarantine(directory).setAside(source, clock.wallMillis());
+        }
+        Files.move(directory, source);
+        damaged = false;
+        PrivateDirectory.create(directory);
+        return salvage(source, new RocksHandle(directory, schema));
     }
 
-    private void setAside(String reason) throws StorageException {
+    /** A copy that fails, as on a full disk, must not keep the daemon from starting: what it did not reach stays in quarantine. */
+    private RocksHandle salvage(Path source, RocksHandle target) throws IOException {
+        String outcome;
         try {
-            Path aside = new Quarantine(directory).setAside(clock.wallMillis());
-            // What is made next is new: were it set aside too, the old one would soon be deleted for it.
-            damaged = false;
-            PrivateDirectory.create(directory);
+            outcome = Salvage.copy(source, target, schema);
+        } catch (IOException | RocksDBException e) {
+            outcome = "copying stopped early (" + e.getMessage() + "), so rows are missing";
+        }
+        try {
+            Path aside = new Quarantine(directory).setAside(source, clock.wallMillis());
+            Quarantine.saveOutcome(aside, outcome);
             quarantined.incrementAndGet();
             tally.count("quarantined");
-            LOG.error(
-                    "history in {} was damaged ({}) and was moved to {}; starting with an empty database",
-                    directory,
-                    reason,
-                    aside);
-        } catch (IOException wrong) {
-            throw new StorageException("damaged history in " + directory + " cannot be moved aside: " + wrong, wrong);
+            LOG.error("History in {} has been rebuilt; {}. What remains is in {}", directory, outcome, aside);
+            return target;
+        } catch (IOException e) {
+            target.close();
+            throw e;
         }
     }
 

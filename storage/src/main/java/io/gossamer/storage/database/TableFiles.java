@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -31,14 +33,22 @@ public final class TableFiles {
         void accept(String family, byte[] key, byte[] value) throws IOException;
     }
 
+    private interface Inspection {
+        void run(RocksDB db, List<ColumnFamilyHandle> families) throws IOException, RocksDBException;
+    }
+
     private TableFiles() {}
 
-    /** Oldest first. */
+    /** Oldest content first. A compaction gives old rows a high file number, so the manifest decides as far as it is readable. */
     public static List<Path> list(Path directory) throws IOException {
+        Map<String, Integer> levels = new HashMap<>();
+        readOnly(directory, (db, families) -> db.getLiveFilesMetaData()
+                .forEach(file -> levels.put(file.fileName().replace("/", ""), file.level())));
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".sst"))
-                    .sorted(Comparator.comparingInt(
-                                    (Path file) -> file.toString().length())
+                    .sorted(Comparator.comparingInt((Path file) ->
+                                    -levels.getOrDefault(file.getFileName().toString(), Integer.MAX_VALUE))
+                            .thenComparingInt(file -> file.toString().length())
                             .thenComparing(Comparator.naturalOrder()))
                     .toList();
         }
@@ -84,19 +94,8 @@ public final class TableFiles {
 
     /** Reads the entries that are only in the write-ahead log. Returns false if the log or the manifest is unreadable. */
     public static boolean readLog(Path directory, Sink sink) throws IOException {
-        List<ColumnFamilyHandle> families = new ArrayList<>();
-        try (Options options = new Options();
-                ColumnFamilyOptions familyOptions = new ColumnFamilyOptions();
-                DBOptions lenient = new DBOptions()
-                        .setParanoidChecks(false)
-                        .setMaxOpenFiles(20)
-                        .setSkipStatsUpdateOnDbOpen(true);
-                ReadOptions memory = new ReadOptions().setReadTier(ReadTier.MEMTABLE_TIER)) {
-            List<ColumnFamilyDescriptor> descriptors =
-                    RocksDB.listColumnFamilies(options, directory.toString()).stream()
-                            .map(name -> new ColumnFamilyDescriptor(name, familyOptions))
-                            .toList();
-            try (RocksDB db = RocksDB.openReadOnly(lenient, directory.toString(), descriptors, families)) {
+        return readOnly(directory, (db, families) -> {
+            try (ReadOptions memory = new ReadOptions().setReadTier(ReadTier.MEMTABLE_TIER)) {
                 for (ColumnFamilyHandle family : families) {
                     String name = new String(family.getName(), UTF_8);
                     try (RocksIterator entries = db.newIterator(family, memory)) {
@@ -105,6 +104,24 @@ public final class TableFiles {
                         }
                     }
                 }
+            }
+        });
+    }
+
+    private static boolean readOnly(Path directory, Inspection inspection) throws IOException {
+        List<ColumnFamilyHandle> families = new ArrayList<>();
+        try (Options options = new Options();
+                ColumnFamilyOptions familyOptions = new ColumnFamilyOptions();
+                DBOptions lenient = new DBOptions()
+                        .setParanoidChecks(false)
+                        .setMaxOpenFiles(20)
+                        .setSkipStatsUpdateOnDbOpen(true)) {
+            List<ColumnFamilyDescriptor> descriptors =
+                    RocksDB.listColumnFamilies(options, directory.toString()).stream()
+                            .map(name -> new ColumnFamilyDescriptor(name, familyOptions))
+                            .toList();
+            try (RocksDB db = RocksDB.openReadOnly(lenient, directory.toString(), descriptors, families)) {
+                inspection.run(db, families);
             }
             return true;
         } catch (RocksDBException | IllegalArgumentException damaged) {

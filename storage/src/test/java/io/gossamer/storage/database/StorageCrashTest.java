@@ -3,10 +3,12 @@ package io.gossamer.storage.database;
 import static io.gossamer.storage.history.Summaries.link;
 import static io.gossamer.storage.history.Summaries.window;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.Tally;
+import io.gossamer.storage.EventJournal;
 import io.gossamer.storage.LocalStorage;
 import io.gossamer.storage.history.LinkHistoryReader;
 import io.gossamer.storage.history.RocksLinkHistory;
@@ -15,6 +17,7 @@ import io.gossamer.time.ManualClock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -248,6 +252,82 @@ class StorageCrashTest {
             assertThat(store.health().writable()).isTrue();
             assertThat(store.health().quarantined()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void oneTruncatedTableFileCostsOnlyItsOwnRows() throws Exception {
+        Path history = dir.resolve("history");
+        Path crashed = dir.resolve("crashed");
+        fillOnDisk(history);
+        try (RocksStore store = open(history)) {
+            new RocksLinkHistory(store).append(List.of(window(LINK, 5000)));
+            new EventJournal(store).append(new byte[] {7});
+            store.flush();
+            copy(history, crashed);
+        }
+        Path first = tablesOf(crashed, "links").get(0);
+        List<byte[]> lost = new ArrayList<>();
+        TableFiles.read(first, (family, key, value) -> lost.add(key));
+        assertThat(lost).hasSizeBetween(1, 2500);
+        Damage.CUT.harm(first);
+
+        try (RocksStore store = open(crashed)) {
+            assertThat(all(new RocksLinkHistory(store)))
+                    .isEqualTo(IntStream.rangeClosed(lost.size(), 5000)
+                            .mapToObj(n -> window(LINK, n))
+                            .toList());
+            assertThat(new EventJournal(store).newest(10)).containsExactly(new byte[] {7});
+        }
+        Path aside = new Quarantine(crashed).kept().get(0);
+        assertThat(TableFiles.list(aside)).containsExactly(aside.resolve(first.getFileName()));
+        assertThat(Quarantine.outcome(aside))
+                .contains("the rows in " + first.getFileName() + " are lost in whole or in part");
+    }
+
+    @Test
+    void lostLinkNamesAreRestoredFromTheRows() throws Exception {
+        Path history = dir.resolve("history");
+        fillOnDisk(history);
+        open(history).close();
+        Damage.CUT.harm(tablesOf(history, "link_names").get(0));
+        try (RocksStore store = open(history)) {
+            assertThat(store.health().quarantined()).isEqualTo(1);
+            assertThat(new RocksLinkHistory(store).links()).containsExactly(LINK);
+            assertThat(all(new RocksLinkHistory(store))).hasSize(5000);
+        }
+    }
+
+    @Test
+    void aReadThatMeetsABadBlockStartsTheSalvage() throws Exception {
+        Path history = dir.resolve("history");
+        fillOnDisk(history);
+        try (FileChannel channel = FileChannel.open(largest(history, ".sst"), StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), channel.size() / 2);
+        }
+        try (RocksStore store = open(history)) {
+            RocksLinkHistory rows = new RocksLinkHistory(store);
+            assertThatThrownBy(() -> all(rows)).hasMessageContaining("damaged");
+            store.upkeep();
+            assertThat(all(rows)).hasSizeBetween(4500, 4999);
+            assertThat(store.health().writable()).isTrue();
+        }
+    }
+
+    @Test
+    void anInterruptedSalvageIsContinued() throws Exception {
+        Path history = dir.resolve("history");
+        fillOnDisk(history);
+        Files.move(history, Salvage.sourceOf(history));
+        try (RocksStore store = open(history)) {
+            assertThat(all(new RocksLinkHistory(store))).hasSize(5000);
+        }
+        assertThat(Salvage.sourceOf(history)).doesNotExist();
+    }
+
+    private static List<Path> tablesOf(Path directory, String family) throws IOException {
+        return TableFiles.list(directory).stream()
+                .filter(file -> TableFiles.family(file).equals(family))
+                .toList();
     }
 
     private static void compactAnyway(RocksStore store) {
