@@ -16,7 +16,6 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.text.HostNames;
 import io.gossamer.tracing.query.LocalShard;
 import io.gossamer.tracing.query.Shards;
-import io.gossamer.tracing.query.TraceFetcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +33,7 @@ import java.util.stream.Collectors;
 
 /** Reads this node's shard directly and the others'  by gRPC, through relays in a large mesh. Members known to be down are reported without waiting for them. */
 final class MeshShards implements Shards {
-    private static final Duration BULK_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration BULK_TIMEOUT = Duration.ofSeconds(20);
 
     private final MembershipModule membership;
     private final RelayedQuery<ShardRequest, ShardReply> query;
@@ -95,10 +94,7 @@ final class MeshShards implements Shards {
             }
         }
         // Bulk reads follow a cheap round that has already ruled out silent nodes.
-        boolean bulk = request.hasScan()
-                || request.hasAggregation()
-                || request.hasTotals()
-                || (request.hasFetch() && nodes.size() == 1 && request.getMaxBytes() > TraceFetcher.BATCH_BYTES);
+        boolean bulk = LocalShard.isLarge(request) || request.hasAggregation() || request.hasTotals();
         Map<String, ShardReply> answers = new HashMap<>();
         BiConsumer<List<NodeRef>, ShardReply> collect = (from, reply) -> {
             // A merged reply names its nodes itself, and stands under the first.

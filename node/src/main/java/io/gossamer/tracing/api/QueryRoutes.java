@@ -58,7 +58,7 @@ final class QueryRoutes {
                         method,
                         Permission.READ,
                         compressed(
-                                pool,
+                                request -> pool,
                                 handler,
                                 send -> memory.with(budget -> {
                                     send.run();
@@ -70,17 +70,17 @@ final class QueryRoutes {
         });
     }
 
-    /** Runs a blocking handler on the pool and compresses its reply if the client accepts gzip. */
-    static <Q, A extends Message> ServerCallHandler<Q, A> compressed(WorkerPool pool, Function<Q, A> handler) {
-        return compressed(pool, handler, Runnable::run);
+    /** Runs a blocking handler on the request's pool and compresses its reply if the client accepts gzip. */
+    static <Q, A extends Message> ServerCallHandler<Q, A> compressed(Function<Q, WorkerPool> pools, Function<Q, A> handler) {
+        return compressed(pools, handler, Runnable::run);
     }
 
     private static <Q, A extends Message> ServerCallHandler<Q, A> compressed(
-            WorkerPool pool, Function<Q, A> handler, Executor scope) {
+            Function<Q, WorkerPool> pools, Function<Q, A> handler, Executor scope) {
         return ServerCalls.asyncUnaryCall((request, observer) -> {
             ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
             call.setCompression("gzip");
-            boolean accepted = pool.tryExecute(() -> {
+            boolean accepted = pools.apply(request).tryExecute(() -> {
                 try {
                     if (!call.isCancelled()) {
                         scope.execute(() -> {

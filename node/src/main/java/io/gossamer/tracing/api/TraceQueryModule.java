@@ -33,6 +33,8 @@ public final class TraceQueryModule implements NodeModule {
     private final WorkerPool coordinators;
     /** A separate pool, or nodes whose coordinators wait for each other would deadlock. */
     private final WorkerPool readers;
+    /** Large shard reads queue here, so that they hold up no small ones. */
+    private final WorkerPool largeReader;
 
     public TraceQueryModule(
             NodeContext context,
@@ -53,6 +55,7 @@ public final class TraceQueryModule implements NodeModule {
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
         coordinators = new WorkerPool(Niceness.threads("gossamer-trace-query"), 4, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-trace-shard"), 3, context.apiTally());
+        largeReader = new WorkerPool(Niceness.threads("gossamer-trace-scan"), 1, context.apiTally());
     }
 
     @Override
@@ -78,7 +81,7 @@ public final class TraceQueryModule implements NodeModule {
                 .grpcOnly(
                         TraceShardGrpc.getReadShardMethod(),
                         Permission.PEER,
-                        QueryRoutes.compressed(readers, shard::read));
+                        QueryRoutes.compressed(request -> LocalShard.isLarge(request) ? largeReader : readers, shard::read));
         new ZipkinApi(queries, context.clock()::wallMillis, () -> context.config()
                         .section(TraceQueryConfig.SECTION)
                         .autocompleteKeys())
@@ -107,5 +110,6 @@ public final class TraceQueryModule implements NodeModule {
     public void close() {
         coordinators.close();
         readers.close();
+        largeReader.close();
     }
 }

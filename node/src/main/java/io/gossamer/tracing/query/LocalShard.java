@@ -27,10 +27,6 @@ public final class LocalShard {
         List<ProbeWindow> read(LinkMinute minute) throws StorageException;
     }
 
-    private interface LargeRead {
-        void run() throws StorageException;
-    }
-
     private static final int LIMIT_MAX = 20_000;
     private static final int NAMES_MAX = 10_000;
 
@@ -63,6 +59,19 @@ public final class LocalShard {
                 .build();
     }
 
+    /** Whether a read may take tens of megabytes and therefore waits for its turn. None is the first round of its query. */
+    public static boolean isLarge(ShardRequest request) {
+        return switch (request.getReadCase()) {
+            case FETCH ->
+                request.getMaxBytes() > TraceFetcher.BATCH_BYTES
+                        || request.getFetch().getImportantFirst()
+                        || request.getFetch().getOutlineRows() > 0;
+            case SCAN -> true;
+            case METRICS -> request.getLimit() > 0;
+            default -> false;
+        };
+    }
+
     public ShardReply read(ShardRequest request) {
         ShardReply.Builder reply = ShardReply.newBuilder();
         try {
@@ -76,7 +85,9 @@ public final class LocalShard {
                 return reply.build();
             }
             Optional<TraceStore> open = store.get();
-            if (open.isPresent()) {
+            if (open.isPresent() && isLarge(request)) {
+                readInTurn(open.get(), request, reply);
+            } else if (open.isPresent()) {
                 read(open.get(), request, reply);
             }
             return reply.setNoStore(open.isEmpty()).build();
@@ -95,15 +106,7 @@ public final class LocalShard {
                 .setMaxBytes(Math.max(1, Math.min(TraceFetcher.TRACE_BYTES_MAX, asked.getMaxBytes())))
                 .build();
         switch (request.getReadCase()) {
-            case FETCH -> {
-                if (request.getMaxBytes() > TraceFetcher.BATCH_BYTES
-                        || request.getFetch().getImportantFirst()
-                        || request.getFetch().getOutlineRows() > 0) {
-                    inTurn(() -> ShardTraces.fetch(open, name.get(), request, reply));
-                } else {
-                    ShardTraces.fetch(open, name.get(), request, reply);
-                }
-            }
+            case FETCH -> ShardTraces.fetch(open, name.get(), request, reply);
             case FIND -> find(open, request, reply);
             case COUNTS ->
                 reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()))
@@ -113,20 +116,20 @@ public final class LocalShard {
                 reply.setTotals(name.get().isEmpty() ? totals : Totals.from(name.get(), totals));
             }
             case LINKS_TO -> LinkedTraces.read(open, request.getLinksTo(), reply);
-            case SCAN -> inTurn(() -> SpanRows.scan(open, request, reply));
+            case SCAN -> SpanRows.scan(open, request, reply);
             case NAMES -> names(open, request.getNames().getService(), reply);
             case LOGS -> LogSearch.read(open, request, reply);
             case AGGREGATION -> SpanAggregator.read(open, name.get(), asked, reply);
-            case METRICS -> inTurn(() -> MetricQuery.read(open, request, asked.getLimit(), reply));
+            case METRICS -> MetricQuery.read(open, request, asked.getLimit(), reply);
             case LINKS -> {}
             default -> throw CallFailure.invalid("this node does not support the query", "upgrade it");
         }
     }
 
-    private void inTurn(LargeRead read) throws StorageException {
+    private void readInTurn(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
         QueryRun.acquire(scans);
         try {
-            read.run();
+            read(open, request, reply);
         } finally {
             scans.release();
         }

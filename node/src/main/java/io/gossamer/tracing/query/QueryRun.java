@@ -24,6 +24,9 @@ public final class QueryRun {
     /** After this long, a query returns what it has, with a warning. */
     static final Duration BUDGET = Duration.ofSeconds(15);
 
+    /** Leaves time to answer within the 30 s after which HTTP and the command line give up. */
+    private static final int WAIT_SECONDS_MAX = 25;
+
     private static final int WARNINGS_MAX = 100;
 
     private final Shards shards;
@@ -118,7 +121,7 @@ public final class QueryRun {
 
     static void acquire(Semaphore permits) {
         try {
-            if (permits.tryAcquire(10, TimeUnit.SECONDS)) {
+            if (permits.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
                 return;
             }
         } catch (InterruptedException stopping) {

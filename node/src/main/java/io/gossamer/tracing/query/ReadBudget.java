@@ -13,7 +13,7 @@ public final class ReadBudget {
         this.largeReads = largeReads;
     }
 
-    /** Waits up to 10 s if the read becomes large while another is. Throws {@link CallFailure} if that fails or the budget is exceeded. */
+    /** Waits for its turn if the read becomes large while another is. Throws {@link CallFailure} if that fails or the budget is exceeded. */
     public void charge(long bytes) {
         if (!fits(bytes)) {
             throw CallFailure.invalid(
