@@ -6,9 +6,12 @@ import io.gossamer.tracing.blame.Placement;
 import io.gossamer.tracing.tree.SpanNode;
 import io.gossamer.tracing.tree.SpanTree;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,7 @@ public final class AssembledTrace {
     private final TraceId id;
     private final Placement placement;
     private final Map<SpanRecord, String> hosts = new LinkedHashMap<>();
+    private final Map<SpanRecord, Set<String>> otherReceivers = new HashMap<>();
     private @Nullable SpanTree tree;
     private @Nullable SpanTree outline;
     private boolean partial;
@@ -29,9 +33,11 @@ public final class AssembledTrace {
     }
 
     void add(SpanRecord record, String holder) {
-        hosts.putIfAbsent(
-                record,
-                record.origin().node().isEmpty() ? holder : record.origin().node());
+        String receiver = record.origin().node().isEmpty() ? holder : record.origin().node();
+        String first = hosts.putIfAbsent(record, receiver);
+        if (first != null && !first.equals(receiver)) {
+            otherReceivers.computeIfAbsent(record, absent -> new HashSet<>(2)).add(receiver);
+        }
     }
 
     public TraceId id() {
@@ -81,7 +87,13 @@ public final class AssembledTrace {
 
     List<SpanNode> newNodes() {
         List<SpanNode> nodes = new ArrayList<>();
-        hosts.forEach((record, host) -> nodes.add(SpanNode.of(record, host)));
+        hosts.forEach((record, host) -> {
+            SpanNode node = SpanNode.of(record, host);
+            if (!otherReceivers.isEmpty()) {
+                node.copies += otherReceivers.getOrDefault(record, Set.of()).size();
+            }
+            nodes.add(node);
+        });
         placement.place(nodes);
         return nodes;
     }

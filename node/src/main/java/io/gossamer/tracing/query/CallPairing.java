@@ -39,7 +39,7 @@ final class CallPairing {
     private static final int LINK_HEAP_BYTES = 200;
 
     private static final class Stratum {
-        /** By outcome, 1 being failure: the spans that the summaries count, and those that were paired. */
+        /** By outcome, 1 being failure: the spans that the summaries count, and those that were paired. Both include copies. */
         final long[] total = new long[2];
 
         final long[] paired = new long[2];
@@ -83,8 +83,7 @@ final class CallPairing {
         this.graph = graph;
         range = counts.occupied();
         // The totals do most of the work of an estimate, so a sample can be much smaller than an exact join.
-        long shares = Math.min(1 << 20, (4 * counts.total() + spansMax - 1) / spansMax);
-        oneIn = counts.total() <= spansMax ? 1 : Integer.highestOneBit((int) (2 * shares - 1));
+        oneIn = counts.total() <= spansMax ? 1 : counts.oneIn(spansMax / 4.0);
         estimated = oneIn > 1;
         totals = new Totals(SpanTotalsRequest.newBuilder()
                 .setCalls(true)
@@ -181,7 +180,7 @@ final class CallPairing {
     }
 
     private void addSpan(TraceId id, SpanNode span, Anchor anchor) {
-        anchor.stratum().paired[anchor.outcome()]++;
+        anchor.stratum().paired[anchor.outcome()] += span.copies;
         for (SpanLink target : span.links) {
             run.memory().charge(LINK_HEAP_BYTES);
             links.add(new Link(id, span, target));

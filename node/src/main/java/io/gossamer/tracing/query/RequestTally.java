@@ -106,6 +106,18 @@ public final class RequestTally {
         }
     }
 
+    /** Multiplies the counts by a fraction of at most one, rounding up, so that no error or row vanishes. */
+    void scale(long numerator, long denominator) {
+        long before = 0;
+        count = 0;
+        for (int i = 0; i < bins.length; i++) {
+            before += bins[i];
+            bins[i] = (before * numerator + denominator - 1) / denominator - count;
+            count += bins[i];
+        }
+        errors = (errors * numerator + denominator - 1) / denominator;
+    }
+
     // Ties go to the greater id, so that every node names the same examples.
     private void noteSlowest(TraceId trace, long nanos) {
         if (slowest == null || nanos > maxNanos || (nanos == maxNanos && trace.compareTo(slowest) > 0)) {

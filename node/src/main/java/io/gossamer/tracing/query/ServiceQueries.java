@@ -90,7 +90,7 @@ public final class ServiceQueries {
         return reply;
     }
 
-    private static void read(QueryRun run, SpanCounts counts, boolean summarized, Totals totals) {
+    private void read(QueryRun run, SpanCounts counts, boolean summarized, Totals totals) {
         StatsScan.Sink sink = (range, id, tree) -> {
             counts.forgetOldDeployments(tree);
             for (SpanNode span : tree.spans()) {
@@ -101,6 +101,7 @@ public final class ServiceQueries {
         };
         if (summarized) {
             totals.ask(run, counts.summarizingNodes(), counts.occupied());
+            SpanCopies.discount(run, counts, pairedSpansMax / 16.0, totals);
         }
         boolean whole = summarized
                 ? StatsScan.readOwn(run, counts.oldNodes, counts.oldMinutes, sink)

@@ -49,6 +49,12 @@ final class SpanCounts {
         return minutes.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** The power of two by which to divide the traces for a sample of half to all of {@code spansMax} spans. */
+    int oneIn(double spansMax) {
+        long shares = (long) Math.max(1, Math.min(1 << 20, Math.ceil((double) total() / spansMax)));
+        return Integer.highestOneBit((int) (2 * shares - 1));
+    }
+
     /** From the first minute that has spans to the last. There must be one. */
     TimeRange occupied() {
         return new TimeRange(minutes.firstKey() * MINUTE, (minutes.lastKey() + 1) * MINUTE);

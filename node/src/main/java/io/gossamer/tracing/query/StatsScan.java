@@ -60,6 +60,11 @@ final class StatsScan {
         return readAll(run, nodes, minutes, false, sink);
     }
 
+    /** Reads one trace in {@code oneIn} from what these nodes received themselves, as far as one reply of each holds them. */
+    static void sample(QueryRun run, Set<String> nodes, TimeRange range, int oneIn, Sink sink) {
+        new StatsScan(run, range, true, false, sink).read(nodes, 0, oneIn, 0);
+    }
+
     private static boolean readAll(
             QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, boolean looksUp, Sink sink) {
         boolean whole = true;

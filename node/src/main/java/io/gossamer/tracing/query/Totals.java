@@ -150,6 +150,12 @@ public final class Totals {
         }
     }
 
+    /** Whether a span is of the service and deployment that were asked for. */
+    boolean covers(SpanNode span) {
+        return span.deployment.matches(filter)
+                && (request.getService().isEmpty() || request.getService().equalsIgnoreCase(span.service));
+    }
+
     private void add(SpanTotals totals) {
         for (SpanTotals.Row row : totals.getRowsList()) {
             row(new Key(row.getTable(), row.getService(), row.getName(), row.getMinute(), row.getFlags()))

@@ -32,6 +32,8 @@ public final class SpanNode {
     public int instance;
     /** The host that the span ran on. Where only statistics are computed, the node that received it. */
     public String host = "";
+    /** How often the span is stored, as when its sender exports to two nodes. Differing parts are no copies. */
+    public int copies = 1;
     /** The stored parts of the span; empty where only statistics are computed. */
     public List<SpanRecord> records = List.of();
     /** This and the next two are filled in only for service statistics and the map. */
@@ -113,6 +115,12 @@ public final class SpanNode {
 
     /** Fills in what this span lacks from another part of it. */
     void absorb(SpanNode part) {
+        if (startNanos == part.startNanos
+                && durationNanos == part.durationNanos
+                && kind == part.kind
+                && operation.equals(part.operation)) {
+            copies += part.copies;
+        }
         if (!timed && part.timed) {
             timed = true;
             startNanos = part.startNanos;
