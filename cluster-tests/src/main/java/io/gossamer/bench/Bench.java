@@ -49,6 +49,7 @@ import io.gossamer.bench.sim.SteadyBench;
 import io.gossamer.bench.sim.SybilBench;
 import io.gossamer.bench.traces.CrashSoak;
 import io.gossamer.bench.traces.DirectorySimulation;
+import io.gossamer.bench.traces.ExportBench;
 import io.gossamer.bench.traces.OverloadSoak;
 import io.gossamer.bench.traces.RootCauseBench;
 import io.gossamer.bench.traces.TracesBench;
@@ -100,6 +101,7 @@ public final class Bench {
         all.put("root-cause", RootCauseBench::run);
         all.put("trace-lookup", DirectorySimulation::run);
         all.put("traces-crash", CrashSoak::run);
+        all.put("traces-export", ExportBench::run);
         all.put("traces-overload", OverloadSoak::run);
         all.put("lab-switch", LabSwitchBench::run);
         all.put("serf-head-to-head", SerfBench::run);

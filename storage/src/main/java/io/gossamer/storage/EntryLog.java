@@ -159,7 +159,9 @@ final class EntryLog {
             long bornMillis = ByteBuffer.wrap(value).getLong();
             lastSequence =
                     Math.max(lastSequence, ByteBuffer.wrap(iterator.key()).getLong());
-            keep(ByteBuffer.wrap(iterator.key()).getLong(), new Kept(nowNanos, OptionalLong.of(bornMillis), value.length));
+            keep(
+                    ByteBuffer.wrap(iterator.key()).getLong(),
+                    new Kept(nowNanos, OptionalLong.of(bornMillis), value.length));
         }
         iterator.status();
     }

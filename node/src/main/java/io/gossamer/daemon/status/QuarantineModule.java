@@ -43,7 +43,9 @@ public final class QuarantineModule implements NodeModule {
             long sinceMillis = context.clock().wallMillis() - SHOWN.toMillis();
             for (Path aside : new Quarantine(context.dataDirectory().resolve(store)).keptSince(sinceMillis)) {
                 String text = "The " + store + " database was damaged and has been "
-                        + Quarantine.outcome(aside).map(lost -> "rebuilt; " + lost).orElse("set aside")
+                        + Quarantine.outcome(aside)
+                                .map(lost -> "rebuilt; " + lost)
+                                .orElse("set aside")
                         + ". Check the disk, run `gossamer restore` if you have a backup, then delete "
                         + aside + " to clear this problem";
                 found.add(text);

@@ -71,7 +71,8 @@ final class QueryRoutes {
     }
 
     /** Runs a blocking handler on the request's pool and compresses its reply if the client accepts gzip. */
-    static <Q, A extends Message> ServerCallHandler<Q, A> compressed(Function<Q, WorkerPool> pools, Function<Q, A> handler) {
+    static <Q, A extends Message> ServerCallHandler<Q, A> compressed(
+            Function<Q, WorkerPool> pools, Function<Q, A> handler) {
         return compressed(pools, handler, Runnable::run);
     }
 

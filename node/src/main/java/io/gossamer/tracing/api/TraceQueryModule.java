@@ -81,7 +81,8 @@ public final class TraceQueryModule implements NodeModule {
                 .grpcOnly(
                         TraceShardGrpc.getReadShardMethod(),
                         Permission.PEER,
-                        QueryRoutes.compressed(request -> LocalShard.isLarge(request) ? largeReader : readers, shard::read));
+                        QueryRoutes.compressed(
+                                request -> LocalShard.isLarge(request) ? largeReader : readers, shard::read));
         new ZipkinApi(queries, context.clock()::wallMillis, () -> context.config()
                         .section(TraceQueryConfig.SECTION)
                         .autocompleteKeys())

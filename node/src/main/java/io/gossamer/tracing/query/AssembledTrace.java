@@ -33,7 +33,8 @@ public final class AssembledTrace {
     }
 
     void add(SpanRecord record, String holder) {
-        String receiver = record.origin().node().isEmpty() ? holder : record.origin().node();
+        String receiver =
+                record.origin().node().isEmpty() ? holder : record.origin().node();
         String first = hosts.putIfAbsent(record, receiver);
         if (first != null && !first.equals(receiver)) {
             otherReceivers.computeIfAbsent(record, absent -> new HashSet<>(2)).add(receiver);

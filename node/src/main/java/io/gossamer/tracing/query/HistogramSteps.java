@@ -82,7 +82,8 @@ final class HistogramSteps extends MetricSteps {
                 : 0;
         return point.count() < previous.count()
                 || IntStream.range(0, comparable)
-                        .anyMatch(i -> point.buckets().get(i) < previous.buckets().get(i));
+                        .anyMatch(
+                                i -> point.buckets().get(i) < previous.buckets().get(i));
     }
 
     /** A cumulative histogram only ever merges buckets, so each earlier bucket lies within one of {@code bounds}. */
@@ -103,7 +104,8 @@ final class HistogramSteps extends MetricSteps {
                             : "has no sum, so its mean is estimated from its buckets.");
         }
         if (count > 0 && (sumKnown || !buckets.isEmpty())) {
-            Point.Builder point = point(step, sumKnown ? sum / count : meanOfBuckets()).setCount((double) count);
+            Point.Builder point =
+                    point(step, sumKnown ? sum / count : meanOfBuckets()).setCount((double) count);
             double[] edges = buckets.keySet().stream()
                     .flatMapToDouble(bucket -> DoubleStream.of(bucket.lower(), bucket.upper()))
                     .filter(Double::isFinite)

@@ -89,7 +89,8 @@ final class MetricQuery {
                 reply.setTruncated(true);
                 return;
             }
-            List<AppMetricSeries.Point> points = MetricSteps.read(store, series, range, stepNanos(range), warnings::add);
+            List<AppMetricSeries.Point> points =
+                    MetricSteps.read(store, series, range, stepNanos(range), warnings::add);
             if (!points.isEmpty()) {
                 AppMetricSeries.Builder plotted = out.addSeriesBuilder()
                         .setService(series.service())

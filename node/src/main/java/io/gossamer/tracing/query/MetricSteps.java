@@ -43,7 +43,8 @@ abstract class MetricSteps implements ObjLongConsumer<MetricPoint> {
         };
     }
 
-    static List<Point> read(TraceStore store, MetricSeries series, TimeRange range, long stepNanos, Consumer<String> warnings)
+    static List<Point> read(
+            TraceStore store, MetricSeries series, TimeRange range, long stepNanos, Consumer<String> warnings)
             throws StorageException {
         MetricSteps steps =
                 switch (type(series)) {

@@ -32,8 +32,12 @@ final class SpanCopies {
             return;
         }
         SpanCopies copies = new SpanCopies();
-        StatsScan.sample(run, counts.summarizingNodes(), counts.occupied(), counts.oneIn(spansMax), (range, id, tree) ->
-                tree.spans().stream()
+        StatsScan.sample(
+                run,
+                counts.summarizingNodes(),
+                counts.occupied(),
+                counts.oneIn(spansMax),
+                (range, id, tree) -> tree.spans().stream()
                         .filter(span -> range.contains(span.startNanos) && totals.covers(span))
                         .forEach(copies::add));
         Set<String> corrected = copies.apply(totals);

@@ -45,7 +45,8 @@ class SelfJudgeTest {
         assertThat(judge.closeWindow(nowNanos).words()).doesNotContain("garbage");
         ticks(99, 1);
         ticks(1, 1_100, 1_050);
-        assertThat(judge.closeWindow(nowNanos).words()).contains("up to 1100 ms late, garbage collections took 1050 ms");
+        assertThat(judge.closeWindow(nowNanos).words())
+                .contains("up to 1100 ms late, garbage collections took 1050 ms");
     }
 
     @Test

@@ -165,9 +165,9 @@ class MetricArithmeticTest {
                 total += 10.0 * interval;
                 sum(name, false, true, 0, nanos(time), total);
             }
-            assertThat(points(name, 0, 1_200)).hasSize(20).allSatisfy(point -> assertThat(point.getValue())
-                    .as(name)
-                    .isCloseTo(10, within(1e-6)));
+            assertThat(points(name, 0, 1_200))
+                    .hasSize(20)
+                    .allSatisfy(point -> assertThat(point.getValue()).as(name).isCloseTo(10, within(1e-6)));
         }
     }
 

@@ -91,7 +91,9 @@ class SpanCopiesTest {
     @Test
     void replicasAreNoCopies() throws Exception {
         send(0);
-        assertThat(stats("").getServicesList()).extracting(RequestStats::getCount).containsExactly(4_000L, 4_000L);
+        assertThat(stats("").getServicesList())
+                .extracting(RequestStats::getCount)
+                .containsExactly(4_000L, 4_000L);
         assertThat(stats("").getCoverage().getWarningsList()).isEmpty();
     }
 }

@@ -288,7 +288,8 @@ public final class RocksStore implements AutoCloseable {
                 problem = String.valueOf(wrong.getMessage());
             }
         }
-        LOG.error("History in {} is damaged ({}); copying what is readable, which may take minutes", directory, problem);
+        LOG.error(
+                "History in {} is damaged ({}); copying what is readable, which may take minutes", directory, problem);
         if (Files.exists(source)) {
             new Quarantine(directory).setAside(source, clock.wallMillis());
         }

@@ -137,7 +137,7 @@ final class DataPoints {
                                 point.getCount(),
                                 point.getExplicitBoundsList(),
                                 point.getBucketCountsList(),
- hasSum(point)));
+                                hasSum(point)));
             }
             case EXPONENTIAL_HISTOGRAM -> {
                 ExponentialHistogramDataPoint point = ExponentialHistogramDataPoint.parseFrom(bytes);

@@ -179,7 +179,8 @@ final class MetricStore {
         byte[] end = pointKey((int) (minute / 60), id, (int) (minute % 60) + 1);
         List<MetricSample> stored = new ArrayList<>();
         database.scan(database.metrics, first, end, (key, value) -> {
-            MetricSample other = sample.withPoint(sample.point().getParserForType().parseFrom(value));
+            MetricSample other =
+                    sample.withPoint(sample.point().getParserForType().parseFrom(value));
             if (other.startNanos() == 0) {
                 stored.add(other);
             }
@@ -194,12 +195,19 @@ final class MetricStore {
             return MetricOutcome.STORED;
         }
         boolean replaces = full
-                || (newest && last > 0 && rises(stored.get(last - 1), stored.get(last)) && rises(stored.get(last), sample));
+                || (newest
+                        && last > 0
+                        && rises(stored.get(last - 1), stored.get(last))
+                        && rises(stored.get(last), sample));
         database.write(batch -> {
             if (replaces) {
-                batch.delete(database.metrics, pointKey(id, sample, stored.get(last).timeNanos()));
+                batch.delete(
+                        database.metrics, pointKey(id, sample, stored.get(last).timeNanos()));
             }
-            batch.put(database.metrics, pointKey(id, sample, sample.timeNanos()), sample.point().toByteArray());
+            batch.put(
+                    database.metrics,
+                    pointKey(id, sample, sample.timeNanos()),
+                    sample.point().toByteArray());
         });
         return MetricOutcome.STORED;
     }
