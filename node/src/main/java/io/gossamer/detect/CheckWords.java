@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What else is known of a trouble, in words: of a node that does not answer, whether its host does; of a link, whether TCP gets through
@@ -25,6 +26,12 @@ public final class CheckWords {
     static final double FRESH_SECONDS = 60;
 
     private CheckWords() {}
+
+    /** Whether an alert's summary reports that the host answers over TCP, so that only its daemon is out of reach. */
+    public static boolean showsHostUp(String summary) {
+        return Stream.of(Reach.SERVES, Reach.REFUSES_AND_ECHOES, Reach.REFUSES)
+                .anyMatch(reach -> summary.contains(reach.words));
+    }
 
     /** The detection with what is known beside; itself where nothing is. */
     public static Detection with(MeshPicture picture, Detection detection) {

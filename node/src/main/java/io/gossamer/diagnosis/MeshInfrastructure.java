@@ -86,15 +86,9 @@ final class MeshInfrastructure implements Infrastructure {
         if (callees.isEmpty()) {
             callees.addAll(calls.calleeNodes());
         }
-        for (String node : callees) {
-            for (AlertRecord alert : alerts) {
-                if (NetworkAlerts.isOutageOf(alert, node)) {
-                    return Optional.of(new Component(
-                            Ranked.HOST, node, List.of(node), "the host is unreachable", sentence(alert.getSummary())));
-                }
-            }
-        }
-        return Optional.empty();
+        return callees.stream()
+                .flatMap(node -> NetworkAlerts.outage(alerts, node, calls.onsetNanos() / 1_000_000).stream())
+                .findFirst();
     }
 
     /** A link is at fault if, in most of the examples, its probes account for the call's failure or most of its added time. */
@@ -142,6 +136,12 @@ final class MeshInfrastructure implements Infrastructure {
 
     @Override
     public List<HostFinding> shortages(Set<String> names) {
+        // A starved host may be too slow to answer, but its peers have heard that its daemon stalls.
+        return Stream.concat(measuredShortages(names).stream(), NetworkAlerts.overloads(alerts, names).stream())
+                .toList();
+    }
+
+    private List<HostFinding> measuredShortages(Set<String> names) {
         try {
             return hosts.findings(names, range, baseline)
                     .get(HOSTS_TIMEOUT_SECONDS, TimeUnit.SECONDS)

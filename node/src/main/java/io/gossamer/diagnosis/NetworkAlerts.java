@@ -2,14 +2,18 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.control.ControlView;
+import io.gossamer.detect.CheckWords;
 import io.gossamer.detect.Pair;
 import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.rank.Infrastructure;
 import io.gossamer.diagnosis.rank.Ranked;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.HostFinding;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,6 +23,9 @@ final class NetworkAlerts {
             Set.of(Rules.NODE_UNREACHABLE, Rules.NODE_STOPPED, Rules.PARTITION, Rules.SHARED_DOWN, Rules.LINK_DOWN);
     private static final Set<String> DEGRADATIONS =
             Set.of(Rules.LINK_LOSS, Rules.LINK_RTT, Rules.SHARED_LOSS, Rules.SHARED_RTT, Rules.LATENCY_CHANGE);
+
+    /** An outage that began this long after calls started to fail is not their cause. */
+    private static final long OUTAGE_LAG_MILLIS_MAX = 30_000;
 
     private NetworkAlerts() {}
 
@@ -43,6 +50,37 @@ final class NetworkAlerts {
                         .contains(node);
             default -> false;
         };
+    }
+
+    /** The outage of a host that accounts for calls to it that have failed since the onset. A dead daemon alone does not. */
+    static Optional<Infrastructure.Component> outage(List<AlertRecord> alerts, String node, long onsetMillis) {
+        return alerts.stream()
+                .filter(alert -> isOutageOf(alert, node)
+                        && !CheckWords.showsHostUp(alert.getSummary())
+                        && alert.getPendingAt().getWallUnixMillis() <= onsetMillis + OUTAGE_LAG_MILLIS_MAX)
+                .findFirst()
+                .map(alert -> new Infrastructure.Component(
+                        Ranked.HOST,
+                        node,
+                        List.of(node),
+                        alert.getRule().equals(Rules.NODE_STOPPED)
+                                ? "its daemon was stopped, and calls to the host fail"
+                                : "the host is unreachable",
+                        MeshInfrastructure.sentence(alert.getSummary())));
+    }
+
+    /** A finding for each of these nodes that {@code node_impaired} names. */
+    static List<HostFinding> overloads(List<AlertRecord> alerts, Set<String> names) {
+        return alerts.stream()
+                .filter(alert -> alert.getRule().equals(Rules.NODE_IMPAIRED)
+                        && names.contains(alert.getLabelsOrDefault("node", "")))
+                .map(alert -> HostFinding.newBuilder()
+                        .setNode(alert.getLabelsOrThrow("node"))
+                        .setKind(Infrastructure.OVERLOAD)
+                        .setSeverity(1)
+                        .setSummary("The daemon on " + alert.getLabelsOrThrow("node") + " stalls.")
+                        .build())
+                .toList();
     }
 
     static List<String> nodes(AlertRecord alert) {

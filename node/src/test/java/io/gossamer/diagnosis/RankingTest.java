@@ -157,7 +157,8 @@ class RankingTest {
                 .containsExactly("dependency", "payments", "mysql db1");
         assertThat(Timestamps.toNanos(cause.getOnset())).isCloseTo(start + MINUTE / 2, within(MINUTE / 20));
         assertThat(cause.getExampleTracesList()).hasSize(3);
-        assertThat(cause.getImpact(0).getErrorRatio()).isBetween(0.6, 0.9);
+        assertThat(cause.getImpact(0).getErrorRatio()).as("since the onset").isGreaterThan(0.95);
+        assertThat(cause.getEvidence(0).getText()).contains(": 100% of ");
     }
 
     @Test
@@ -455,6 +456,45 @@ class RankingTest {
         shortOfCpu("n2");
         assertThat(cause().getSummary())
                 .matches("n2: the host is short of CPU since .*; affects checkout, frontend and stock\\.");
+    }
+
+    @Test
+    void theDatabaseIsNotBlamedForQueriesThatAStarvedHostTimes() throws Exception {
+        shop.slow.put("payments", 80.0);
+        shop.databaseMillis = 150;
+        shortOfCpu("n3");
+        List<Ranked> ranked = rank("");
+        assertThat(ranked.stream().filter(Ranked::isConfident))
+                .extracting(each -> each.suspect().getSubject())
+                .containsExactly("n3");
+        assertThat(ranked.get(0).slowShares().get("payments")).isGreaterThan(0.9);
+    }
+
+    @Test
+    void aStarvedHostDoesNotHideAFarSlowerDatabase() throws Exception {
+        shop.slow.put("payments", 40.0);
+        shop.databaseMillis = 2_000;
+        shortOfCpu("n3");
+        assertThat(confident().get(0).getDependency()).isEqualTo("mysql db1");
+    }
+
+    @Test
+    void theOnlyPodWhoseQueriesAreSlowIsNamed() throws Exception {
+        shop.slowQueries.put("payments-1", 300.0);
+        assertThat(cause().getSummary()).startsWith("payments on payments-1: UPDATE payments on mysql db1 takes ");
+    }
+
+    @Test
+    void theCallerOfADeadServiceDoesNotSetItsFailuresApart() throws Exception {
+        store(shop.requests(start, start + MINUTE / 2, 200));
+        shop.down.add("stock");
+        assertThat(cause().getAttributesMap()).isEmpty();
+    }
+
+    @Test
+    void aMessageThatVariesIsQuotedAsAnExample() throws Exception {
+        shop.failing.putAll(Map.of("payments-0", "no account 17", "payments-1", "no account 42"));
+        assertThat(cause().getSummary()).contains(" with errors like \"no account ");
     }
 
     @Test

@@ -49,6 +49,9 @@ public final class Shop {
     /** Addresses in client spans, by callee. */
     final Map<String, String> addresses = new HashMap<>();
 
+    /** Extra milliseconds in the queries of a pod. */
+    final Map<String, Double> slowQueries = new HashMap<>();
+
     double databaseMillis = 3;
     String databaseError = "";
     int queries = 1;
@@ -118,7 +121,7 @@ public final class Shop {
             call(origin, span, "payments");
         } else if (service.equals("payments")) {
             for (int i = 0; i < queries; i++) {
-                query(origin, span);
+                query(origin, span, slowQueries.getOrDefault(pod, 0.0));
             }
         }
         if (!unreported.contains(service)) {
@@ -152,11 +155,11 @@ public final class Shop {
         finish(origin, client, parent);
     }
 
-    private void query(Origin origin, Span.Builder parent) {
+    private void query(Origin origin, Span.Builder parent, double extraMillis) {
         Span.Builder query = span("UPDATE payments", SpanKind.SPAN_KIND_CLIENT, id(parent), parent.getEndTimeUnixNano())
                 .addAttributes(Attributes.of("db.system", "mysql"))
                 .addAttributes(Attributes.of("server.address", "db1"))
-                .setEndTimeUnixNano(parent.getEndTimeUnixNano() + nanos(databaseMillis));
+                .setEndTimeUnixNano(parent.getEndTimeUnixNano() + nanos(databaseMillis + extraMillis));
         if (!databaseError.isEmpty()) {
             fail(query, databaseError);
         }

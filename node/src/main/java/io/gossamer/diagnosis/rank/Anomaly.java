@@ -51,6 +51,10 @@ record Anomaly(
         return signal().isError() ? observation.millis() : 0;
     }
 
+    double meanAddedMillis() {
+        return bad().stream().mapToDouble(this::addedMillis).average().orElse(0);
+    }
+
     /** Whether the latest sixth of the observations is at least half as bad as all of them. */
     boolean isOngoing() {
         List<Observation> latest = all.subList(all.size() * 5 / 6, all.size());

@@ -7,8 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** An attribute value that sets the bad observations of an anomaly apart from the good ones. */
-record Contrast(String key, String value, double badShareWith, double badShareWithout, double surprise) {
+/**
+ * An attribute value that sets the bad observations of an anomaly apart from the good ones.
+ *
+ * @param ofCaller whether the attribute belongs to the client spans of calls. Calls that nobody answered have no other side.
+ */
+record Contrast(
+        String key, String value, boolean ofCaller, double badShareWith, double badShareWithout, double surprise) {
     static final String NODE = "gossamer.node";
     static final String VERSION = "service.version";
 
@@ -26,10 +31,11 @@ record Contrast(String key, String value, double badShareWith, double badShareWi
     static List<Contrast> find(Anomaly anomaly) {
         Map<Map.Entry<String, String>, int[]> counts = new HashMap<>();
         int bad = 0;
+        boolean ofCaller = Series.share(anomaly.bad(), each -> each.span().answer() == null) >= 0.5;
         for (Observation each : anomaly.all()) {
             int isBad = anomaly.isBad().test(each) ? 1 : 0;
             bad += isBad;
-            attributes(each.culprit()).forEach((key, value) -> {
+            attributes(each, ofCaller).forEach((key, value) -> {
                 int[] count = counts.computeIfAbsent(Map.entry(key, value), first -> new int[2]);
                 count[0]++;
                 count[1] += isBad;
@@ -53,7 +59,12 @@ record Contrast(String key, String value, double badShareWith, double badShareWi
                     new Rate(without * independence, shareWithout, 0).surprise(shareWith, with * independence);
             if (surprise >= SURPRISE_MIN && shareWith >= 4 * shareWithout) {
                 found.add(new Contrast(
-                        entry.getKey().getKey(), entry.getKey().getValue(), shareWith, shareWithout, surprise));
+                        entry.getKey().getKey(),
+                        entry.getKey().getValue(),
+                        ofCaller,
+                        shareWith,
+                        shareWithout,
+                        surprise));
             }
         }
         double best = found.stream().mapToDouble(Contrast::surprise).max().orElse(0);
@@ -63,7 +74,8 @@ record Contrast(String key, String value, double badShareWith, double badShareWi
                 .toList();
     }
 
-    private static Map<String, String> attributes(SampledSpan span) {
+    private static Map<String, String> attributes(Observation observation, boolean ofCaller) {
+        SampledSpan span = ofCaller ? observation.span() : observation.culprit();
         Map<String, String> all = new HashMap<>(span.source.attributes());
         all.put(NODE, span.source.node());
         for (int i = 0; i + 1 < span.attributes.size(); i += 2) {
@@ -73,7 +85,7 @@ record Contrast(String key, String value, double badShareWith, double badShareWi
     }
 
     boolean matches(Observation observation) {
-        return value.equals(attributes(observation.culprit()).get(key));
+        return value.equals(attributes(observation, ofCaller).get(key));
     }
 
     /** A version that fails is more useful to know than the one pod that runs it. */

@@ -22,6 +22,7 @@ final class Harm {
     static final class Requests {
         private final IdentityHashMap<SampledSpan, Double> slowByMillis = new IdentityHashMap<>();
         private final List<SampledSpan> failed = new ArrayList<>();
+        private final List<Observation> all = new ArrayList<>();
         private int count;
         private double millis;
         private int compared;
@@ -30,6 +31,7 @@ final class Harm {
         private double usualFailures;
 
         private void add(Observation request, Baseline.@Nullable Usual usual) {
+            all.add(request);
             count++;
             millis += request.value();
             if (request.span().error) {
@@ -65,11 +67,17 @@ final class Harm {
                             || addedMillis() >= Math.max(25, 0.5 * usualMillis / compared));
         }
 
-        CauseSuspect.Impact.Builder describe() {
+        /** The figures since the onset, or of the whole range if there were no requests since. */
+        CauseSuspect.Impact.Builder describe(long onsetNanos) {
+            List<Observation> since = all.stream()
+                    .filter(request -> request.span().endNanos() >= onsetNanos)
+                    .toList();
+            List<Observation> shown = since.isEmpty() ? all : since;
             return CauseSuspect.Impact.newBuilder()
-                    .setErrorRatio((double) failed.size() / count)
+                    .setErrorRatio(Series.share(shown, request -> request.span().error))
                     .setBaselineErrorRatio(usualFailures / Math.max(1, compared))
-                    .setMeanSeconds(millis / count / 1e3)
+                    .setMeanSeconds(
+                            shown.stream().mapToDouble(Observation::value).sum() / shown.size() / 1e3)
                     .setBaselineMeanSeconds(usualMillis / Math.max(1, compared) / 1e3);
         }
     }

@@ -11,6 +11,9 @@ public interface Infrastructure {
     /** For data that the mesh did not witness. */
     Infrastructure UNKNOWN = new Infrastructure() {};
 
+    /** The kind of a shortage that is known only by the stalls of the host's daemon. */
+    String OVERLOAD = "overload";
+
     /**
      * Calls that became slow or failed outside their server.
      *
@@ -19,6 +22,7 @@ public interface Infrastructure {
      * @param addresses what they tried to reach
      * @param calleeNodes where the callee ran during the baseline
      * @param addedSeconds by a typical slow call
+     * @param onsetNanos when they began to suffer
      */
     record Calls(
             String caller,
@@ -27,6 +31,7 @@ public interface Infrastructure {
             boolean failed,
             boolean unanswered,
             double addedSeconds,
+            long onsetNanos,
             Set<String> addresses,
             Set<String> calleeNodes) {}
 

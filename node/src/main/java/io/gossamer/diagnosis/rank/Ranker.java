@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.rank;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -164,6 +165,7 @@ public final class Ranker {
                 anomaly.signal().isError(),
                 Series.share(bad, each -> each.span().error && each.span().answer() == null) >= 0.5,
                 Math.max(0, Series.quantile(Series.sortedValues(bad), 0.5) - anomaly.before()) / 1e3,
+                Onset.nanos(anomaly),
                 bad.stream()
                         .map(each -> each.span().address)
                         .filter(address -> !address.isEmpty())
@@ -238,7 +240,7 @@ public final class Ranker {
                 .distinct()
                 .limit(Wording.SERVICES_MAX)
                 .forEach(service -> Optional.ofNullable(requests.get(service))
-                        .ifPresent(own -> suspect.addImpact(own.describe()
+                        .ifPresent(own -> suspect.addImpact(own.describe(Timestamps.toNanos(suspect.getOnset()))
                                 .setService(service)
                                 .setRequestsPerSecond(
                                         sample.requests().getOrDefault(service, 0.0) / sample.seconds()))));

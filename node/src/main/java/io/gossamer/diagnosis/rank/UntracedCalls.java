@@ -45,7 +45,7 @@ final class UntracedCalls {
     private static boolean explains(Anomaly cause, Anomaly calls) {
         if (cause.signal().isBehaviour()
                 || cause.signal().isError() != calls.signal().isError()
-                || (!calls.signal().isError() && added(cause) < added(calls) / 2)) {
+                || (!calls.signal().isError() && cause.meanAddedMillis() < calls.meanAddedMillis() / 2)) {
             return false;
         }
         List<SampledSpan> entries = cause.bad().stream()
@@ -62,13 +62,6 @@ final class UntracedCalls {
         // A database often bears the name of its service, but its peer begins with its system, not with its address.
         boolean plain = calls.key().peer().equals(calls.bad().get(0).span().address);
         return plain && (2 * named > entries.size() || pairedShare(calls, entries) >= PAIRED_MIN);
-    }
-
-    private static double added(Anomaly anomaly) {
-        return anomaly.bad().stream()
-                .mapToDouble(anomaly::addedMillis)
-                .average()
-                .orElse(0);
     }
 
     /** The share of bad calls that begin and end together with one of the requests. */

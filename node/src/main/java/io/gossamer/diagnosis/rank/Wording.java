@@ -40,6 +40,7 @@ public final class Wording {
     private final Baseline baseline;
     private final Anomaly headline;
     private final List<Contrast> contrasts;
+    private final long onset;
 
     Wording(Candidate candidate, Profile profile, Baseline baseline) {
         this.candidate = candidate;
@@ -47,11 +48,11 @@ public final class Wording {
         this.baseline = baseline;
         headline = candidate.headline();
         contrasts = Contrast.find(headline);
+        onset = Onset.nanos(headline);
     }
 
     CauseSuspect.Builder describe(List<String> harmed) {
         String service = candidate.isService() ? candidate.name : directVictim();
-        long onset = Onset.nanos(headline);
         boolean infrastructure = candidate.kind.equals(Ranked.HOST) || candidate.kind.equals(Ranked.NETWORK);
         List<String> affected = harmed.stream()
                 .filter(other -> infrastructure || !other.equals(service))
@@ -74,7 +75,7 @@ public final class Wording {
                 ? suspect.getSubject() + ": " + candidate.condition
                 : !candidate.condition.isEmpty()
                         ? suspect.getSubject() + " " + candidate.condition
-                        : (candidate.isService() ? suspect.getSubject() : name(service)) + ": " + clause(onset);
+                        : (candidate.isService() ? suspect.getSubject() : caller(service)) + ": " + clause();
         suspect.setSummary(summary(what, onset, affected));
         examples(headline, EXAMPLES).forEach(trace -> suspect.addExampleTraces(trace.toString()));
         addEvidence(suspect);
@@ -148,14 +149,30 @@ public final class Wording {
         evidence.stream().distinct().limit(EVIDENCE_MAX).forEach(suspect::addEvidence);
     }
 
-    /** What is wrong, with the figures of the affected instance or version since the onset. */
-    private String clause(long onsetNanos) {
-        SeriesKey key = headline.key();
-        List<Observation> affected = headline.all().stream()
-                .filter(each -> each.span().startNanos >= onsetNanos
-                        && (contrasts.isEmpty() || contrasts.get(0).matches(each)))
+    /** The service that calls a dependency, with its instance or version if the others do well. */
+    private String caller(String service) {
+        return name(service)
+                + contrasts.stream()
+                        .limit(1)
+                        .filter(best -> best.isInstance() || best.key().equals(Contrast.VERSION))
+                        .map(best -> (best.isInstance() ? " on " : " version ") + name(best.value()))
+                        .collect(Collectors.joining());
+    }
+
+    /** The observations since the onset; for the headline, only those of the affected instance or version. */
+    private List<Observation> affected(Anomaly anomaly) {
+        boolean narrowed = anomaly.equals(headline) && !contrasts.isEmpty();
+        List<Observation> affected = anomaly.all().stream()
+                .filter(each -> each.span().startNanos >= onset
+                        && (!narrowed || contrasts.get(0).matches(each)))
                 .toList();
-        affected = affected.isEmpty() ? headline.all() : affected;
+        return affected.stream().anyMatch(anomaly.isBad()) ? affected : anomaly.all();
+    }
+
+    /** What is wrong. */
+    private String clause() {
+        SeriesKey key = headline.key();
+        List<Observation> affected = affected(headline);
         double mean = Series.robustMean(Series.sortedValues(affected));
         String operation = name(key.operation());
         String longer =
@@ -203,13 +220,16 @@ public final class Wording {
     private CauseSuspect.Evidence evidence(Anomaly anomaly) {
         SeriesKey key = anomaly.key();
         String where = name(key.operation()) + " in " + name(key.service());
-        String times = time(anomaly.after()) + " on average ("
+        List<Observation> affected = affected(anomaly);
+        double mean = Series.robustMean(Series.sortedValues(affected));
+        double badShare = Series.share(affected, anomaly.isBad());
+        String times = time(mean) + " on average ("
                 + (baseline.knows(key.service())
                         ? "normally " + time(anomaly.before())
                         : "the service is not in the baseline")
                 + ")";
-        String shares = percent(anomaly.after()) + " of "
-                + Series.counted(anomaly.all()).size() + " sampled (normally " + percent(anomaly.before()) + ")";
+        String shares = percent(anomaly.vanished() ? 1 - badShare : badShare) + " of " + affected.size()
+                + " sampled (normally " + percent(anomaly.before()) + ")";
         String text =
                 switch (key.signal()) {
                     case SELF_TIME, REQUESTS -> where + " spends " + times + " in its own code";
@@ -224,7 +244,7 @@ public final class Wording {
                                 "%s calls %s %.1f times per request (normally %.1f)",
                                 where,
                                 name(key.peer()),
-                                anomaly.after(),
+                                mean,
                                 anomaly.before());
                     case ERRORS -> "Errors start at " + where + withMessage(anomaly) + ": " + shares;
                     case CALL_ERRORS ->
@@ -232,9 +252,13 @@ public final class Wording {
                                 + shares;
                     case CALLS, LOGS -> where + " " + behaviour(anomaly) + ": it does in " + shares;
                 };
+        String scope = anomaly.equals(headline) && !contrasts.isEmpty()
+                ? " where " + contrasts.get(0).key() + "="
+                        + name(contrasts.get(0).value())
+                : "";
         return CauseSuspect.Evidence.newBuilder()
                 .setSignal(key.signal().label)
-                .setText(text + ".")
+                .setText(text + scope + ".")
                 .build();
     }
 

@@ -154,11 +154,12 @@ public final class Attribution {
         boolean affected = opaque ? timeoutShaped : stalled || (!call.served() && link.down);
         boolean byProbes = affected && link.lost >= LOST_PROBES_MIN;
         // TCP also retransmits needlessly, so its count must be borne out by a lost probe or by the length of the
-        // stall.
+        // stall. Without a server span, that length may be the callee's work.
         boolean byTcp = affected
                 && (link.lost > 0
                         ? link.retransmits > 0
                         : timeoutShaped
+                                && !opaque
                                 && link.retransmitsOften()
                                 && link.limit().isEmpty());
         if (!byProbes && !byTcp) {

@@ -113,6 +113,15 @@ final class AttributionTest {
     }
 
     @Test
+    void retransmissionsAloneDoNotTurnASlowQueryIntoLoss() {
+        windows.get(2).setTcpSegments(100).setTcpRetransmits(10);
+        RemoteCall query = new RemoteCall(
+                "a", "b", AT, 420 * MILLI, AT, 0, false, new RemoteCall.Details("front", "db", false, 0, ""));
+        assertThat(Attribution.judge(query, (from, to, at) -> built()).getVerdict())
+                .isEqualTo("unknown");
+    }
+
+    @Test
     void aQueueThatManyProbesMeetIsCongestionAndOneSpikeIsADoubt() {
         windows.get(2).setRttMaxNanos(90 * MILLI);
         assertThat(judge(85, 5)).isEqualTo("unknown inconclusive");

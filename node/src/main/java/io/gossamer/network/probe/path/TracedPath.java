@@ -100,9 +100,9 @@ public record TracedPath(NodeId to, int sourcePort, long startedUnixMillis, List
     public record Segment(Optional<Hop> after, Optional<Hop> before, int silent) {
         /** In words: "between 10.0.1.1 (hop 1) and 10.0.2.1 (hop 2)". */
         public String words() {
-            String from = after.map(hop -> name(hop)).orElse("this host");
+            String from = after.map(hop -> name(hop)).orElse("the source");
             return before.map(hop -> "between " + from + " and " + name(hop))
-                    .orElse(after.isPresent() ? "after " + from : "on the way out of this host");
+                    .orElse(after.isPresent() ? "after " + from : "on the way out of the source");
         }
 
         private static String name(Hop hop) {

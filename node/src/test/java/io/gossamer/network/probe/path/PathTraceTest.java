@@ -129,7 +129,7 @@ class PathTraceTest {
     void nothingAtAllPointsAtThisHostsOwnWayOut() {
         Place cut = new Place("r1", packet -> false, packet -> false);
         assertThat(trace(cut, Place.good("target")).suspect().orElseThrow().words())
-                .isEqualTo("on the way out of this host");
+                .isEqualTo("on the way out of the source");
     }
 
     @Test
