@@ -18,6 +18,7 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.query.LinkedTraces;
 import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.ReadMemory;
 import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
 import java.util.Optional;
@@ -53,7 +54,8 @@ public final class TraceQueryModule implements NodeModule {
         rosters = new RosterPublisher(context, tracing, shards);
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
-        coordinators = new WorkerPool(Niceness.threads("gossamer-trace-query"), 4, context.apiTally());
+        coordinators =
+                new WorkerPool(Niceness.threads("gossamer-trace-query"), ReadMemory.READS_MAX, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-trace-shard"), 3, context.apiTally());
         largeReader = new WorkerPool(Niceness.threads("gossamer-trace-scan"), 1, context.apiTally());
     }

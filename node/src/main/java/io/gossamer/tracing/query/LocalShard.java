@@ -127,7 +127,7 @@ public final class LocalShard {
     }
 
     private void readInTurn(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
-        QueryRun.acquire(scans);
+        ReadBudget.acquire(scans, ReadBudget.WAIT_NANOS_MAX);
         try {
             read(open, request, reply);
         } finally {

@@ -1,6 +1,5 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
@@ -11,8 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -23,9 +20,6 @@ import java.util.stream.Collectors;
 public final class QueryRun {
     /** After this long, a query returns what it has, with a warning. */
     static final Duration BUDGET = Duration.ofSeconds(15);
-
-    /** Leaves time to answer within the 30 s after which HTTP and the command line give up. */
-    private static final int WAIT_SECONDS_MAX = 25;
 
     private static final int WARNINGS_MAX = 100;
 
@@ -117,20 +111,6 @@ public final class QueryRun {
     /** Waits for the right to use tens of megabytes, which one query has at a time, and holds it until the query ends. */
     public void reserveMemory() {
         memory.reserveLarge();
-    }
-
-    static void acquire(Semaphore permits) {
-        try {
-            if (permits.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
-                return;
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
-        throw new CallFailure(
-                CallFailure.Kind.UNAVAILABLE,
-                "this node is busy with other trace queries",
-                "try again, or ask another node");
     }
 
     boolean isOverdue() {

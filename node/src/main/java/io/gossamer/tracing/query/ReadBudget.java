@@ -2,15 +2,24 @@ package io.gossamer.tracing.query;
 
 import io.gossamer.core.rpc.CallFailure;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** The estimated heap that one read holds. Charge it before or while allocating, never after the reply is built. Confined to one thread. */
 public final class ReadBudget {
-    private final Semaphore largeReads;
+    /** All waiting of a read. It leaves time to answer within the 30 s after which HTTP and the command line give up. */
+    static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(25);
+
+    private final ReadMemory memory;
+    private final long deadlineNanos = System.nanoTime() + WAIT_NANOS_MAX;
     private long usedBytes;
+    private boolean small;
     private boolean large;
 
-    ReadBudget(Semaphore largeReads) {
-        this.largeReads = largeReads;
+    /** Waits for a place among the small reads. */
+    ReadBudget(ReadMemory memory) {
+        this.memory = memory;
+        acquire(memory.smallReads, WAIT_NANOS_MAX);
+        small = true;
     }
 
     /** Waits for its turn if the read becomes large while another is. Throws {@link CallFailure} if that fails or the budget is exceeded. */
@@ -37,15 +46,48 @@ public final class ReadBudget {
     }
 
     void reserveLarge() {
-        if (!large) {
-            QueryRun.acquire(largeReads);
+        if (large) {
+            return;
+        }
+        int mebibytes = (int) (usedBytes >> 20) + 1;
+        boolean queued = small && memory.queuedMebibytes.tryAcquire(mebibytes);
+        try {
+            if (queued) {
+                leaveSmall();
+            }
+            acquire(memory.largeReads, deadlineNanos - System.nanoTime());
             large = true;
+            leaveSmall();
+        } finally {
+            memory.queuedMebibytes.release(queued ? mebibytes : 0);
+        }
+    }
+
+    private void leaveSmall() {
+        if (small) {
+            small = false;
+            memory.smallReads.release();
         }
     }
 
     void close() {
+        leaveSmall();
         if (large) {
-            largeReads.release();
+            memory.largeReads.release();
         }
+    }
+
+    static void acquire(Semaphore permits, long waitNanos) {
+        try {
+            if (permits.tryAcquire(waitNanos, TimeUnit.NANOSECONDS)) {
+                return;
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        throw new CallFailure(
+                CallFailure.Kind.UNAVAILABLE,
+                "this node is busy with other trace queries",
+                "try again, or ask another node");
     }
 }

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -51,7 +50,6 @@ public final class TraceQueries {
     private final LongSupplier wallMillis;
     private final LongSupplier nanoTime;
     private final ServiceQueries services = new ServiceQueries(ServiceQueries.PAIRED_SPANS_MAX);
-    private final Semaphore queries = new Semaphore(4, true);
     private final ReadMemory memory = new ReadMemory();
 
     public TraceQueries(Shards shards, LongSupplier wallMillis, LongSupplier nanoTime) {
@@ -62,12 +60,7 @@ public final class TraceQueries {
 
     /** Runs one query under this node's concurrency and memory limits. */
     public <R> R run(Function<QueryRun, R> query) {
-        QueryRun.acquire(queries);
-        try {
-            return memory.with(budget -> query.apply(new QueryRun(shards, budget, nanoTime)));
-        } finally {
-            queries.release();
-        }
+        return memory.with(budget -> query.apply(new QueryRun(shards, budget, nanoTime)));
     }
 
     public ReadMemory memory() {

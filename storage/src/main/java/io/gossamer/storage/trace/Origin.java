@@ -110,13 +110,10 @@ public final class Origin {
         return new Origin(outer.getResource(), outer.getSchemaUrl(), inner.getScope(), inner.getSchemaUrl(), node);
     }
 
+    /** Compares hashes, as the store does: a resource can be huge, and origins are compared once per span. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Origin that
-                && resource.equals(that.resource)
-                && scope.equals(that.scope)
-                && resourceSchemaUrl.equals(that.resourceSchemaUrl)
-                && scopeSchemaUrl.equals(that.scopeSchemaUrl);
+        return this == other || (other instanceof Origin that && contentHash() == that.contentHash());
     }
 
     @Override

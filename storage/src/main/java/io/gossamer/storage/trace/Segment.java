@@ -5,12 +5,12 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A forward-only cursor over the rows of a segment. Attributes and other details are loaded only if asked for. Not thread-safe. */
@@ -26,7 +26,7 @@ final class Segment implements StoredSpan {
     }
 
     private final Source source;
-    private final List<Shape> shapes;
+    private final ShapeColumn shapes;
     private final byte[] ids;
     private final ByteSource rows;
     private final ByteSource times;
@@ -41,24 +41,15 @@ final class Segment implements StoredSpan {
 
     Segment(Source source) throws IOException {
         this.source = source;
-        shapes = readShapes(source.load(Part.SHAPES));
+        shapes = new ShapeColumn(source.load(Part.SHAPES));
         ids = source.load(Part.IDS).array();
         rows = new ByteSource(source.load(Part.ROWS));
         times = new ByteSource(source.load(Part.TIMES));
     }
 
     static List<Shape> readShapes(ByteBuffer column) throws IOException {
-        List<Shape> shapes = new ArrayList<>();
-        ByteSource in = new ByteSource(column);
-        while (in.hasMore()) {
-            shapes.add(new Shape(
-                    in.varint32(),
-                    in.varint32(),
-                    in.varint32() != 0,
-                    in.varint32(),
-                    new SpanName(in.string(), in.string(), in.string())));
-        }
-        return shapes;
+        ShapeColumn shapes = new ShapeColumn(column);
+        return IntStream.range(0, shapes.size()).mapToObj(shapes::get).toList();
     }
 
     /** Moves to the next row; false at the end. */
@@ -194,7 +185,8 @@ final class Segment implements StoredSpan {
 
     @Override
     public Span.SpanKind kind() {
-        return Objects.requireNonNullElse(Span.SpanKind.forNumber(shape().kind()), Span.SpanKind.SPAN_KIND_UNSPECIFIED);
+        return Objects.requireNonNullElse(
+                Span.SpanKind.forNumber(shapes.kind(shape)), Span.SpanKind.SPAN_KIND_UNSPECIFIED);
     }
 
     @Override
@@ -214,7 +206,7 @@ final class Segment implements StoredSpan {
 
     @Override
     public int instance() {
-        return shape().instance();
+        return shapes.instance(shape);
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -224,7 +225,7 @@ public final class TraceStore implements AutoCloseable {
     public void visit(Collection<TraceId> traces, StoredSpan.Visitor visitor) throws StorageException {
         AtomicBoolean wanted = new AtomicBoolean(true);
         for (Tier tier : Tier.values()) {
-            run(() -> forEachRow(log(tier), traces, row -> {
+            run(() -> forEachRow(log(tier), traces, wanted::get, row -> {
                 if (wanted.get() && !row.isLog()) {
                     wanted.set(visitor.visit(row));
                 }
@@ -236,7 +237,7 @@ public final class TraceStore implements AutoCloseable {
     public boolean contains(TraceId trace) throws StorageException {
         AtomicBoolean found = new AtomicBoolean();
         for (Tier tier : Tier.values()) {
-            run(() -> forEachRow(log(tier), Set.of(trace), row -> found.set(true)));
+            run(() -> forEachRow(log(tier), Set.of(trace), () -> !found.get(), row -> found.set(true)));
         }
         return found.get();
     }
@@ -294,10 +295,20 @@ public final class TraceStore implements AutoCloseable {
 
     private static void forEachRow(SegmentLog log, Collection<TraceId> traces, SegmentRef.Visitor visitor)
             throws IOException {
+        forEachRow(log, traces, () -> true, visitor);
+    }
+
+    /** {@code proceed} is asked before each segment. */
+    private static void forEachRow(
+            SegmentLog log, Collection<TraceId> traces, BooleanSupplier proceed, SegmentRef.Visitor visitor)
+            throws IOException {
         Set<TraceId> wanted = new HashSet<>(traces);
         LongIntMap lowHalves = new LongIntMap(64);
         wanted.forEach(trace -> lowHalves.put(trace.low(), 0));
         for (SegmentRef ref : log.segmentsOf(wanted)) {
+            if (!proceed.getAsBoolean()) {
+                return;
+            }
             ref.read(row -> {
                 while (row.next()) {
                     if (lowHalves.get(row.traceLow()) != LongIntMap.ABSENT && wanted.contains(row.traceId())) {
