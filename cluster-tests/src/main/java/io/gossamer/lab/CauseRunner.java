@@ -113,9 +113,10 @@ final class CauseRunner implements AutoCloseable {
 
     private void heal() throws Exception {
         narrator.injected("heal");
+        shop.endFaults();
         lab.carryOut(Order.parse("heal", lab.layout()));
         lab.awaitWhole();
-        shop.heal();
+        shop.start();
     }
 
     private void awaitCalm(Shoppers shoppers) throws InterruptedException {

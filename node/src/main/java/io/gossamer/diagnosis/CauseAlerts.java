@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
+import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.rank.Ranked;
 import io.gossamer.diagnosis.rank.Wording;
 import io.gossamer.model.Finding;
@@ -91,6 +92,7 @@ final class CauseAlerts {
             }
         }
         symptoms.forEach(this::linkByLabel);
+        symptoms.forEach(this::linkToImpairedNode);
         detections.sort(Comparator.comparing(detection -> detection.finding().key()));
     }
 
@@ -181,6 +183,22 @@ final class CauseAlerts {
         if (!related.isEmpty() && !links.containsKey(symptom.getId())) {
             examined.remove(symptom.getId());
         }
+    }
+
+    /** A starved node may be too slow to give the analysis its spans, and still report that its own requests are slow. */
+    private void linkToImpairedNode(AlertRecord symptom) {
+        if (links.containsKey(symptom.getId())
+                || !symptom.getCauseId().isEmpty()
+                || findings.causes().stream().anyMatch(cause -> Symptoms.share(cause, symptom) >= Ranked.SHARE_MIN)) {
+            return;
+        }
+        mesh.control().open().values().stream()
+                .filter(alert -> alert.getRule().equals(Rules.NODE_IMPAIRED)
+                        && isFiring(alert)
+                        && canLead(alert)
+                        && Symptoms.isSlowOnlyOn(symptom, alert.getKey()))
+                .findFirst()
+                .ifPresent(lead -> links.put(symptom.getId(), lead.getId()));
     }
 
     private boolean isMainCause(Ranked cause, AlertRecord symptom) {

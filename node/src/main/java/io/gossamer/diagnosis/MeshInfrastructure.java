@@ -156,6 +156,11 @@ final class MeshInfrastructure implements Infrastructure {
     }
 
     @Override
+    public Set<String> unreadNodes() {
+        return nodes.missing();
+    }
+
+    @Override
     public Optional<String> nodeAt(String address) {
         return nodes.nodeAt(address);
     }

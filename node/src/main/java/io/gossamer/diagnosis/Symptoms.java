@@ -3,9 +3,11 @@ package io.gossamer.diagnosis;
 import io.gossamer.control.ControlView;
 import io.gossamer.diagnosis.rank.Ranked;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.tracing.alerts.ServiceRule;
 import io.gossamer.tracing.query.TimeRange;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +19,8 @@ final class Symptoms {
 
     /** A service alert becomes pending about this many intervals after its fault began, at most. */
     private static final int DELAY_INTERVALS = 4;
+
+    private static final double CONFINED_MIN = 0.85;
 
     private Symptoms() {}
 
@@ -44,6 +48,22 @@ final class Symptoms {
         Map<String, Double> shares =
                 alert.getRule().equals(ServiceRule.ERRORS.ruleName) ? suspect.errorShares() : suspect.slowShares();
         return shares.getOrDefault(alert.getLabelsOrDefault("service", ""), 0.0);
+    }
+
+    /** Whether nearly all of a latency alert's slow requests were reported by the node with this id. */
+    static boolean isSlowOnlyOn(AlertRecord alert, String nodeId) {
+        long all = 0;
+        long there = 0;
+        for (EvidenceRecord evidence : alert.getEvidenceList()) {
+            long slow = ServiceRule.badRequests(evidence.getStatement());
+            all += slow;
+            there += HexFormat.of()
+                            .formatHex(evidence.getReporter().toByteArray())
+                            .equals(nodeId)
+                    ? slow
+                    : 0;
+        }
+        return alert.getRule().equals(ServiceRule.LATENCY.ruleName) && there > 0 && there >= CONFINED_MIN * all;
     }
 
     static boolean isMuted(AlertRecord alert) {

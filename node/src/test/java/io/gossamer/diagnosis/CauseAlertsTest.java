@@ -2,6 +2,7 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
@@ -98,6 +99,28 @@ class CauseAlertsTest {
         assertThat(evaluate(30, once).detections).singleElement().returns(false, Detection::ripe);
         Ranked burst = new Ranked(db.suspect(), db.slowShares(), Map.of(), false);
         assertThat(evaluate(59, twice(burst)).detections).singleElement().returns(false, Detection::ripe);
+    }
+
+    @Test
+    void requestsThatAreSlowOnlyOnAnImpairedNodeAreLinkedToItWithoutAnAnalysis() {
+        byte[] impaired = new byte[NodeId.BYTES];
+        impaired[0] = 3;
+        alert("n3", "node_impaired", AlertPhase.PHASE_FIRING)
+                .setKey(NodeId.of(impaired).toString());
+        Map.of("there", 2, "everywhere", 80).forEach((service, elsewhere) -> {
+            slow(service)
+                    .addEvidenceBuilder()
+                    .setReporter(ByteString.copyFrom(impaired))
+                    .setStatement("90 of 100 requests were slow");
+            slow(service)
+                    .addEvidenceBuilder()
+                    .setReporter(ByteString.copyFrom(new byte[NodeId.BYTES]))
+                    .setStatement(elsewhere + " of 100 requests were slow");
+        });
+        assertThat(links(evaluate(60, twice()))).isEqualTo(Map.of("there", "n3"));
+        assertThat(links(evaluate(60, twice(cause("db", Map.of("there", 1.0))))))
+                .as("another cause is known")
+                .isEmpty();
     }
 
     @Test

@@ -471,6 +471,27 @@ class RankingTest {
     }
 
     @Test
+    void aSlowServiceWhoseSpansAreMissingIsNamedByItsCalls() throws Exception {
+        shop.slow.put("payments", 300.0);
+        shop.unreported.add("payments");
+        assertThat(cause().getSummary())
+                .matches("payments: calls from checkout take .* and have no server spans since .*");
+    }
+
+    @Test
+    void aStarvedHostIsNamedWhenItsSpansAreMissing() throws Exception {
+        shop.slow.put("payments", 300.0);
+        shortOfCpu("n3");
+        store(shop.requests(start, start + MINUTE, 400).stream()
+                .filter(record -> !record.origin().service().equals("payments"))
+                .toList());
+        assertThat(Ranker.rank(draw(start, start + MINUTE, Sampler.Size.RANGE), baseline, infrastructure, ""))
+                .filteredOn(Ranked::isConfident)
+                .extracting(each -> each.suspect().getSubject())
+                .containsExactly("n3");
+    }
+
+    @Test
     void aStarvedHostDoesNotHideAFarSlowerDatabase() throws Exception {
         shop.slow.put("payments", 40.0);
         shop.databaseMillis = 2_000;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The shop on three lab hosts: one process per host, and one for checkout, so that it can be throttled alone. Not thread-safe. */
 public final class ShopLab implements AutoCloseable {
     private static final String CHECKOUT = "n2/checkout";
-    private static final int BUSY_LOOPS = 6;
+    private static final int BUSY_LOOPS = 4;
     private static final int BUSY_SECONDS_MAX = 600;
 
     private final Hosts hosts;
@@ -121,9 +121,9 @@ public final class ShopLab implements AutoCloseable {
         startBusyLoop("n2", "checkout");
     }
 
-    /** Makes n3 a small host, and fills it with batch jobs. */
+    /** Makes n3 a small host, and fills it with batch jobs. With much less, its daemon also stops answering, which is a page of its own. */
     void starveThirdHost() throws IOException {
-        groups.limit("n3", 0.15);
+        groups.limit("n3", 0.3);
         for (int i = 0; i < BUSY_LOOPS; i++) {
             startBusyLoop("n3", "batch" + i);
         }
@@ -140,14 +140,13 @@ public final class ShopLab implements AutoCloseable {
         Stream.ofNullable(processes.remove("n3/services")).forEach(ShopLab::kill);
     }
 
-    /** Undoes all faults. The daemons must be running. */
-    public void heal() throws IOException {
+    /** Undoes the faults of the running services and their hosts. */
+    public void endFaults() throws IOException {
         busyLoops.forEach(ShopLab::kill);
         busyLoops.clear();
         groups.limit(CHECKOUT, 0);
         groups.limit("n3", 0);
         set(Shop.Fault.NONE);
-        start();
     }
 
     private static void kill(Process process) {

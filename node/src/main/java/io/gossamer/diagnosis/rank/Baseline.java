@@ -41,7 +41,7 @@ public final class Baseline {
         routes = new Routes(sample);
         traces = sample.traces().size();
         totals = new Sample(List.of(), sample.seconds(), sample.requests(), sample.untracedLogs());
-        Profile profile = new Profile(sample, routes, key -> true);
+        Profile profile = Profile.ofBaseline(sample, routes);
         logExamples = profile.logExamples;
         servicesByNode = profile.servicesByNode;
         versions = profile.versions;

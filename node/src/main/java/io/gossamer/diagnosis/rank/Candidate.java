@@ -43,6 +43,13 @@ final class Candidate {
         return kind.equals("service");
     }
 
+    /** Whether it is a service that stands out by slow calls whose server spans are missing. */
+    boolean lacksSpans() {
+        return isService()
+                && lead().signal() == Signal.DEPENDENCY_TIME
+                && lead().key().peer().equals(name);
+    }
+
     List<Anomaly> withVictims() {
         return Stream.concat(anomalies.stream(), victims.stream()).toList();
     }

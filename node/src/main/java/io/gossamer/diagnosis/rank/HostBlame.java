@@ -81,19 +81,19 @@ final class HostBlame {
     private static void promote(HostFinding shortage, List<Candidate> candidates, Profile profile) {
         Predicate<SampledSpan> onHost = span -> span.source.node().equals(shortage.getNode());
         List<Candidate> victims = candidates.stream()
-                .filter(candidate -> candidate.isService()
-                        && candidate.condition.isEmpty()
-                        && isSlowed(candidate)
+                .filter(candidate -> candidate.condition.isEmpty()
+                        && (candidate.headline().signal() == Signal.DEPENDENCY_TIME
+                                ? !candidate.isService() || candidate.lacksSpans()
+                                : candidate.isService() && isSlowed(candidate))
                         && candidate.nodes.equals(Collections.singleton(shortage.getNode())))
                 .toList();
         Set<String> suffering = victims.stream().map(victim -> victim.name).collect(Collectors.toSet());
         candidates.stream()
                 .filter(other -> isSlowFrom(other, onHost) && isWellElsewhere(other.headline(), onHost))
                 .forEach(other -> suffering.add(other.headline().key().service()));
-        int services = profile.servicesByNode
-                .getOrDefault(shortage.getNode(), Set.of())
-                .size();
-        if (victims.isEmpty() || 2 * suffering.size() <= services) {
+        Set<String> residents = new TreeSet<>(suffering);
+        residents.addAll(profile.servicesByNode.getOrDefault(shortage.getNode(), Set.of()));
+        if (victims.isEmpty() || 2 * suffering.size() <= residents.size()) {
             return;
         }
         Candidate host = new Candidate(Ranked.HOST, shortage.getNode());

@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.rank;
 
 import io.gossamer.proto.HostFinding;
 import io.gossamer.storage.trace.TraceId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,11 @@ public interface Infrastructure {
     /** The resources that ran short on these nodes. */
     default List<HostFinding> shortages(Set<String> nodes) {
         return List.of();
+    }
+
+    /** The nodes whose spans are missing from the samples. */
+    default Set<String> unreadNodes() {
+        return Collections.emptySet();
     }
 
     default Optional<String> nodeAt(String address) {

@@ -42,9 +42,19 @@ final class Profile {
     private final Map<String, List<Event>> logEvents = new HashMap<>();
     private final Routes routes;
     private final Predicate<SeriesKey> known;
+    private final boolean isBaseline;
+
+    static Profile ofBaseline(Sample sample, Routes routes) {
+        return new Profile(sample, routes, key -> true, true);
+    }
+
+    static Profile ofRange(Sample sample, Baseline baseline) {
+        return new Profile(sample, baseline.routes, baseline.values::containsKey, false);
+    }
 
     /** @param known whether the baseline has a series; the time of a new operation counts towards the span that started it */
-    Profile(Sample sample, Routes routes, Predicate<SeriesKey> known) {
+    private Profile(Sample sample, Routes routes, Predicate<SeriesKey> known, boolean isBaseline) {
+        this.isBaseline = isBaseline;
         this.routes = routes;
         this.known = known;
         sample.traces().stream()
@@ -109,11 +119,17 @@ final class Profile {
             boolean failed = span.error && !answer.error && answer.durationNanos < 0.8 * span.durationNanos;
             addOutcome(Signal.CALL_ERRORS, span, answer.service(), failed, counted);
             addCall(request, answer.service() + " " + answer.operation, span);
+            if (isBaseline) {
+                add(Signal.DEPENDENCY_TIME, span, answer.service(), span.durationNanos, counted);
+            }
         } else if (span.isUnanswered()) {
             String callee = routes.callee(span);
             if (callee.isEmpty()) {
                 add(Signal.DEPENDENCY_TIME, span, span.peer, span.durationNanos, span.counted);
                 addCall(request, span.operation, span);
+            } else if (!isBaseline && !span.error) {
+                // A service in trouble often fails to export its spans. Its calls are then compared whole.
+                add(Signal.DEPENDENCY_TIME, span, callee, span.durationNanos, span.counted);
             }
             request.incomplete |= !callee.isEmpty();
             addOutcome(Signal.CALL_ERRORS, span, callee.isEmpty() ? span.peer : callee, span.error, span.counted);

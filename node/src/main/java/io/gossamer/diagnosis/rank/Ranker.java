@@ -37,7 +37,7 @@ public final class Ranker {
         this.sample = sample;
         this.baseline = baseline;
         this.infrastructure = infrastructure;
-        profile = new Profile(sample, baseline.routes, baseline.values::containsKey);
+        profile = Profile.ofRange(sample, baseline);
         requests = Harm.requests(profile, baseline);
     }
 
@@ -152,12 +152,6 @@ public final class Ranker {
 
     private Infrastructure.Calls calls(Anomaly anomaly) {
         List<Observation> bad = anomaly.bad();
-        Set<String> calleeNodes = new TreeSet<>();
-        baseline.servicesByNode.forEach((node, services) -> {
-            if (services.contains(anomaly.key().peer())) {
-                calleeNodes.add(node);
-            }
-        });
         return new Infrastructure.Calls(
                 anomaly.key().service(),
                 anomaly.key().peer(),
@@ -170,7 +164,7 @@ public final class Ranker {
                         .map(each -> each.span().address)
                         .filter(address -> !address.isEmpty())
                         .collect(Collectors.toCollection(TreeSet::new)),
-                calleeNodes);
+                nodesOf(anomaly.key().peer(), baseline.servicesByNode));
     }
 
     /** Finds the nodes on which a good part of the bad observations were made. */
@@ -195,12 +189,34 @@ public final class Ranker {
                         .ifPresent(candidate.nodes::add);
             }
         });
+        if (candidate.nodes.isEmpty() && candidate.lacksSpans()) {
+            candidate.nodes.addAll(silentNodes(candidate.name));
+        }
     }
 
-    /** Calls wait in front of a service whose workers are all waiting for something else, often for longer than that takes. */
+    /** Where a service ran during the baseline and has no spans now, or else the nodes whose spans could not be read. */
+    private Set<String> silentNodes(String service) {
+        Set<String> silent = nodesOf(service, baseline.servicesByNode);
+        silent.removeAll(nodesOf(service, profile.servicesByNode));
+        return silent.isEmpty() ? infrastructure.unreadNodes() : silent;
+    }
+
+    private static Set<String> nodesOf(String service, Map<String, Set<String>> servicesByNode) {
+        return servicesByNode.entrySet().stream()
+                .filter(node -> node.getValue().contains(service))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Calls wait in front of a service whose workers are all waiting for something else, often for longer than that takes. Calls
+     * whose server spans are missing also share the cause of the service's other requests.
+     */
     private void demoteIfQueueing(Candidate candidate, Map<Candidate, Harm> harms) {
         Harm.Requests own = requests.get(candidate.name);
-        if (!candidate.isService() || candidate.lead().signal() != Signal.TRANSIT || own == null) {
+        if (!candidate.isService()
+                || (candidate.lead().signal() != Signal.TRANSIT && !candidate.lacksSpans())
+                || own == null) {
             return;
         }
         for (Map.Entry<Candidate, Harm> entry : harms.entrySet()) {

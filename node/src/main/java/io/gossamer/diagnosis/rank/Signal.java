@@ -6,7 +6,7 @@ enum Signal {
     SELF_TIME("self_time"),
     /** A client span's duration without the server's. */
     TRANSIT("transit"),
-    /** The duration of a call to something that sends no spans. */
+    /** The duration of a call to something that sends no spans, or whose spans are missing. */
     DEPENDENCY_TIME("dependency"),
     /** From the end of a producer's span to the start of its consumer's. */
     QUEUE_TIME("transit"),

@@ -183,7 +183,10 @@ public final class Wording {
         String clause =
                 switch (key.signal()) {
                     case SELF_TIME, REQUESTS -> operation + " takes " + longer;
-                    case DEPENDENCY_TIME -> call(key) + " takes " + longer;
+                    case DEPENDENCY_TIME ->
+                        candidate.lacksSpans()
+                                ? "calls from " + name(key.service()) + " take " + longer + " and have no server spans"
+                                : call(key) + " takes " + longer;
                     case TRANSIT ->
                         "calls " + (own ? "to " + name(key.peer()) : "from " + name(key.service())) + " spend " + longer
                                 + " in transit or queued";
@@ -314,7 +317,7 @@ public final class Wording {
     /** A sentence that fits an alert: the list of services is shortened before the cause is. */
     public static String summary(String cause, long onsetNanos, List<String> affected) {
         String ending = "";
-        for (int named = Math.min(3, affected.size()); named >= 0; named--) {
+        for (int named = affected.size() <= 4 ? affected.size() : 3; named >= 0; named--) {
             ending = since(onsetNanos) + (affected.isEmpty() ? "" : "; affects " + list(affected, named)) + ".";
             if (cause.length() + ending.length() <= SUMMARY_MAX) {
                 break;

@@ -109,8 +109,7 @@ final class ServiceDetector implements Detector {
         List<Finding.Evidence> evidence = shares.stream()
                 .map(share -> new Finding.Evidence(
                         share.node(),
-                        share.bad() + " of " + share.total() + " requests " + rule.phrase
-                                + LinkAlertImpact.examples(share.examples()),
+                        rule.describe(share) + LinkAlertImpact.examples(share.examples()),
                         share.bad() == 0))
                 .toList();
         return new Finding(rule.ruleName, key(service), name, summary.toString(), labels, evidence);
