@@ -52,7 +52,10 @@ final class LinkThresholdDetector implements Detector {
         Set<NodeId> sources = selected(picture, threshold.from());
         Set<NodeId> destinations = selected(picture, threshold.to());
         List<Detection> found = new ArrayList<>();
-        for (LinkEvidence evidence : picture.links()) {
+        // Links that their node reports as healthy have no loss, and reading them all is costly in a large mesh.
+        for (LinkEvidence evidence : threshold.metric() == Threshold.Metric.LOSS
+                ? picture.detailedLinks()
+                : picture.selectLinks((from, to) -> sources.contains(from) && destinations.contains(to), Integer.MAX_VALUE)) {
             if (sources.contains(evidence.link().from())
                     && destinations.contains(evidence.link().to())) {
                 double value = value(picture, evidence).orElse(0);
