@@ -2,6 +2,7 @@ package io.gossamer.aggregate;
 
 import io.gossamer.linkstate.LinkRow;
 import io.gossamer.linkstate.LinkStateTable;
+import io.gossamer.linkstate.RowList;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.NodeId;
 import java.util.Collections;
@@ -30,23 +31,26 @@ public final class BandRows {
     /** {@code rows}: all that are held now; origins that are not among them are let go. */
     public SortedMap<NodeId, BandRow> of(List<LinkStateTable.Received> rows, long nowNanos) {
         TreeMap<NodeId, BandRow> bands = new TreeMap<>();
-        for (LinkStateTable.Received received : rows) {
-            LinkRow row = received.row();
-            Indexed known = byOrigin.get(row.origin());
-            boolean same = known != null && known.order == row.order();
-            Indexed indexed = same ? known : index(row);
-            if (!same) {
-                byOrigin.put(row.origin(), indexed);
+        for (int i = 0; i < rows.size(); i++) {
+            RowList.Header header = rows instanceof RowList encoded ? encoded.header(i) : headerOf(rows.get(i));
+            Indexed indexed = byOrigin.get(header.origin());
+            if (indexed == null || indexed.order != header.order()) {
+                indexed = index(rows.get(i).row());
+                byOrigin.put(header.origin(), indexed);
             }
-            long age = Math.max(0, nowNanos - received.receivedAtNanos());
+            long age = Math.max(0, nowNanos - header.receivedAtNanos());
             bands.put(
-                    row.origin(),
-                    new BandRow(row.origin(), age, indexed.outbound, indexed.heard, indexed.deaf, indexed.down));
+                    header.origin(),
+                    new BandRow(header.origin(), age, indexed.outbound, indexed.heard, indexed.deaf, indexed.down));
         }
         if (byOrigin.size() > bands.size()) {
             byOrigin.keySet().retainAll(bands.keySet());
         }
         return bands;
+    }
+
+    private static RowList.Header headerOf(LinkStateTable.Received received) {
+        return new RowList.Header(received.row().origin(), received.row().order(), received.receivedAtNanos());
     }
 
     private static Indexed index(LinkRow row) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.linkstate.LinkRow;
 import io.gossamer.linkstate.LinkStateTable.Received;
+import io.gossamer.linkstate.RowList;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,37 @@ final class BandRowsTest {
                         List.of(new LinkRow.Outbound(B, state, none, none, none)),
                         List.of(new LinkRow.Inbound(B, heard))),
                 receivedNanos);
+    }
+
+    @Test
+    void anEncodedRowIsDecodedOncePerVersion() {
+        List<Received> decoded = new ArrayList<>();
+        BandRows rows = new BandRows();
+        for (Received row : List.of(
+                row(1, LinkState.UP, true, 100), row(1, LinkState.UP, true, 120), row(2, LinkState.DOWN, true, 130))) {
+            RowList encoded = new RowList() {
+                @Override
+                public Header header(int index) {
+                    return new Header(A, row.row().order(), row.receivedAtNanos());
+                }
+
+                @Override
+                public Received get(int index) {
+                    decoded.add(row);
+                    return row;
+                }
+
+                @Override
+                public int size() {
+                    return 1;
+                }
+            };
+            BandRow band = rows.of(encoded, 150).get(A);
+            assertThat(band.ageNanos()).isEqualTo(150 - row.receivedAtNanos());
+            assertThat(band.outbound())
+                    .containsEntry(B, row.row().outbound().get(0).state());
+        }
+        assertThat(decoded).hasSize(2);
     }
 
     @Test

@@ -3,14 +3,12 @@ package io.gossamer.linkstate;
 import io.gossamer.model.NodeId;
 import io.gossamer.wire.MalformedPacketException;
 import io.gossamer.wire.record.SignedRow;
-import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.RandomAccess;
 import java.util.function.IntFunction;
 
 /** Rows ordered by origin, each of them read when somebody asks for it, each time anew. Immutable, for any thread. */
-final class RowsAsAsked extends AbstractList<LinkStateTable.Received> implements RandomAccess {
+final class RowsAsAsked extends RowList {
     private final RowBucket[] buckets;
     private final IntFunction<Optional<NodeId>> member;
 
@@ -41,6 +39,24 @@ final class RowsAsAsked extends AbstractList<LinkStateTable.Received> implements
 
     @Override
     public LinkStateTable.Received get(int index) {
+        int bucket = bucketOf(index);
+        int place = placeOf(index, bucket);
+        return read(buckets[bucket].row(place), buckets[bucket].receivedAtNanos(place), member);
+    }
+
+    @Override
+    public Header header(int index) {
+        int bucket = bucketOf(index);
+        int place = placeOf(index, bucket);
+        SignedRow row = buckets[bucket].row(place);
+        return new Header(row.origin(), row.version(), buckets[bucket].receivedAtNanos(place));
+    }
+
+    private int placeOf(int index, int bucket) {
+        return index - (ends[bucket] - buckets[bucket].size());
+    }
+
+    private int bucketOf(int index) {
         if (index < 0 || index >= size()) {
             throw new IndexOutOfBoundsException(index);
         }
@@ -50,9 +66,7 @@ final class RowsAsAsked extends AbstractList<LinkStateTable.Received> implements
         while (bucket > 0 && ends[bucket - 1] > index) {
             bucket--;
         }
-        RowBucket rows = buckets[bucket];
-        int place = index - (ends[bucket] - rows.size());
-        return read(rows.row(place), rows.receivedAtNanos(place), member);
+        return bucket;
     }
 
     @Override

@@ -7,16 +7,20 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeProfile;
 import io.gossamer.wire.record.MemberRecord;
 import io.gossamer.wire.record.Notice;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** What a view of a large mesh shows, in some thirteen bytes a member beside the table's own: profiles are read when asked for. */
+/** What a view of a large mesh shows, in some thirteen bytes a member beside the table's own: profiles are read when asked for, unless they are kept. */
 final class MembersAsAsked extends MemberList {
     private static final List<MemberState> STATES = List.of(MemberState.values());
 
     private final MemberRecord[] records;
+
+    /** Empty unless they are kept. */
+    private final NodeProfile[] profiles;
 
     /** Places in {@link #STATES}: a byte each. */
     private final byte[] states;
@@ -29,8 +33,11 @@ final class MembersAsAsked extends MemberList {
     private record Doubt(List<NodeId> accusers, int needed) {}
 
     /** @param entries ordered by id */
-    MembersAsAsked(List<MemberEntry> entries, ToIntFunction<MemberEntry> needed, int usuallyNeeded) {
+    MembersAsAsked(
+            List<MemberEntry> entries, ToIntFunction<MemberEntry> needed, int usuallyNeeded, boolean keepsProfiles) {
         int size = entries.size();
+        this.profiles = new NodeProfile[keepsProfiles ? size : 0];
+        Arrays.setAll(profiles, i -> entries.get(i).profile());
         this.records = new MemberRecord[size];
         this.states = new byte[size];
         this.stateSinceNanos = new long[size];
@@ -67,7 +74,7 @@ final class MembersAsAsked extends MemberList {
         Doubt doubt = doubts.get(record.id());
         return new Member(
                 record.id(),
-                record.profile(),
+                profiles.length == 0 ? record.profile() : profiles[index],
                 STATES.get(states[index]),
                 record.incarnation(),
                 stateSinceNanos[index],

@@ -338,6 +338,14 @@ public final class Swim implements SwimInputs {
         return state.table.records();
     }
 
+    /**
+     * Keeps the members' profiles decoded even in a large mesh, at about 400 bytes each. A daemon reads them many times a second; a
+     * simulation of thousands of nodes has no room for them.
+     */
+    public void keepProfiles() {
+        views.keepProfiles();
+    }
+
     /** While {@link #meshId} is empty the view's mesh id is this node's own id. Cheap when nothing changed. */
     public MembershipView view() {
         return views.view(rounds.isolatedSinceNanos());

@@ -16,10 +16,15 @@ final class ViewBuilder {
     private Optional<MembershipView> built = Optional.empty();
     private long builtOfTable;
     private long version;
+    private boolean keepsProfiles;
 
     ViewBuilder(SwimState state, Verdicts verdicts) {
         this.state = state;
         this.verdicts = verdicts;
+    }
+
+    void keepProfiles() {
+        keepsProfiles = true;
     }
 
     MembershipView view(Optional<Long> isolatedSinceNanos) {
@@ -53,7 +58,7 @@ final class ViewBuilder {
                 state.config.observers(), Math.max(0, state.table.ring().size() - 1)));
         List<MemberEntry> entries = state.table.all();
         if (entries.size() > MADE_AT_ONCE_MAX) {
-            return new MembersAsAsked(entries, this::needed, usual);
+            return new MembersAsAsked(entries, this::needed, usual, keepsProfiles);
         }
         List<Member> members = new ArrayList<>(entries.size());
         for (MemberEntry entry : entries) {

@@ -37,7 +37,10 @@ public final class LargeMeshBench {
     private static final int ZONES = 4;
     private static final int PREVIOUS_SIZE_MAX = 500;
     private static final int WARM_UP_SECONDS = 40;
-    private static final int FAULT_SECONDS_MAX = 150;
+
+    /** Random loss of 5% at ten probes a window becomes significant within this time in 99 of 100 runs. */
+    private static final int FAULT_SECONDS_MAX = 240;
+
     private static final int ZONE_LOSS_SECONDS = 45;
 
     private final List<String> misses = new ArrayList<>();
@@ -170,6 +173,8 @@ public final class LargeMeshBench {
 
     private void injectFaults(DaemonProcess daemon, Swarm swarm) throws Exception {
         ThreadCpu before = ThreadCpu.of(daemon.pid());
+        Swarm.Counts quiet = swarm.counts();
+        System.out.println("  " + quiet);
         String crashed = swarm.crashLast();
         List<String> pair = swarm.loseOnLastPair(0.05);
         swarm.delay(Swarm.zone(2), Swarm.zone(3), 20_000_000);
@@ -179,10 +184,10 @@ public final class LargeMeshBench {
         expected.put("delay", alert -> is(alert, "shared_rtt", List.of(Swarm.zone(2), Swarm.zone(3))));
         earlier = watch(daemon, expected, FAULT_SECONDS_MAX, Map.of(), 0);
         figures.put("faultCores", printCpu("three faults", daemon, before));
-        System.out.println("  " + swarm.counts());
+        Swarm.Counts after = swarm.counts();
+        System.out.println("  " + after);
         figures.put(
-                "undeliveredRatio",
-                (double) swarm.counts().refused() / swarm.counts().batches());
+                "undeliveredRatio", (double) (after.refused() - quiet.refused()) / (after.batches() - quiet.batches()));
     }
 
     private void loseZone(DaemonProcess daemon, Swarm swarm) throws Exception {

@@ -55,7 +55,8 @@ final class LinkThresholdDetector implements Detector {
         // Links that their node reports as healthy have no loss, and reading them all is costly in a large mesh.
         for (LinkEvidence evidence : threshold.metric() == Threshold.Metric.LOSS
                 ? picture.detailedLinks()
-                : picture.selectLinks((from, to) -> sources.contains(from) && destinations.contains(to), Integer.MAX_VALUE)) {
+                : picture.selectLinks(
+                        (from, to) -> sources.contains(from) && destinations.contains(to), Integer.MAX_VALUE)) {
             if (sources.contains(evidence.link().from())
                     && destinations.contains(evidence.link().to())) {
                 double value = value(picture, evidence).orElse(0);

@@ -157,6 +157,7 @@ public final class MembershipNode {
             long now = slots.nowNanos();
             Swim machine = new Swim(
                     config, kept, NodeEnvironment.verifier(), mesh.meshId(), mesh.solo(), random, new Effects());
+            machine.keepProfiles();
             recorder = new RecordedSwim(machine, random, this::onFlightFault);
             swim = machine;
             if (flightBytes > 0) {
