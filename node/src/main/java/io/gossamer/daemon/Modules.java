@@ -155,7 +155,7 @@ final class Modules implements AutoCloseable {
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));
         StatusModule status = add(new StatusModule(context, membership, replication, links, alerting));
-        add(new OverviewModule(status, replication, links, targets, alerting, diagnosis));
+        add(new OverviewModule(context, status, replication, links, targets, alerting, diagnosis));
     }
 
     private void register(Lifecycle lifecycle) {

@@ -70,6 +70,11 @@ class LargeMeshPageIT extends ClusterTest {
             }).observe(document, { childList: true, subtree: true });
             """;
 
+    private static final String REQUEST_MILLIS = """
+            return performance.getEntriesByType("resource").filter((one) => one.name.includes("/api/"))
+              .map((one) => `${new URL(one.name).pathname} ${Math.round(one.startTime)}+${Math.round(one.duration)} ms`);
+            """;
+
     @Test
     void aMeshOfTwoHundredIsShownAndUpdatedWithoutAStutter() throws Exception {
         DaemonProcess daemon = mesh.add("n0", List.of(), Map.of()).start();
@@ -79,7 +84,8 @@ class LargeMeshPageIT extends ClusterTest {
                 .getRole()
                 .equals("leader"));
         StatusReply alone = daemon.api().status(StatusRequest.getDefaultInstance());
-        try (Swarm swarm = new Swarm(LeaderOf500.settings(daemon, alone, SIZE))) {
+        Swarm.Settings older = LeaderOf500.settings(daemon, alone, SIZE);
+        try (Swarm swarm = new Swarm(older.with(older.degree(), older.zones(), "", true))) {
             swarm.join();
             daemon.api()
                     .addTarget(AddTargetRequest.newBuilder()
@@ -142,11 +148,17 @@ class LargeMeshPageIT extends ClusterTest {
                 browser.open(view);
                 browser.await("[data-incident], #acknowledge");
                 millis[load] = number(browser.script("return usableAt"));
+                System.out.printf("%s: %.0f ms; requests %s%n", view, millis[load], browser.script(REQUEST_MILLIS));
             }
             Arrays.sort(millis);
+            browser.await("#connection");
+            if (view.equals("#/")) {
+                browser.awaitText("#health-network", "links up");
+                browser.awaitText("#health-services", "of 200");
+            }
             double bytes = number(
                     browser.script(
-                            "return performance.getEntriesByType('resource').find((one) => one.name.endsWith('v1/overview')).decodedBodySize"));
+                            "return performance.getEntriesByType('resource').find((one) => one.name.endsWith('v1/overview') && one.responseStatus === 200).decodedBodySize"));
             System.out.printf(
                     "page of %d nodes and %d links, %s: usable after %.0f to %.0f ms, overview %.0f bytes%n",
                     SIZE,

@@ -19,8 +19,10 @@ public final class StaticRoutes {
     private StaticRoutes() {}
 
     public static void addRoutes(StaticFiles files, HttpRoutes routes) {
-        routes.get("/", Permission.PUBLIC, call -> file(files, call));
-        routes.get(HttpRoutes.FALLBACK, Permission.PUBLIC, call -> file(files, call));
+        // Busy workers refuse requests, and one refused script keeps the whole UI from starting. The files are small.
+        routes.get("/", Permission.PUBLIC, call -> file(files, call)).onEventLoop();
+        routes.get(HttpRoutes.FALLBACK, Permission.PUBLIC, call -> file(files, call))
+                .onEventLoop();
     }
 
     private static HttpReply file(StaticFiles files, HttpCall call) {

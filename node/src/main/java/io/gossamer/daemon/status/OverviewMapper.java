@@ -5,7 +5,6 @@ import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.Incident;
 import io.gossamer.proto.IncidentOverview;
-import io.gossamer.proto.LinkState;
 import io.gossamer.proto.LinkStatus;
 import io.gossamer.proto.MemberState;
 import io.gossamer.proto.MemberStatus;
@@ -17,9 +16,7 @@ import io.gossamer.proto.TargetVerdict;
 import io.gossamer.proto.TargetsReply;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,7 +65,9 @@ final class OverviewMapper {
                         ROWS_MAX,
                         alerts.stream()
                                 .filter(alert -> alert.getState() == AlertState.PENDING)
-                                .filter(alert -> !alert.getSilenced() && !alert.getInhibited())))
+                                .filter(alert -> !alert.getSilenced() && !alert.getInhibited())
+                                .filter(alert -> open.stream()
+                                        .noneMatch(incident -> incident.getId().equals(alert.getCauseId())))))
                 .addAllHosts(first(
                         ROWS_MAX,
                         hosts.stream()
@@ -77,7 +76,7 @@ final class OverviewMapper {
                                         .clearAccusers()
                                         .clearTags()
                                         .build())))
-                .addAllLinks(first(ROWS_MAX, badLinks(links, hosts)))
+                .addAllLinks(links)
                 .build();
     }
 
@@ -116,21 +115,6 @@ final class OverviewMapper {
                 .filter(alert -> alert.getState() == AlertState.FIRING && !alert.getInhibited())
                 .toList();
         return !firing.isEmpty() && firing.stream().allMatch(test);
-    }
-
-    /** Links of a host that is gone come last, because the host explains them. */
-    private static Stream<LinkStatus> badLinks(List<LinkStatus> links, List<MemberStatus> hosts) {
-        Set<String> gone = hosts.stream()
-                .filter(host -> host.getState() != MemberState.ALIVE && host.getState() != MemberState.SUSPECT)
-                .map(MemberStatus::getId)
-                .collect(Collectors.toSet());
-        return links.stream()
-                .filter(link -> link.getState() == LinkState.LINK_DOWN || link.getState() == LinkState.LINK_DEGRADED)
-                .sorted(Comparator.comparing((LinkStatus link) ->
-                                gone.contains(link.getFrom().getId())
-                                        || gone.contains(link.getTo().getId()))
-                        .thenComparing(link -> link.getState() != LinkState.LINK_DOWN)
-                        .thenComparingDouble(link -> -link.getMeasures().getLossRatio()));
     }
 
     static TargetOverviewReply targets(TargetsReply all) {

@@ -2,33 +2,45 @@ package io.gossamer.daemon.status;
 
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.network.links.LinkTotals;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertsRequest;
+import io.gossamer.proto.LinkCounts;
 import io.gossamer.proto.LinkStatus;
-import io.gossamer.proto.LinksRequest;
 import io.gossamer.proto.OverviewReply;
 import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.StatusReply;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Serves the home page's overview, and names the worst incident in {@code status}, from the same list. */
 @NullMarked
 public final class OverviewModule implements NodeModule {
+    /** Incidents are not held up by the count of a large mesh's links. */
+    private static final Duration COUNT_WAIT = Duration.ofMillis(100);
+
+    private static final Duration COUNT_AGE_MAX = Duration.ofSeconds(30);
+
+    private record Links(LinkTotals totals, List<LinkStatus> worst) {}
+
     private final StatusModule status;
     private final ReplicationModule replication;
-    private final LinksModule links;
+    private final SlowValue<Links> links;
     private final TargetsModule targets;
     private final AlertingModule alerting;
     private final DiagnosisModule diagnosis;
 
     public OverviewModule(
+            NodeContext context,
             StatusModule status,
             ReplicationModule replication,
             LinksModule links,
@@ -37,7 +49,11 @@ public final class OverviewModule implements NodeModule {
             DiagnosisModule diagnosis) {
         this.status = status;
         this.replication = replication;
-        this.links = links;
+        this.links = new SlowValue<>(
+                () -> new Links(
+                        links.known().totals(), links.service().worstLinks().getLinksList()),
+                context.scheduler().workers(),
+                context.clock()::monotonicNanos);
         this.targets = targets;
         this.alerting = alerting;
         this.diagnosis = diagnosis;
@@ -54,19 +70,23 @@ public final class OverviewModule implements NodeModule {
     }
 
     private OverviewReply overview(Registry registry) {
-        StatusReply own = status.localStatus(registry);
+        Optional<Links> counted = links.get(COUNT_WAIT, COUNT_AGE_MAX);
+        Links known = counted.orElseGet(() -> new Links(new LinkTotals(LinkCounts.getDefaultInstance(), 0), List.of()));
+        StatusReply own = status.localStatus(registry, known.totals());
         List<Alert> alerts = own.getAlertsPending() == 0
                 ? List.of()
                 : alerting.service()
                         .localAlerts(AlertsRequest.newBuilder().setBrief(true).build())
                         .getAlertsList();
-        List<LinkStatus> bad = own.getLinks().getDown() + own.getLinks().getDegraded() == 0
-                ? List.of()
-                : links.service()
-                        .localLinks(LinksRequest.newBuilder().setBadOnly(true).build())
-                        .getLinksList();
         return OverviewMapper.overview(
-                own, diagnosis.incidents(true), alerts, replication.members().getMembersList(), bad);
+                        own,
+                        diagnosis.incidents(true),
+                        alerts,
+                        replication.members().getMembersList(),
+                        known.worst())
+                .toBuilder()
+                .setCountingLinks(counted.isEmpty())
+                .build();
     }
 
     private void nameWorst(StatusReply.Builder reply) {

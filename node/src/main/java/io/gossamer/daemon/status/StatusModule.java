@@ -14,6 +14,7 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
+import io.gossamer.network.links.LinkTotals;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.NodeRef;
@@ -103,8 +104,11 @@ public final class StatusModule implements NodeModule {
     }
 
     StatusReply localStatus(Registry registry) {
-        StatusReply.Builder status =
-                node.status(links.known().totals(), alerting.service().counts(), registry.problems()).toBuilder();
+        return localStatus(registry, links.known().totals());
+    }
+
+    StatusReply localStatus(Registry registry, LinkTotals totals) {
+        StatusReply.Builder status = node.status(totals, alerting.service().counts(), registry.problems()).toBuilder();
         registry.fillStatus(status);
         return status.build();
     }

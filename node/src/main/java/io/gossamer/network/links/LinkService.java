@@ -87,6 +87,12 @@ public final class LinkService {
         pastMatrix = handler;
     }
 
+    /** The worst few of the links that were down or degraded when links were last counted, worst first. */
+    public LinksReply worstLinks() {
+        return LinkAnswers.links(
+                members.view(), known.worst()::forEach, estimates.get(), LinksRequest.getDefaultInstance());
+    }
+
     /** The links that this node knows without asking another. Nodes in the request are given by id. */
     public LinksReply localLinks(LinksRequest request) {
         LinksReply reply = LinkAnswers.links(members.view(), known::forEach, estimates.get(), request);

@@ -1,6 +1,7 @@
 package io.gossamer.network.links;
 
 import io.gossamer.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ public final class LinkView {
     private final Supplier<LinkPicture.Heard> heard;
     private Optional<Counted> counted = Optional.empty();
 
-    private record Counted(LinkTotals totals, long atNanos) {}
+    private record Counted(LinkTotals totals, List<KnownLink> worst, long atNanos) {}
 
     public LinkView(Clock clock, LinkPicture picture, Supplier<LinkPicture.Heard> heard) {
         this.clock = clock;
@@ -41,9 +42,22 @@ public final class LinkView {
                                         * counted.get().totals().counts().getTotal())) {
             LinkPicture.Heard latest = heard.get();
             LinkTotals.Sum sum = new LinkTotals.Sum(latest.view().self());
-            picture.forEach(latest, sum::add);
-            counted = Optional.of(new Counted(sum.totals(), now));
+            WorstLinks worst = new WorstLinks(node -> latest.view()
+                    .member(node)
+                    .filter(member -> member.state().isCounted())
+                    .isPresent());
+            picture.forEach(latest, link -> {
+                sum.add(link);
+                worst.add(link);
+            });
+            // Dated at its end, or callers that waited for a slow count would each begin another.
+            counted = Optional.of(new Counted(sum.totals(), worst.list(), clock.monotonicNanos()));
         }
         return counted.get().totals();
+    }
+
+    /** The worst few links that are down or degraded, worst first, as of the latest {@link #totals}. */
+    synchronized List<KnownLink> worst() {
+        return counted.map(Counted::worst).orElse(List.of());
     }
 }

@@ -12,6 +12,7 @@ import io.gossamer.core.rpc.BindFailure;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.TestNode;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.Tally;
 import io.gossamer.waiting.Eventually;
 import io.netty.handler.codec.http.HttpMethod;
@@ -127,6 +128,19 @@ final class HttpServerTest {
                     .startsWith("HTTP/1.1 304");
             assertThat(RawHttp.ask(port, "GET /app.js HTTP/1.1\r\nHost: localhost\r\nAccept-Encoding: gzip\r\n\r\n"))
                     .contains("content-encoding: gzip");
+
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            try {
+                for (int i = 0; i < 2 * WorkerPool.QUEUE_MAX; i++) {
+                    node.workers.execute(done::join);
+                }
+                assertThat(RawHttp.get(port, "/api/v1")).startsWith("HTTP/1.1 503");
+                assertThat(RawHttp.get(port, "/app.js"))
+                        .as("while the workers are busy")
+                        .contains("let x;");
+            } finally {
+                done.complete(null);
+            }
         }
     }
 

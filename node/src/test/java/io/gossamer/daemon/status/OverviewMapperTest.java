@@ -7,12 +7,8 @@ import io.gossamer.proto.AlertState;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.Incident;
 import io.gossamer.proto.IncidentOverview;
-import io.gossamer.proto.LinkMeasures;
-import io.gossamer.proto.LinkState;
-import io.gossamer.proto.LinkStatus;
 import io.gossamer.proto.MemberState;
 import io.gossamer.proto.MemberStatus;
-import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.OverviewReply;
 import io.gossamer.proto.StatusReply;
 import java.util.List;
@@ -32,20 +28,11 @@ final class OverviewMapperTest {
                 .build();
     }
 
-    private static LinkStatus link(String to, LinkState state, double loss) {
-        return LinkStatus.newBuilder()
-                .setFrom(NodeRef.newBuilder().setId("a"))
-                .setTo(NodeRef.newBuilder().setId(to))
-                .setState(state)
-                .setMeasures(LinkMeasures.newBuilder().setLossRatio(loss))
-                .build();
-    }
-
     private static <T> List<T> many(int count, IntFunction<T> item) {
         return IntStream.range(10_000, 10_000 + count).mapToObj(item).toList();
     }
 
-    /** Every host, link and service is in trouble. */
+    /** Every host and service is in trouble. */
     private static OverviewReply outage(int hosts) {
         Incident incident = Incident.newBuilder()
                 .setCause(CauseSuspect.newBuilder().addAllAffectedServices(many(hosts / 10, n -> "s" + n)))
@@ -58,11 +45,11 @@ final class OverviewMapperTest {
                 many(hosts, n -> incident),
                 many(hosts, n -> Alert.newBuilder().setState(AlertState.PENDING).build()),
                 many(hosts, n -> host("h" + n, MemberState.DEAD)),
-                many(hosts * 20, n -> link("h" + n, LinkState.LINK_DOWN, 1)));
+                List.of());
     }
 
     @Test
-    void tenTimesTheHostsAndLinksChangeOnlyTheCounts() {
+    void tenTimesTheHostsChangeOnlyTheCounts() {
         OverviewReply small = outage(200);
         OverviewReply large = outage(2_000);
 
@@ -76,23 +63,28 @@ final class OverviewMapperTest {
     }
 
     @Test
-    void theWorstComeFirstAndLinksOfADeadHostLast() {
+    void theWorstHostsComeFirst() {
         OverviewReply reply = OverviewMapper.overview(
                 StatusReply.getDefaultInstance(),
                 List.of(),
                 List.of(),
                 List.of(host("a", MemberState.ALIVE), host("b", MemberState.SUSPECT), host("dead", MemberState.DEAD)),
-                List.of(
-                        link("dead", LinkState.LINK_DOWN, 1),
-                        link("unmeasured", LinkState.LINK_UNKNOWN, 0),
-                        link("lossy", LinkState.LINK_DEGRADED, 0.05),
-                        link("lossier", LinkState.LINK_DEGRADED, 0.3),
-                        link("cut", LinkState.LINK_DOWN, 1)));
+                List.of());
 
         assertThat(reply.getHostsList()).extracting(MemberStatus::getName).containsExactly("dead", "b", "a");
-        assertThat(reply.getLinksList())
-                .extracting(link -> link.getTo().getId())
-                .containsExactly("cut", "lossier", "lossy", "dead");
+    }
+
+    @Test
+    void aPendingAlertIsListedOnlyIfNoIncidentExplainsIt() {
+        Alert alone = Alert.newBuilder().setState(AlertState.PENDING).build();
+        OverviewReply reply = OverviewMapper.overview(
+                StatusReply.getDefaultInstance(),
+                List.of(Incident.newBuilder().setId("lock").addAlerts(FIRING).build()),
+                List.of(alone.toBuilder().setCauseId("lock").build(), alone),
+                List.of(),
+                List.of());
+
+        assertThat(reply.getPendingList()).containsExactly(alone);
     }
 
     @Test
