@@ -97,7 +97,11 @@ final class UnavailableServices {
         if (missing.isEmpty()) {
             return node.setState("up").build();
         }
-        return node.setState(down == 0 ? "unknown" : down == missing.size() && hosts.isEmpty() ? "down" : "degraded")
+        // Kept traces are copied to other nodes, so a host that is down can still be among the hosts.
+        return node.setState(
+                        down == 0
+                                ? "unknown"
+                                : down == missing.size() && missing.containsAll(hosts) ? "down" : "degraded")
                 .setLastSeen(Timestamps.fromSeconds(lastMinute * 60))
                 .build();
     }

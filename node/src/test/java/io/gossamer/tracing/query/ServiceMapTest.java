@@ -20,6 +20,8 @@ import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.StoreLimits;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -274,6 +276,20 @@ final class ServiceMapTest {
                 .containsExactly(tuple("cart", "down", List.of("n2")), tuple("web", "degraded", List.of("n2")));
         mesh.down.put("n2", "no answer within 2 s");
         assertThat(nodes(mesh.map(all(), EXACT))).contains("cart service unknown");
+    }
+
+    @Test
+    void aServiceIsDownAlthoughAnotherNodeKeptOneOfItsTraces() throws Exception {
+        order(1, false);
+        send("n3", new TestSpan(1, 7, 3, "stock", SPAN_KIND_SERVER));
+        SpanRecord copy = new TestSpan(1, 3, 2, "cart", SPAN_KIND_SERVER).copiedFrom("n2").build();
+mesh.stores.get("n1").append(Tier.KEPT, List.of(copy), duplicate -> {});
+        Rosters.publish(mesh, "n2", mesh.stores.get("n2"), SummaryMesh.NOW_MILLIS);
+        mesh.down.put("n2", "dead");
+
+        assertThat(mesh.stats(all(), EXACT).getUnavailableList())
+                .extracting(ServiceMapNode::getState, node -> List.copyOf(node.getNodesList()))
+                .containsExactly(tuple("down", List.of("n2")));
     }
 
     @Test

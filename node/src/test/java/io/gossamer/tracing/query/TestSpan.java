@@ -19,6 +19,7 @@ final class TestSpan {
 
     private final Resource.Builder resource = Resource.newBuilder();
     private final Span.Builder span = Span.newBuilder();
+    private String node = "";
 
     TestSpan(long trace, long id, long parent, String service, SpanKind kind) {
         resource.addAttributes(Attributes.of("service.name", service));
@@ -67,6 +68,12 @@ final class TestSpan {
         return this;
     }
 
+    /** Makes it a copy of a span that this node received. */
+    TestSpan copiedFrom(String name) {
+        node = name;
+        return this;
+    }
+
     TestSpan link(long trace, long id) {
         span.addLinksBuilder().setTraceId(traceId(trace).bytes()).setSpanId(bytes(id));
         return this;
@@ -74,6 +81,7 @@ final class TestSpan {
 
     SpanRecord build() {
         return new SpanRecord(
-                new Origin(resource.build(), "", InstrumentationScope.getDefaultInstance(), ""), span.build());
+                new Origin(resource.build(), "", InstrumentationScope.getDefaultInstance(), "").withNode(node),
+                span.build());
     }
 }
