@@ -5,6 +5,11 @@ import io.gossamer.lab.shop.Shop;
 import io.gossamer.lab.shop.Shoppers;
 import io.gossamer.text.Durations;
 import io.gossamer.text.Url;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -51,6 +56,9 @@ final class ShopCommand implements Callable<Integer> {
         Shop.Fault wanted = CausesCommand.parse(Shop.Fault.values(), fault);
         List<Duration> phases = List.of(Durations.parse(baseline), Durations.parse(length), Durations.parse(recovery));
         daemons.forEach(Url::http);
+        for (String daemon : daemons) {
+            requireIngest(daemon);
+        }
         List<Shop.Host> hosts = IntStream.range(0, Instance.HOSTS)
                 .map(host -> host % daemons.size())
                 .mapToObj(host -> new Shop.Host(
@@ -68,6 +76,28 @@ final class ShopCommand implements Callable<Integer> {
             watch(phases.get(2), shoppers, narrator);
         }
         return LabMain.RIGHT;
+    }
+
+    /** Otherwise the shop would run for minutes, and no daemon would hear of it. */
+    private static void requireIngest(String daemon) throws InterruptedException {
+        HttpRequest empty = HttpRequest.newBuilder(URI.create(daemon.replaceFirst("/$", "") + "/v1/traces"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .timeout(Duration.ofSeconds(20))
+                .header("content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        int status;
+        try {
+            status = HttpClient.newHttpClient()
+                    .send(empty, HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
+        } catch (IOException unreachable) {
+            throw new IllegalArgumentException("no daemon answers at " + daemon + ": " + unreachable, unreachable);
+        }
+        if (status != 200) {
+            throw new IllegalArgumentException(daemon + " refuses spans with HTTP " + status
+                    + ". The shop sends no token: after `gossamer init`, set api.anonymous_ingest to local");
+        }
     }
 
     private static void watch(Duration time, Shoppers shoppers, Narrator narrator) throws InterruptedException {
