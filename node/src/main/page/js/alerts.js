@@ -2,7 +2,7 @@
 // Every alert, in the order of `gossamer alerts`, and the silences.
 import { html, useSignals, useState } from "./ui.js";
 import { post } from "./api.js";
-import { Severity, alertTitle, levelOf, withoutTraceId } from "./incidents/summary.js";
+import { Severity, alertTitle, levelOf, summaryOf } from "./incidents/summary.js";
 import { onKeys } from "./keys.js";
 import { alerts, alertsAge, refresh, silences } from "./live.js";
 import { may } from "./login.js";
@@ -30,8 +30,8 @@ export function AlertLine({ alert }) {
   return html`<div class="alert-line">
     <span class=${level} aria-hidden="true">${SHAPES[level]}</span>
     <span><a class="about" href=${alertTo(alert.id)}>${alertTitle(alert)}</a>${notesOf(alert)}</span>
-    <span class="more clamp">${withoutTraceId(alert.summary)}</span>
-    <span class="more">${alert.severity}, ${alert.state.toLowerCase()} since <${When} time=${changedAt(alert)} /></span>
+    <span class="more clamp">${summaryOf(alert)}</span>
+    <span class="more">${alert.severity}, ${alert.state.toLowerCase()} ${alert.resolvedAt ? "at" : "since"} <${When} time=${changedAt(alert)} /></span>
   </div>`;
 }
 
@@ -63,7 +63,7 @@ export function AlertsView({ query }) {
     alert.state === "FIRING" ? html`<${Severity} severity=${alert.severity} />`
       : html`<span class=${alert.resolvedAt ? "tag ok" : "badge"}>${alert.resolvedAt ? "resolved" : html`<${Term} name="pending" />`}</span>`,
     html`<a class="about" href=${alertTo(alert.id)}><b>${alert.subject}</b></a> <span class="soft">${alert.rule}</span>${notesOf(alert)}`,
-    withoutTraceId(alert.summary), clock(changedAt(alert))] }));
+    summaryOf(alert), clock(changedAt(alert))] }));
   return html`<${Heading} title="Alerts" note=${note}><${Filter} label="Filter alerts" query=${query} /><//>
     ${rows.length ? html`<${Card}><${Table} label="Alerts" rows=${rows} columns=${["State", wrapping("Alert"), wrapping("Summary", "optional"), number("Since")]} />
         ${list.length > ROWS_MAX && html`<p class="soft small">The first ${ROWS_MAX} of ${list.length}. Use the filter to find others.</p>`}<//>`

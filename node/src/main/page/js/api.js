@@ -4,6 +4,8 @@ import { signal, useEffect, useState } from "./ui.js";
 
 export const API = "api/v1/";
 
+const BUSY_RETRY_MILLIS = [100, 200, 400, 800, 1600];
+
 /** Headers added to every request. @type {Record<string, string>} */
 export const headers = {};
 
@@ -47,6 +49,19 @@ async function call(address, options, seconds) {
   }
 }
 
+/** A busy node refuses requests for moments at a time, so a read is repeated. @param {string} address @param {number} seconds */
+async function read(address, seconds) {
+  for (const millis of BUSY_RETRY_MILLIS) {
+    try {
+      return await call(address, {}, seconds);
+    } catch (failure) {
+      if (!(failure instanceof Refused && failure.status === 503 && failure.message.includes("too many requests in progress"))) throw failure;
+    }
+    await new Promise((resolve) => setTimeout(resolve, millis));
+  }
+  return call(address, {}, seconds);
+}
+
 /**
  * The relative URL of an API route. Empty parameters are left out and an array repeats its parameter.
  * @param {string} path @param {Record<string, unknown>} [parameters]
@@ -64,7 +79,7 @@ export function url(path, parameters = {}) {
 
 /** @param {string} path @param {Record<string, unknown>} [parameters] */
 export function get(path, parameters = {}, seconds = 5) {
-  return call(url(path, parameters), {}, seconds);
+  return read(url(path, parameters), seconds);
 }
 
 /** @param {string} path @param {unknown} body */
@@ -93,7 +108,7 @@ export function useGet(path, parameters = {}, { refreshSeconds = 0, timeoutSecon
       setState((/** @type {any} */ old) => ({ address, round, data: old.address === address ? old.data : null, ...result }));
       if (refreshSeconds) timer = window.setInterval(() => document.hidden || reload(), refreshSeconds * 1000);
     };
-    call(address, {}, timeoutSeconds).then((data) => finish({ data }), (failure) => finish({ failure }));
+    read(address, timeoutSeconds).then((data) => finish({ data }), (failure) => finish({ failure }));
     return () => {
       current = false;
       clearInterval(timer);

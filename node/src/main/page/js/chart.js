@@ -4,6 +4,7 @@ import { zoomTo } from "./time-range.js";
 import { clock } from "./words.js";
 
 const SYNC = "link";
+const DRAG_PIXELS_MIN = { mouse: 8, touch: 20 };
 const TICK_SECONDS = [5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600, 43200, ...[1, 2, 5, 10, 30, 90, 360, 3600].map((days) => days * 86400)];
 
 /** A CSS variable of the theme by name, or a colour function as it is. */
@@ -32,6 +33,17 @@ export function Chart({ title, times, series, bands = [], marks = [], range, wor
   const place = useRef();
   const plot = useRef(null);
   const [theme, setTheme] = useState(0);
+  // Drawing again would end a drag, so new data waits while the chart is held.
+  const [held, setHeld] = useState(null);
+  const hold = () => {
+    const released = new AbortController();
+    const release = () => {
+      released.abort();
+      setHeld(null);
+    };
+    ["pointerup", "pointercancel"].forEach((type) => addEventListener(type, release, { signal: released.signal }));
+    setHeld(content);
+  };
   useEffect(() => {
     const media = matchMedia("(prefers-color-scheme: dark)");
     const changed = () => setTheme((n) => n + 1);
@@ -46,9 +58,10 @@ export function Chart({ title, times, series, bands = [], marks = [], range, wor
       const options = optionsOf({ series, bands, marks, range, words, height, width: place.current.clientWidth });
       plot.current?.destroy();
       plot.current = new globalThis.uPlot(options, [times, ...series.map((one) => one.values)], place.current);
+      zoomByTouch(plot.current);
     });
     return () => (gone = true);
-  }, [content, theme]);
+  }, [held ?? content, theme]);
   useEffect(() => {
     const watch = new ResizeObserver(() => plot.current && place.current && plot.current.setSize({ width: place.current.clientWidth, height }));
     watch.observe(place.current);
@@ -58,7 +71,7 @@ export function Chart({ title, times, series, bands = [], marks = [], range, wor
     };
   }, []);
   return html`<figure class="chart"><figcaption class="title">${title}</figcaption>
-    <div ref=${place} role="img" aria-label=${"Chart of " + series.map((one) => one.label).join(", ")} style=${{ minHeight: height + 18 + "px" }}></div></figure>`;
+    <div ref=${place} onPointerDown=${hold} role="img" aria-label=${"Chart of " + series.map((one) => one.label).join(", ")} style=${{ minHeight: height + 18 + "px" }}></div></figure>`;
 }
 
 function optionsOf({ series, bands, marks, range, words, height, width }) {
@@ -66,6 +79,7 @@ function optionsOf({ series, bands, marks, range, words, height, width }) {
   return {
     width, height, ms: 1e-3,
     cursor: { sync: { key: SYNC, setSeries: false }, drag: { x: true, y: false, setScale: false } },
+    legend: { markers: { dash: (_, at) => (series[at - 1]?.dash ? "dotted" : "solid") } },
     scales: { x: { time: true, range: () => range }, y: { range: (_, low, high) => [0, high > 0 ? high * 1.1 : 0.01] } },
     axes: [
       { ...axis, space: 64, incrs: TICK_SECONDS, size: 24, values: (_, ticks, __, ___, step) => ticks.map((tick) => tickOf(tick, step)) },
@@ -82,15 +96,29 @@ function optionsOf({ series, bands, marks, range, words, height, width }) {
     bands: bands.map(([upper, lower, name]) => ({ series: [upper + 1, lower + 1], fill: alpha(colour(name), 0.16) })),
     hooks: {
       draw: [(plot) => drawMarks(plot, marks)],
-      setSelect: [(plot) => {
-        if (plot.select.width < 8) return;
-        const at = (x) => plot.posToVal(x, "x");
-        // Charts that share a cursor all get the selection, but only one has the mouse event.
-        if (plot.cursor.event) zoomTo(at(plot.select.left), at(plot.select.left + plot.select.width));
-        plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-      }],
+      // Charts that share a cursor all get the selection, but only one has the mouse event.
+      setSelect: [(plot) => endSelection(plot, Boolean(plot.cursor.event) && plot.select.width >= DRAG_PIXELS_MIN.mouse)],
     },
   };
+}
+
+function endSelection(plot, zoom) {
+  const { left, width } = plot.select;
+  if (zoom) zoomTo(plot.posToVal(left, "x"), plot.posToVal(left + width, "x"));
+  plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
+}
+
+/** uPlot knows only the mouse. A vertical swipe still scrolls the page, which cancels the pointer. */
+function zoomByTouch(plot) {
+  const { over } = plot;
+  let from = 0;
+  const on = (type, handle) => over.addEventListener(type, (event) => {
+    if (event.pointerType === "touch" && event.isPrimary) handle(Math.max(0, Math.min(over.clientWidth, event.clientX - over.getBoundingClientRect().left)));
+  });
+  on("pointerdown", (x) => (from = x));
+  on("pointermove", (x) => plot.setSelect({ left: Math.min(from, x), top: 0, width: Math.abs(x - from), height: over.clientHeight }, false));
+  on("pointerup", () => endSelection(plot, plot.select.width >= DRAG_PIXELS_MIN.touch));
+  on("pointercancel", () => endSelection(plot, false));
 }
 
 const two = (n) => String(n).padStart(2, "0");
@@ -116,8 +144,10 @@ function drawMarks(plot, marks) {
     pen.lineTo(x, box.top + box.height);
     pen.stroke();
     pen.font = "600 " + 11 * devicePixelRatio + "px Inter, system-ui, sans-serif";
-    pen.textAlign = mark.label ? "right" : "center";
-    pen.fillText(mark.label ? mark.label + " " : mark.shape, x, box.top + 11 * devicePixelRatio);
+    // "resolved" is often close to "onset", so the two labels point away from each other.
+    pen.textAlign = !mark.label ? "center" : mark.level === "ok" && box.left + box.width - x > 30 * devicePixelRatio ? "left" : "right";
+    pen.textBaseline = "alphabetic";
+    pen.fillText(mark.label ?? mark.shape, x, box.top - 4 * devicePixelRatio);
   }
   pen.restore();
 }

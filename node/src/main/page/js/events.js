@@ -1,5 +1,6 @@
 // What happened, newest first; runs of the same kind and subject are one line with a count.
 import { html, useSignals } from "./ui.js";
+import { readable } from "./incidents/summary.js";
 import { events as recorded } from "./live.js";
 import { Card, Empty, Filter, Heading } from "./parts.js";
 import { isFixed, rangeOf } from "./time-range.js";
@@ -27,11 +28,12 @@ function hrefOf(event) {
 export function EventLine({ event, times = 1, brief = false }) {
   const { shape, level } = shapeOf(event.kind);
   const href = hrefOf(event);
+  const what = event.kind.replace(/^.*?\./, "").replaceAll("_", " "), text = readable(event.text, event.at);
   return html`<div class="event">
     <time datetime=${event.at}>${clock(event.at)}</time>
     <span class=${level} aria-hidden="true">${shape}</span>
     <span class=${brief ? "clamp" : undefined}>${href ? html`<a href=${href}>${event.subject}</a>` : event.subject}${" "}
-      <span class="soft">${event.kind.split(".")[1]} · ${event.text}${times > 1 ? " · " + times + " times" : ""}</span></span>
+      <span class="soft">${text.startsWith(what) ? "" : what + " · "}${text}${times > 1 ? " · " + times + " times" : ""}</span></span>
   </div>`;
 }
 

@@ -3,7 +3,9 @@
 import { html } from "./ui.js";
 import { useGet } from "./api.js";
 import { RecentEvents } from "./events.js";
+import { involvementOf } from "./incidents/involvement.js";
 import { IncidentRow, alertTitle, judge, lasted, titleOf } from "./incidents/summary.js";
+import { lossOf } from "./link-charts.js";
 import { overview } from "./live.js";
 import { Card, SHAPES, State } from "./parts.js";
 import { alertTo, href, linkTo, nodeTo } from "./route.js";
@@ -22,7 +24,7 @@ export default function Home({ query }) {
   const stats = useGet("services", { lookback_seconds: 300 }, { refreshSeconds: 15 });
   /** @type {any[]} */
   const incidents = reply.incidents;
-  const services = rankServices(stats.data, new Set(incidents.flatMap((entry) => entry.services)));
+  const services = rankServices(stats.data);
   const charted = incidents.flatMap((entry) => entry.services).find((name) => services.some((one) => one.name === name && one.count))
     ?? services.filter((one) => one.count).sort((a, b) => b.count - a.count)[0]?.name;
   return html`<${Verdict} reply=${reply} />
@@ -44,10 +46,10 @@ export default function Home({ query }) {
 /** @param {{reply: any}} props */
 function Verdict({ reply }) {
   const { level, title } = judge(reply);
-  const { members, raft, alertsFiring } = reply.status;
+  const { members, raft, alertsFiring, alertsPending } = reply.status;
   return html`<section class="verdict" id="verdict" data-level=${level}>
     <h1 aria-live="polite"><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}</h1>
-    <p class="soft">${alertsFiring ? count(alertsFiring, "alert") : "No alert"} firing · ${members.alive}/${members.total} alive ·${" "}
+    <p class="soft">${alertsFiring ? count(alertsFiring, "alert") : "No alert"} firing${alertsPending > 0 && `, ${alertsPending} pending`} · hosts: ${members.alive}/${members.total} alive ·${" "}
       ${raft.leader ? html`<${Term} name="leader" /> ${raft.leader.name}` : html`no <${Term} name="leader" />`}
       ${raft.voters > 0 && html` · ${raft.votersAlive}/${raft.voters} <${Term} name="voter">voters<//>`}</p>
   </section>`;
@@ -86,17 +88,17 @@ const FirstStep = ({ view, action, children }) => html`<p class="soft small">${c
 /** @param {{of: {failure: any}}} props */
 const Waiting = ({ of }) => html`<p class=${of.failure ? "warn small" : "soft small"}>${of.failure ? "◐ Unknown: " + of.failure.message : "Loading…"}</p>`;
 
-/** Worst first. @param {any} reply @param {Set<string>} affected by an open incident */
-function rankServices(reply, affected) {
+/** Worst first. @param {any} reply */
+function rankServices(reply) {
   /** @type {Map<string, any>} */
   const rows = new Map((reply?.services ?? []).map((/** @type {any} */ row) => {
     const failing = row.errors / row.count >= FAILING_RATIO;
-    const level = failing ? "bad" : affected.has(row.service) ? "warn" : "ok";
-    return [row.service, { name: row.service, count: Number(row.count), level, weight: row.errors / row.count,
-      text: failing ? percent(row.errors / row.count) + " errors" : "p95 " + duration(row.p95Seconds) }];
+    const involved = involvementOf(row.service), guilty = involved?.level === "bad";
+    return [row.service, { name: row.service, count: Number(row.count), level: failing ? "bad" : (involved?.level ?? "ok"), weight: guilty ? 3 : row.errors / row.count,
+      text: failing ? percent(row.errors / row.count) + " errors" : guilty ? involved.text : "p95 " + duration(row.p95Seconds) }];
   }));
   for (const { name, state } of reply?.unavailable ?? []) {
-    if (rows.get(name)?.level !== "bad") rows.set(name, { ...rows.get(name), name, level: { down: "bad", degraded: "warn" }[state] ?? "unknown", weight: 2, text: state });
+    if (state === "down" || rows.get(name)?.level !== "bad") rows.set(name, { ...rows.get(name), name, level: { down: "bad", degraded: "warn" }[state] ?? "unknown", weight: 2, text: state });
   }
   const order = ["bad", "warn", "unknown", "ok"];
   return [...rows.values()].sort((a, b) => order.indexOf(a.level) - order.indexOf(b.level) || b.weight - a.weight || b.count - a.count);
@@ -140,9 +142,10 @@ function Hosts({ reply: { status: { members }, hosts } }) {
 }
 
 /** @param {{reply: any}} props */
-function Network({ reply: { status: { links: counts }, links } }) {
+function Network({ reply: { status: { links: counts }, links, countingLinks } }) {
+  if (countingLinks) return html`<${Health} title="Network" view="network"><p class="soft small">Counting the links…</p><//>`;
   const rows = links.map((/** @type {any} */ { from, to, state, measures }) => [html`<a href=${linkTo(from.name, to.name)}>${from.name} → ${to.name}</a>`,
-    state === "LINK_DEGRADED" && measures?.lossRatio > 0 ? html`<${Reading} level="warn">${percent(measures.lossRatio)} loss<//>` : html`<${State} name=${state} />`]);
+    state === "LINK_DEGRADED" && lossOf({ measures }) > 0 ? html`<${Reading} level="warn">${percent(lossOf({ measures }))} loss<//>` : html`<${State} name=${state} />`]);
   return html`<${Health} title="Network" view="network" unit="links up" rows=${rows} counts=${{ ok: counts.up, unknown: counts.unknown, warn: counts.degraded, bad: counts.down }}
     note=${counts.unknown > 0 ? count(counts.unknown, "link") + " not measured" : counts.total > 0 && counts.up === counts.total && "No link is down or degraded."}>
     <${FirstStep} view="add-host" action="Add a host">With a second host, the link between the two is measured.<//>

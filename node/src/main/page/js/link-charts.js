@@ -25,6 +25,9 @@ export const useHistory = (subject, range) => useRanged(subject && "history", { 
 /** @param {any} point */
 export const lossOf = ({ measures }) => measures?.lossRatio ?? (measures?.sent ? measures.lost / measures.sent : undefined);
 
+/** A link in an unknown state keeps its last figures, which would read as healthy. @param {any} link */
+export const currentMeasures = (link) => (link?.state === "LINK_UNKNOWN" ? undefined : link?.measures);
+
 /** @param {{from?: string, to?: string, target?: string, range: Range, marks?: object[]}} props */
 export function LinkCharts({ from, to, target, range, marks }) {
   return html`<${HistoryCharts} result=${useHistory({ from, to, target }, range)} ...${{ target, range, marks }} />`;

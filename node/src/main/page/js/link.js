@@ -3,9 +3,9 @@ import { html, useSignals } from "./ui.js";
 import { RelatedAlerts } from "./alerts.js";
 import { useGet } from "./api.js";
 import { RecentEvents } from "./events.js";
-import { alertTitle, levelOf } from "./incidents/summary.js";
+import { alertTitle, levelOf, summaryOf } from "./incidents/summary.js";
 import { onKeys } from "./keys.js";
-import { lossOf, useHistory } from "./link-charts.js";
+import { currentMeasures, lossOf, useHistory } from "./link-charts.js";
 import { alerts, memberIndex } from "./live.js";
 import { Outlook } from "./outlook.js";
 import { Card, Empty, Refusal, SHAPES, State, Unreached } from "./parts.js";
@@ -64,22 +64,23 @@ function Finding({ answers, alert }) {
   const well = now?.state === "LINK_UP";
   const level = alert && well ? levelOf(alert.severity) : stateOf(now?.state).level;
   const since = now?.stateAgeSeconds === undefined ? "" : " for " + span(now.stateAgeSeconds);
-  const title = alert ? alertTitle(alert) + " since " + clock(alert.pendingAt) : !now ? "This link is not probed"
+  const title = alert ? alertTitle(alert) : !now ? "This link is not probed"
     : well ? (answers.every((one) => one.now) ? "Both directions are up" : `${from} → ${to} is up`) : `${from} → ${to} has been ${stateOf(now.state).word}${since}`;
-  const figures = now?.measures && [lossOf(now) !== undefined && percent(lossOf(now)) + " loss", now.measures.rttP50Seconds !== undefined && "median round trip " + duration(now.measures.rttP50Seconds)];
+  const figures = currentMeasures(now) && [lossOf(now) !== undefined && percent(lossOf(now)) + " loss", now.measures.rttP50Seconds !== undefined && "median round trip " + duration(now.measures.rttP50Seconds)];
   return html`<section class=${"card stack banner is-" + level} id="finding">
-    <div class="bar apart"><h2><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}</h2>${alert && html`<a href=${alertTo(alert.id)}>Open incident</a>`}</div>
-    <p class="soft wrap">${alert?.summary ?? (now ? [now.reason, ...(figures || [])].filter(Boolean).join(", ") : "In a large mesh each host probes only some of the others.")}</p>
+    <div class="bar apart"><h2><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}${alert && html` <span class="soft">detected at ${clock(alert.pendingAt)}</span>`}</h2>${alert && html`<a href=${alertTo(alert.id)}>Open incident</a>`}</div>
+    <p class="soft wrap">${alert ? summaryOf(alert) : (now ? [now.reason, ...(figures || [])].filter(Boolean).join(", ") : "In a large mesh each host probes only some of the others.")}</p>
   </section>`;
 }
 
 function Directions({ answers }) {
   const rows = [
-    ["State", (l) => html`<${State} name=${l.state} /> ${l.stateAgeSeconds !== undefined && html`<span class="soft">for ${span(l.stateAgeSeconds)}</span>`}`],
+    ["State", (l) => html`<${State} name=${l.state} /> ${l.stateAgeSeconds !== undefined && html`<span class="soft nowrap">for ${span(l.stateAgeSeconds)}</span>`}`],
     ["Why", (l) => l.reason],
     ["Probes", (l, m) => m && !m.banded && m.received + " of " + m.sent + " replies"],
-    [html`<${Term} name="loss">Loss<//>`, (l, m) => m && m.lossRatio !== undefined && percent(m.lossRatio) + (m.lossRatioHigh ? " (95% interval: " + percent(m.lossRatioLow) + " to " + percent(m.lossRatioHigh) + ")" : "")],
-    ["Lost outbound / on return", (l, m) => m && m.lostForward !== undefined && m.lostForward + " / " + (m.lostReverse ?? "unknown")],
+    [html`<${Term} name="loss">Loss<//>`, (l, m) => m && lossOf(l) !== undefined && percent(lossOf(l))],
+    ["Loss, 95% interval", (l, m) => m && m.lossRatioHigh > 0 && percent(m.lossRatioLow) + " to " + percent(m.lossRatioHigh)],
+    ["Lost out / back", (l, m) => m && m.received > 0 && m.lostForward !== undefined && m.lostForward + " / " + (m.lostReverse ?? "unknown")],
     [html`<${Term} name="RTT" /> <${Term} name="p50" />`, (l, m) => m && m.rttP50Seconds !== undefined && duration(m.rttP50Seconds)],
     ["RTT p99", (l, m) => m && m.rttP99Seconds !== undefined && duration(m.rttP99Seconds)],
     ["RTT min, max", (l, m) => m && m.rttMaxSeconds !== undefined && duration(m.rttMinSeconds) + ", " + duration(m.rttMaxSeconds)],
@@ -87,10 +88,10 @@ function Directions({ answers }) {
     ["Source", (l) => tier(l.tier) + (l.ageSeconds === undefined ? "" : ", " + span(l.ageSeconds) + " old")],
   ];
   return html`<div class="scroll" tabindex="0" role="region" aria-label="both directions now"><table>
-    <thead><tr><th>Now</th>${answers.map((one, n) => html`<th key=${n}><span class=${n ? "back" : "there"}>${n ? "╌" : "━"}</span> ${one.from} → ${one.to}</th>`)}</tr></thead>
+    <thead><tr><th>Now</th>${answers.map((one, n) => html`<th key=${n}><span class=${n ? "back" : "there"}>━</span> ${one.from} → ${one.to}</th>`)}</tr></thead>
     <tbody>${rows.map(([name, of]) => {
-      const cells = answers.map((one) => one.now && of(one.now, one.now.measures));
-      return cells.some(Boolean) && html`<tr><th scope="row">${name}</th>${cells.map((cell, n) => html`<td key=${n}>${cell || (answers[n].now ? "" : html`<span class="soft">not probed</span>`)}</td>`)}</tr>`;
+      const cells = answers.map((one) => one.now && of(one.now, currentMeasures(one.now)));
+      return cells.some(Boolean) && html`<tr><th scope="row">${name}</th>${cells.map((cell, n) => html`<td key=${n}>${cell || (answers[n].now ? "–" : html`<span class="soft">not probed</span>`)}</td>`)}</tr>`;
     })}</tbody></table></div>`;
 }
 

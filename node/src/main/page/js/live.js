@@ -5,11 +5,14 @@ import { API, get } from "./api.js";
 import { readColumns } from "./matrix-model.js";
 
 const POLL_MILLIS = 5000;
+const COUNTING_POLL_MILLIS = 1000;
 const HIDDEN_POLL_MILLIS = 20000;
 const EVENTS_KEPT_MAX = 1000;
 const BACKLOG = 300;
 /** A reply older than this is called stale: one poll and its time limit may pass in between. */
 const STALE_MILLIS = 9000;
+/** An overloaded node is slow just when it is needed. Giving up early would only add to its work. */
+const OVERVIEW_SECONDS_MAX = 20;
 const RETRY_MILLIS_MAX = 30000;
 
 export const overview = signal(null);
@@ -83,10 +86,11 @@ async function round() {
   const names = needed;
   const parts = Promise.allSettled(names.map((name) => PARTS[name][0]()));
   try {
-    const reply = await get("overview");
+    const reply = await get("overview", {}, OVERVIEW_SECONDS_MAX);
     // at first what is there is shown at once; later one drawing a round is enough
     if (!answeredAt.value) take(reply, [], []);
     take(reply, names, await parts);
+    if (reply.countingLinks) soon(COUNTING_POLL_MILLIS);
   } catch (refused) {
     failure.value = refused;
   }
@@ -122,12 +126,12 @@ function takeMatrix(own) {
 let hurried = 0;
 
 /** Events come in bunches: one round for all of them. */
-function soon() {
+function soon(millis = 200) {
   if (!hurried) {
     hurried = setTimeout(() => {
       hurried = 0;
       refresh();
-    }, 200);
+    }, millis);
   }
 }
 

@@ -2,7 +2,7 @@
 import { METRICS, STALE_SECONDS, square, stepOf } from "./matrix-model.js";
 import { duration, percent, span, stateOf } from "./words.js";
 
-const NAMES = ["paper", "card", "ink", "soft", "line", "faint", "hatch", "bad", "warn", "cell-line", "unknown"]
+const NAMES = ["up", "paper", "card", "ink", "soft", "line", "faint", "hatch", "bad", "warn", "cell-line", "unknown"]
   .concat([0, 1, 2, 3, 4].flatMap((n) => ["step" + n, "text" + n]));
 
 /** The theme's colours as the canvas needs them; read anew for each drawing, for the system may change it. */

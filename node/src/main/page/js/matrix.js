@@ -1,6 +1,6 @@
 // The matrix as a component: metric switch, filter, zones to open, hover, keyboard, and the links that are not up as a list.
 import { html, useEffect, useMemo, useRef, useSignals, useState } from "./ui.js";
-import { METRICS, METRIC_NOTES, STALE_SECONDS, itemsOf, square, stepsOf, withAlerts } from "./matrix-model.js";
+import { METRICS, METRIC_NOTES, STALE_SECONDS, itemsOf, square, stepsOf, withAlerts, lossAt } from "./matrix-model.js";
 import { alerts } from "./live.js";
 import { draw, itemAt, layoutOf, textOf } from "./matrix-draw.js";
 import { go, setQuery } from "./route.js";
@@ -166,7 +166,7 @@ function single(m, at) {
   const shown = (value, words) => (value === null ? null : words(value));
   return [
     line("probes", m.sent[at] === null ? null : m.received[at] + " of " + m.sent[at] + " replies"),
-    line("loss", shown(m.loss[at], percent)),
+    line("loss", shown(lossAt(m, at), percent)),
     line("lost forward / reverse", m.lostForward[at] === null || !m.sent[at] ? null : m.lostForward[at] + " / " + (m.lostReverse[at] ?? "unknown")),
     line("RTT p50", shown(m.p50[at], duration)),
     line(m.p99[at] === null ? "RTT max" : "RTT p99", shown(m.p99[at] ?? m.max[at], duration)),
@@ -183,7 +183,7 @@ function Legend({ matrix, metric }) {
   return html`<div class="legend">
     ${(METRICS[metric].names ?? [...names, textOf(metric, steps.at(-1)) + " and more"]).map((name, n) => html`<span key=${n}><i class=${"swatch s" + n}></i>${name}</span>`)}
     ${metric !== "health" && has((at) => matrix.state[at] === 3) && html`<span>◐ degraded</span>`}
-    ${has((at) => matrix.state[at] === 4) && html`<span>✕ down</span>`}
+    ${metric !== "health" && has((at) => matrix.state[at] === 4) && html`<span>✕ down</span>`}
     ${has((at) => matrix.state[at] === 1) && html`<span><i class="swatch hatched"></i>unknown</span>`}
     ${has((at) => matrix.age[at] > STALE_SECONDS) && html`<span><i class="swatch faded"></i>older than ${STALE_SECONDS} s</span>`}
     ${has((at) => matrix.tier[at] === 1) && html`<span><i class="swatch dotted"></i>estimate: a band from gossip</span>`}

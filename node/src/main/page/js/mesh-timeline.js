@@ -3,7 +3,7 @@
 import { html } from "./ui.js";
 import { useGet } from "./api.js";
 import { EventLine } from "./events.js";
-import { Severity, withoutTraceId } from "./incidents/summary.js";
+import { Severity, summaryOf } from "./incidents/summary.js";
 import { Heading, Refusal, Unreached } from "./parts.js";
 import { Choice } from "./reports.js";
 import { alertTo, setQuery } from "./route.js";
@@ -27,7 +27,7 @@ function Incidents({ incidents }) {
     <tbody>${incidents.map((each) => html`<tr key=${each.id} class=${each.inhibited ? "soft" : ""}>
       <td class="nowrap">${clock(each.firingAt)}</td><td class="nowrap">${lasted(each)}</td><td><${Severity} severity=${each.severity} /></td>
       <td class="nowrap"><a href=${alertTo(each.id)}>${each.subject}</a></td>
-      <td class="wrap optional">${withoutTraceId(each.summary)}${each.inhibited ? " (inhibited)" : ""}</td></tr>`)}</tbody>
+      <td class="wrap optional">${summaryOf(each)}${each.inhibited ? " (inhibited)" : ""}</td></tr>`)}</tbody>
   </table></div>`;
 }
 

@@ -21,7 +21,7 @@ function Top({ title, query }) {
   const { up, total } = status.value.links;
   const replaying = isReplaying(query);
   const bar = current.value?.from.length > 0 && html`<${TravelBar} matrix=${current.value} query=${query} />`;
-  return html`<${Heading} title=${title} note=${html`${up} of ${total} <${Term} name="link">links<//> up now`}>${!replaying && bar}<//>${replaying && bar}`;
+  return html`<${Heading} title=${title} note=${total > 0 && html`${up} of ${total} <${Term} name="link">links<//> up now`}>${!replaying && bar}<//>${replaying && bar}`;
 }
 
 /** Each part is redrawn only when its data changes: in a large mesh the matrix is most of the work. @param {import("./views.js").ViewProps} props */

@@ -7,8 +7,8 @@ import { RecentEvents } from "./events.js";
 import { DURATIONS, DialogButton, FormDialog, Select } from "./forms.js";
 import { HostCharts } from "./host-charts.js";
 import { onKeys } from "./keys.js";
-import { lossOf } from "./link-charts.js";
-import { memberIndex, members } from "./live.js";
+import { currentMeasures, lossOf } from "./link-charts.js";
+import { alerts, memberIndex, members } from "./live.js";
 import { Card, Empty, Facts, Filter, Heading, Refusal, State, Table, When, number, optional } from "./parts.js";
 import { go, href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
@@ -51,28 +51,31 @@ export function NodesView({ query }) {
   return html`<${Heading} title="Hosts" note=${`${all.filter((one) => one.state === "ALIVE").length} of ${all.length} alive`}>
       <${Filter} label="Filter hosts" query=${query} /><a class="button main" href=${href("add-host")}>Add a host</a><//>
     ${rows.length ? html`<${Card}><${Table} label="Hosts" id="hosts" rows=${rows}
-        columns=${["Host", "State", "Short of", optional("Role"), optional(html`<${Term} name="zone">Zone<//>`), optional("Address"), optional("Version")]} />
+        columns=${["Host", "State", "Shortage", optional("Role"), optional(html`<${Term} name="zone">Zone<//>`), optional("Address"), optional("Version")]} />
       ${list.length > ROWS_MAX && html`<p class="soft small">The first ${ROWS_MAX} of ${list.length}. Use the filter to find others.</p>`}<//>` : html`<${Empty} title="No host matches" />`}`;
 }
 
 /** @param {import("./views.js").ViewProps} props */
 export function NodeView({ args: [name], query }) {
-  useSignals(members);
+  useSignals(members, alerts);
   const host = memberIndex.value.get(name);
   if (!host) return html`<h1>Host</h1><${Empty} title=${`No member is named “${name}”`} action=${html`<a class="button" href=${href("nodes")}>All hosts</a>`} />`;
   const range = rangeOf(query);
+  const isOwn = (/** @type {any} */ { labels }) => [labels.node, labels.from, labels.to].includes(host.name);
+  const related = html`<${RelatedAlerts} only=${isOwn} />`, urgent = alerts.value.some((/** @type {any} */ alert) => alert.state === "FIRING" && isOwn(alert));
   return html`<${Heading} title=${host.name} note=${html`<${State} name=${host.state} /> for ${span(host.stateAgeSeconds)} · ${[host.zone, host.address].filter(Boolean).join(" · ")} · <${Role} host=${host} />`}>
       <${Drain} host=${host} />${!isAnswering(host) && html`<${Forget} host=${host} />`}<//>
     ${host.drainedUntil && html`<p class="partial">Drained until ${clock(host.drainedUntil)}: this host raises no alerts.</p>`}
     <div class="glance">
       <div class="stack">
+        ${urgent && related}
         <${Card} title="Resources" id="resources">${isAnswering(host) ? html`<${HostCharts} node=${host.id} range=${range} />`
           : html`<p class="soft">${host.name} stores its own history, which cannot be read while it is ${stateOf(host.state).word}.</p>`}<//>
         <${Links} host=${host} />
         <${Daemon} host=${host} />
       </div>
       <div class="stack">
-        <${RelatedAlerts} only=${(/** @type {any} */ { labels }) => [labels.node, labels.from, labels.to].includes(host.name)} />
+        ${!urgent && related}
         <${Services} host=${host} range=${range} />
         <${RecentEvents} most=${10} only=${(/** @type {any} */ event) => event.subject.split(" → ").includes(host.name)} />
       </div>
@@ -104,8 +107,8 @@ function Services({ host, range }) {
     .map((/** @type {any} */ row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} />`, rate(row.perSecond), html`<${ErrorRate} row=${row} />`, duration(row.p95Seconds)] }));
   const lost = (data?.unavailable ?? []).filter((/** @type {any} */ one) => one.downNodes.includes(host.name))
     .map((/** @type {any} */ one) => ({ key: one.name, cells: [html`<${Service} name=${one.name} />`, html`<span class="bad">no data</span>`, "", ""] }));
-  const rows = [...lost, ...running];
-  return html`<${Card} title="Services" id="host-services" aside=${running.length > 0 && html`<span class="soft small">figures over all their hosts</span>`}><${Refusal} failure=${failure} />
+  const rows = [...lost, ...running.filter((/** @type {any} */ row) => !lost.some((/** @type {any} */ one) => one.key === row.key))];
+  return html`<${Card} title="Services" id="host-services" aside=${rows.length > lost.length && html`<span class="soft small">figures over all their hosts</span>`}><${Refusal} failure=${failure} />
     ${rows.length ? html`<${Table} label="Services on this host" rows=${rows} columns=${["Service", number("Rate"), number("Errors"), number("p95")]} />`
       : data && html`<p class="soft small">No service reported requests from this host. <a href=${href("connect")}>Connect an application</a>.</p>`}<//>`;
 }
@@ -121,7 +124,7 @@ function Links({ host }) {
   }
   const worst = (/** @type {any} */ pair) => Math.min(rank(pair.out?.state), rank(pair.in?.state));
   const half = (/** @type {any} */ link) => (link ? [html`<a href=${linkTo(link.from.name, link.to.name)}><${State} name=${link.state} /></a>`,
-    lossOf(link) === undefined ? "" : percent(lossOf(link)), link.measures?.rttP50Seconds === undefined ? "" : duration(link.measures.rttP50Seconds)] : [html`<span class="soft">not probed</span>`, "", ""]);
+    !currentMeasures(link) || lossOf(link) === undefined ? "" : percent(lossOf(link)), currentMeasures(link)?.rttP50Seconds === undefined ? "" : duration(link.measures.rttP50Seconds)] : [html`<span class="soft">not probed</span>`, "", ""]);
   const figures = [number(html`<${Term} name="loss">Loss<//>`, "optional"), number(html`<${Term} name="RTT" />`, "optional")];
   const rows = [...peers].sort((a, b) => worst(a[1]) - worst(b[1])).slice(0, ROWS_MAX)
     .map(([peer, pair]) => ({ key: peer, cells: [html`<a href=${nodeTo(peer)}>${peer}</a>`, ...half(pair.out), ...half(pair.in)] }));

@@ -21,7 +21,7 @@ export function Outlook({ from, to, windows, reply }) {
   if (!reply) return null;
   return html`<section class="card stack" id="outlook">
     <h2>Baseline and forecast <span class="soft">${from} → ${to}</span></h2>
-    <p class="small">${chart ? summaryOf(reply) : "No baseline yet: it takes a minute of measurements."}</p>
+    <p class="small">${chart ? summaryOf(reply) : "No baseline: it takes a minute of replies."}</p>
     ${chart && html`<div class="charts"><${Chart} ...${chart} title="RTT p50; ▲ and ▼ mark change points" words=${duration} height=${170} /></div>`}
     ${reply.changes.slice(-CHANGES_SHOWN).reverse().map((change) => html`<p class="small" key=${change.onset + change.text}>
       <span class="soft">${clock(Date.parse(change.onset))}</span> ${change.text}</p>`)}

@@ -1,5 +1,5 @@
 // Names what the bad squares of the matrix have in common: a node, a row, a column, two zones. Pure.
-import { DEGRADED, UP } from "./matrix-model.js";
+import { DEGRADED, UP, lossAt } from "./matrix-model.js";
 import { clock, duration, percent } from "./words.js";
 
 const SHARE = 0.7;
@@ -33,7 +33,7 @@ export function patterns(matrix) {
   zonePairs(matrix, links, take, explained);
   blocks(matrix, links, take, explained);
   const rest = links.filter((link) => link.bad && !explained.has(link));
-  rest.sort((a, b) => (matrix.loss[b.at] ?? 0) - (matrix.loss[a.at] ?? 0));
+  rest.sort((a, b) => (lossAt(matrix, b.at) ?? 0) - (lossAt(matrix, a.at) ?? 0));
   for (const link of rest.slice(0, 3)) {
     const from = matrix.nodes[link.from].name, to = matrix.nodes[link.to].name;
     take([link], from + " → " + to + ": ", { link: [from, to] });
@@ -103,13 +103,13 @@ function blocks(matrix, links, take, explained) {
 function worst(matrix, bad) {
   const values = (column) => bad.map((link) => matrix[column][link.at]).filter((value) => value !== null && value !== undefined);
   const down = bad.filter((link) => link.down).length;
-  const loss = values("loss");
+  const loss = bad.map((link) => lossAt(matrix, link.at)).filter((value) => value !== null);
   const words = [];
   if (down === bad.length) words.push("down");
   else if (loss.length && Math.max(...loss) > 0.005) words.push(percent(sum(loss) / loss.length) + " loss");
   else {
     const rtt = values("p50");
-    words.push(rtt.length ? "RTT up to " + duration(Math.max(...rtt)) : "degraded");
+    words.push(rtt.length ? "degraded, RTT up to " + duration(Math.max(...rtt)) : "degraded");
   }
   const ages = bad.flatMap((link) => link.ages);
   if (ages.length) words.push("since " + clock(matrix.readAt - Math.max(...ages) * 1000));

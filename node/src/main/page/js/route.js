@@ -10,7 +10,7 @@ export const timeOf = ({ range, start, end, compare }) => ({ range, start, end, 
 export const NO_TIME = timeOf({});
 
 function parse() {
-  const [path, query = ""] = location.hash.replace(/^#\/?/, "").split("?");
+  const [path, query = ""] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const parts = path.split("/").map(decode);
   return upgrade({ view: parts[0] || "home", args: parts.slice(1), query: Object.fromEntries(new URLSearchParams(query)) });
 }

@@ -3,7 +3,7 @@ import { html, useEffect, useRef } from "./ui.js";
 import { colours } from "./matrix-draw.js";
 import { stateOf } from "./words.js";
 
-const STEP = { LINK_UP: "step0", LINK_DEGRADED: "step2", LINK_DOWN: "step4" };
+const STEP = { LINK_UP: "up", LINK_DEGRADED: "step2", LINK_DOWN: "step4" };
 
 export function StateStrip({ names, answers, range }) {
   return html`<div>${answers.map((one, n) => html`<div class="strip" key=${n}><span class=${n ? "back" : "there"} title=${names[n]}>${names[n]}</span>

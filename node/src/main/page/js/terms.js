@@ -20,6 +20,7 @@ const TERMS = {
   steal: "CPU time that the hypervisor gave to other virtual machines.",
   throttling: "The share of time in which a container or service hit its CPU limit.",
   onset: "When the measurements first changed. The alert fires a little later.",
+  detected: "When the rule's condition first held. The fault may have begun earlier: see the charts.",
   confidence: "How clearly this suspect stands out from the baseline and from other suspects. Only a high one pages.",
   pending: "The condition holds, but not yet for long enough to notify anyone.",
   inhibited: "Not sent, because another alert explains it.",

@@ -17,17 +17,18 @@ import { Chart } from "./chart.js";
 export const secondsAt = (row) => Date.parse(row.start ?? row.time ?? "") / 1000;
 
 /**
- * A line breaks where rows are more than two steps apart.
+ * A row is drawn at the end of its step, or a rise would seem to come before its onset. A line breaks where rows are more than two steps apart.
  * @param {{title: any, range: import("./time-range.js").Range, step: number, rows?: any[], earlier?: any[], lines: Line[],
  *   format: (value: number) => string, marks?: object[], height?: number}} props
  */
 export function TimeChart({ title, range, step, rows = [], earlier, lines, format, marks, height }) {
   const column = (/** @type {Line} */ line, /** @type {any[]} */ source, shift = 0) =>
-    new Map(source.flatMap((row) => (Number.isFinite(line.value(row)) ? [[secondsAt(row) + shift, line.value(row)]] : [])));
+    new Map(source.flatMap((row) => (Number.isFinite(line.value(row)) ? [[Math.min(range.end, secondsAt(row) + shift + step), line.value(row)]] : [])));
   const before = (/** @type {Line} */ line) => (line.rows ? line.earlier : earlier);
   const columns = [
     ...lines.map((line) => ({ label: line.label, colour: line.colour, fill: line.fill, points: column(line, line.rows ?? rows) })),
-    ...lines.filter(before).map((line) => ({ label: line.label + ", earlier", colour: line.colour, dash: [3, 4], width: 1.1, points: column(line, before(line), range.offset) })),
+    ...lines.filter(before).map((line) => ({ label: line.label + ", earlier", colour: line.colour, dash: [3, 4], width: 1.1, points: column(line, before(line), range.offset) }))
+      .filter(({ points }) => points.size),
   ];
   for (const { points } of columns) {
     const known = [...points.keys()].sort((a, b) => a - b);

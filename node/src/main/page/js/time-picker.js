@@ -3,12 +3,16 @@
 import { html, useState } from "./ui.js";
 import { Icon } from "./icons.js";
 import { Menu } from "./parts.js";
-import { setQuery } from "./route.js";
+import { route, setQuery } from "./route.js";
 import { COMPARISONS, PRESETS, describeRange, isFixed, presetOf, rangeOf, zoomTo } from "./time-range.js";
+import { viewNamed } from "./views.js";
 import { day } from "./words.js";
 
 /** @param {number} seconds Unix time @returns {string} the value of a datetime-local input */
 const inputValue = (seconds) => day(new Date(seconds * 1000)) + "T" + new Date(seconds * 1000).toTimeString().slice(0, 8);
+
+/** An hour repeats when summer time ends, so a field that was not edited keeps its instant. @param {string} value @param {number} initial */
+const secondsOf = (value, initial) => (Date.parse(value) === Date.parse(inputValue(initial)) ? initial : Date.parse(value) / 1000);
 
 /** @param {{query: import("./views.js").Query}} props */
 export function TimePicker({ query }) {
@@ -21,17 +25,18 @@ function Panel({ query, close }) {
   const [{ start, end }] = useState(() => rangeOf(query));
   const [error, setError] = useState("");
   const choose = (/** @type {string} */ range) => {
-    setQuery({ range, start: "", end: "" }, { undoable: true });
+    setQuery({ range: range === "onset" ? "" : range, start: "", end: "" }, { undoable: true });
     close();
   };
   const apply = (/** @type {any} */ event) => {
     event.preventDefault();
-    const [from, to] = ["from", "to"].map((name) => Date.parse(event.target.elements[name].value) / 1000);
+    const [from, to] = [secondsOf(event.target.elements.from.value, start), secondsOf(event.target.elements.to.value, end)];
     if (!(from > 0 && to > from)) return setError("“From” must be after 1970 and before “To”.");
     zoomTo(from, to);
     return close();
   };
-  return html`<div class="presets">${Object.entries(PRESETS).map(([name, text]) => html`
+  const presets = viewNamed(route.value.view)?.range === "onset" ? { onset: "Around the onset", ...PRESETS } : PRESETS;
+  return html`<div class="presets">${Object.entries(presets).map(([name, text]) => html`
       <button key=${name} data-range=${name} aria-pressed=${String(!isFixed(query) && presetOf(query) === name)} onClick=${() => choose(name)}>${text}</button>`)}</div>
     <form class="stack" onSubmit=${apply}>
       <label class="field">From<input name="from" type="datetime-local" step="1" required defaultValue=${inputValue(start)} /></label>

@@ -16,6 +16,9 @@ const STATES = {
   RESOLVED: { word: "resolved", shape: "✓", level: "ok" },
 };
 
+/** A revised diagnosis can name a time after its alert fired. */
+const REVISION_MILLIS_MAX = 3 * 3600000;
+
 const NOTHING = { word: "unknown", shape: "?", level: "unknown" };
 
 export const stateOf = (name) => STATES[name] || NOTHING;
@@ -30,8 +33,8 @@ export function count(n, one, many = one + "s") {
 export function duration(seconds) {
   if (!known(seconds)) return "unknown";
   if (seconds === 0) return "0 ms";
-  if (Math.abs(seconds) < 0.001) return Math.round(seconds * 1e6) + " µs";
-  if (Math.abs(seconds) < 1) return digits(seconds * 1000) + " ms";
+  if (Math.abs(seconds) < 0.0009995) return Math.round(seconds * 1e6) + " µs";
+  if (Math.abs(seconds) < 0.9995) return digits(seconds * 1000) + " ms";
   return digits(seconds) + " s";
 }
 
@@ -40,10 +43,12 @@ function digits(value) {
   return value.toFixed(size < 10 ? 2 : size < 100 ? 1 : 0);
 }
 
-/** A share as a percentage: 0%, 0.3%, 18%. */
+/** A share as a percentage: 0%, 0.3%, 18%. Only none is 0%, and only all is 100%. */
 export function percent(ratio) {
   if (!known(ratio)) return "unknown";
   const value = ratio * 100;
+  if (value > 0 && value < 0.05) return "<0.1%";
+  if (value >= 99.5 && value < 100) return Math.min(99.9, value).toFixed(1) + "%";
   return (value === 0 || Math.abs(value) >= 10 ? value.toFixed(0) : value.toFixed(1)) + "%";
 }
 
@@ -51,7 +56,7 @@ export function percent(ratio) {
 export function span(seconds) {
   if (!known(seconds)) return "unknown";
   const s = Math.max(0, seconds);
-  if (s < 60) return Math.round(s) + " s";
+  if (s < 60) return Math.min(59, Math.round(s)) + " s";
   if (s < 3600) return Math.floor(s / 60) + " min";
   if (s < 86400) return two(Math.floor(s / 3600), "h", Math.floor((s % 3600) / 60), "min");
   return two(Math.floor(s / 86400), "d", Math.floor((s % 86400) / 3600), "h");
@@ -72,6 +77,15 @@ export function clock(time) {
   if (Number.isNaN(at.getTime())) return "unknown";
   const hms = at.toTimeString().slice(0, 8);
   return at.toDateString() === new Date().toDateString() ? hms : day(at) + " " + hms;
+}
+
+/** Puts a node's "since 18:35 UTC" into the browser's zone. The text has no date, so it is taken from when it was first `written`. */
+export function inLocalTime(text, written) {
+  return text.replace(/ since (\d\d):(\d\d) UTC\b/g, (whole, hours, minutes) => {
+    const latest = new Date(written).getTime() + REVISION_MILLIS_MAX;
+    const time = new Date(latest).setUTCHours(Number(hours), Number(minutes), 0, 0);
+    return Number.isNaN(time) ? whole : " since " + clock(time > latest ? time - 86400000 : time).slice(0, -3);
+  });
 }
 
 export const day = (at) =>

@@ -6,16 +6,27 @@ import { LinkCharts, MeshCharts } from "../link-charts.js";
 import { Card } from "../parts.js";
 import { href, linkTo, nodeTo } from "../route.js";
 import { ServiceCharts } from "../tracing/service-charts.js";
+import { FAILING_RATIO } from "../tracing/shared.js";
+
+const GONE_RULES = ["node_unreachable", "node_stopped"];
+
+/** A service that is dead reports no errors itself: its callers do. @param {any} cause @returns {string | undefined} */
+function failingCaller(cause) {
+  /** @type {any[]} */
+  const failing = (cause?.impact ?? []).filter((/** @type {any} */ row) => row.errorRatio > row.baselineErrorRatio + FAILING_RATIO);
+  return cause?.symptom === "errors" && !failing.some((row) => row.service === cause.service) ? failing[0]?.service : undefined;
+}
 
 /** @param {{incident: any, range: import("../time-range.js").Range, time: object}} props */
 export function OnsetCharts({ incident, range, time }) {
   const { cause, alerts, onset, resolvedAt } = incident;
-  const [{ labels, rule, evidence }] = alerts;
-  const marks = [{ time: Date.parse(onset) / 1000, level: "bad", label: "onset" }];
+  // A host that is gone has no charts of its own, but others have probed it.
+  const { labels, rule, evidence } = (cause?.kind === "host" && alerts.find((/** @type {any} */ alert) => GONE_RULES.includes(alert.rule) && alert.labels.node === cause.nodes[0])) || alerts[0];
+  const marks = [{ time: Date.parse(onset) / 1000, level: "bad", label: cause ? "onset" : "detected" }];
   if (resolvedAt) marks.push({ time: Date.parse(resolvedAt) / 1000, level: "ok", label: "resolved" });
   const common = { range, marks };
   const card = (/** @type {string} */ title, /** @type {string} */ label, /** @type {string} */ link, /** @type {any} */ charts) =>
-    html`<${Card} key=${label} title=${title} aside=${html`<a href=${link}>${label}</a>`}>${charts}<//>`;
+    html`<${Card} key=${title} title=${title} aside=${html`<a href=${link}>${label}</a>`}>${charts}<//>`;
   const witness = evidence.find((/** @type {any} */ one) => !one.clears && one.reporter && one.reporter.name !== labels.node)?.reporter.name;
   const host = cause?.kind === "host" ? cause.nodes[0] : labels.node;
   const cards = [];
@@ -25,7 +36,7 @@ export function OnsetCharts({ incident, range, time }) {
       html`<${LinkCharts} from=${witness} target=${labels.target} ...${common} />`));
   } else if (labels.from && labels.to) {
     cards.push(card(`${labels.from} → ${labels.to}`, "Open link", linkTo(labels.from, labels.to, time), html`<${LinkCharts} from=${labels.from} to=${labels.to} ...${common} />`));
-  } else if (host && witness && ["node_unreachable", "node_stopped"].includes(rule)) {
+  } else if (host && witness && GONE_RULES.includes(rule)) {
     cards.push(card(`Probes of ${host} from ${witness}`, "Open host", nodeTo(host, time), html`<${LinkCharts} from=${witness} to=${host} ...${common} />`));
   } else if (host && (cause?.kind === "host" || rule.startsWith("node_"))) {
     cards.push(card(host, "Open host", nodeTo(host, time), html`<${HostCharts} node=${host} brief ...${common} />`));
@@ -34,6 +45,8 @@ export function OnsetCharts({ incident, range, time }) {
   }
 
   const service = cause?.service || cause?.affectedServices[0] || alerts.find((/** @type {any} */ alert) => alert.labels.service)?.labels.service;
-  if (service) cards.push(card("Requests to " + service, "Open service", href("service", [service], time), html`<${ServiceCharts} service=${service} ...${common} />`));
+  for (const name of new Set([service, failingCaller(cause)].filter(Boolean))) {
+    cards.push(card("Requests to " + name, "Open service", href("service", [name], time), html`<${ServiceCharts} service=${name} ...${common} />`));
+  }
   return cards;
 }

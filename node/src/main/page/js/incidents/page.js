@@ -12,7 +12,7 @@ import { Actions } from "./actions.js";
 import { OnsetCharts } from "./charts.js";
 import { Examples } from "./examples.js";
 import { useIncident } from "./load.js";
-import { Affected, Severity, lasted, levelOf, reasonOf, titleOf, withoutTraceId } from "./summary.js";
+import { Affected, Severity, lasted, levelOf, readable, reasonOf, titleOf } from "./summary.js";
 import { Timeline } from "./timeline.js";
 
 /** @typedef {import("../time-range.js").Range} Range */
@@ -83,7 +83,7 @@ function Head({ incident, time, onChange }) {
       ${answer("Cause", cause && html`${cause.subject} <span class="badge">${cause.kind}</span>`)}
       ${answer("Affected", html`<${Affected} services=${services.slice(0, 8)} omitted=${services.length - 8} subject=${incident.subject} query=${time} />`)}
       ${answer("Hosts", hosts?.length > 0 && hosts)}
-      ${answer(html`<${Term} name="onset">Onset<//>`, html`<${When} time=${onset} />`)}
+      ${answer(cause ? html`<${Term} name="onset">Onset<//>` : html`<${Term} name="detected">Detected<//>`, html`<${When} time=${onset} />`)}
       ${answer("Ended", resolvedAt && html`<${When} time=${resolvedAt} />`)}
       ${answer(html`<${Term} name="confidence">Confidence<//>`, cause?.confidence)}
     </dl>
@@ -97,7 +97,7 @@ function Evidence({ incident: { cause, alerts: [lead], archived }, time }) {
   const reports = lead.rule === "root_cause" && cause ? [] : lead.evidence;
   const reported = (/** @type {boolean} */ clears) => reports.filter((one) => one.clears === clears).slice(0, LIST_MAX).map((one) => html`<li>
     ${one.reporter ? html`<a href=${nodeTo(one.reporter.name, time)}>${one.reporter.name}</a>` : html`<span></span>`}
-    <span>${withoutTraceId(one.statement).replace(/; example traces: .*/, "")} ${one.at && html`<time class="soft small">${clock(one.at)}</time>`}</span></li>`);
+    <span>${readable(one.statement, one.at ?? lead.firingAt)} ${one.at && html`<time class="soft small">${clock(one.at)}</time>`}</span></li>`);
   const found = (cause?.evidence ?? []).map((/** @type {any} */ one) => html`<li><span class="badge">${SIGNALS[one.signal] ?? one.signal}</span><span>${one.text}</span></li>`);
   const supporting = [...found, ...reported(false)], against = reported(true);
   const attributes = Object.entries(cause?.attributes ?? {});

@@ -4,7 +4,7 @@ import { html } from "../ui.js";
 import { Tag } from "../parts.js";
 import { alertTo } from "../route.js";
 import { Service } from "../tracing/shared.js";
-import { ago, clock, count, span } from "../words.js";
+import { ago, clock, count, inLocalTime, span } from "../words.js";
 
 /** What follows an alert's subject in a title. */
 const PREDICATES = {
@@ -18,20 +18,23 @@ const PREDICATES = {
 const TITLES = { partition: "The mesh is partitioned", no_quorum: "The voters have no quorum" };
 
 /** @param {{rule: string, subject: string}} alert */
-export const alertTitle = ({ rule, subject }) => TITLES[rule] ?? (rule in PREDICATES ? `${subject} ${PREDICATES[rule]}` : `${subject}: ${rule}`);
+export const alertTitle = ({ rule, subject }) => TITLES[rule] ?? (rule === "root_cause" ? "Cause identified: " + subject : rule in PREDICATES ? `${subject} ${PREDICATES[rule]}` : `${subject}: ${rule}`);
 
 /** @param {any} incident */
 export function titleOf({ cause, alerts: [lead] }) {
   if (lead.rule !== "root_cause") return alertTitle(lead);
   // The page states the onset, in the reader's time zone, and the affected services.
-  return (cause?.summary ?? lead.summary).replace(/ since [\d:]+ UTC(; affects .*)?\.$/, "");
+  return (cause?.summary ?? lead.summary).replace(/ since [\d:]+ UTC( or earlier)?(; affects .*)?\.$/, "");
 }
 
-/** Old releases put a trace id into the sentence. @param {string} summary */
-export const withoutTraceId = (summary) => summary.replace(/; example trace [0-9a-f]{16,32}/, "");
+/** A node's sentence in the reader's time zone, without the trace ids that the UI links to. @param {string} text @param {string} written */
+export const readable = (text, written) => inLocalTime(text, written).replace(/; example traces?:? [0-9a-f]{16,32}(,? [0-9a-f]{16,32})*/, "");
+
+/** @param {{summary: string, firingAt?: string, pendingAt?: string}} alert */
+export const summaryOf = (alert) => readable(alert.summary, alert.firingAt ?? alert.pendingAt);
 
 /** @param {any} incident */
-export const reasonOf = ({ cause, alerts: [lead] }) => (lead.rule === "root_cause" && cause?.evidence[0]?.text) || withoutTraceId(lead.summary);
+export const reasonOf = ({ cause, alerts: [lead] }) => (lead.rule === "root_cause" && cause?.evidence[0]?.text) || summaryOf(lead);
 
 /** @param {string} severity */
 export const levelOf = (severity) => (severity === "critical" ? "bad" : severity === "warning" ? "warn" : "unknown");
@@ -43,7 +46,7 @@ export const Severity = ({ severity }) => html`<${Tag} level=${levelOf(severity)
 export const lasted = ({ onset, resolvedAt }) => span(((resolvedAt ? Date.parse(resolvedAt) : Date.now()) - Date.parse(onset)) / 1000);
 
 /** The one line that says how the mesh is. @param {any} overview @returns {{level: string, title: string}} */
-export function judge({ status, incidents, incidentsOpen }) {
+export function judge({ status, incidents, incidentsOpen, countingLinks }) {
   if (status.self.isolated) return { level: "bad", title: "This host is isolated" };
   if (!status.raft.quorum && status.raft.voters > 0) return { level: "bad", title: "No quorum: changes are blocked" };
   const worst = incidents.find((/** @type {any} */ one) => !one.silenced)?.incident;
@@ -55,6 +58,7 @@ export function judge({ status, incidents, incidentsOpen }) {
   const badLinks = status.links.down + status.links.degraded;
   if (badLinks) return { level: "warn", title: count(badLinks, "link") + (status.links.down ? " down or degraded" : " degraded") };
   if (status.problems.length) return { level: "warn", title: "Attention needed" };
+  if (countingLinks) return { level: "unknown", title: "No open incidents" };
   return status.complete ? { level: "ok", title: "No open incidents" } : { level: "unknown", title: "Measurements are incomplete" };
 }
 

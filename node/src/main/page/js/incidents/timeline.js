@@ -12,10 +12,17 @@ import { alertTitle, levelOf } from "./summary.js";
 
 const ALERTS_MAX = 8;
 const EVENTS_MAX = 8;
+const STATES = ["up", "degraded", "down", "alive", "suspect", "unreachable", "dead", "stopped"];
+
+/** @param {{kind: string, subject: string, text: string}} event */
+function describe({ kind, subject, text }) {
+  const [, what] = kind.split(".");
+  return STATES.includes(what) ? `${subject} is ${what}` : `${subject}: ${text}`;
+}
 
 /** @param {any} alert @returns {Entry[]} */
 function ofAlert(alert) {
-  const title = alert.rule === "root_cause" ? "Cause identified: " + alert.subject : alertTitle(alert);
+  const title = alertTitle(alert);
   const entries = [{ at: alert.firingAt ?? alert.pendingAt, level: levelOf(alert.severity), text: title + (alert.firingAt ? "" : " (pending)") }];
   if (alert.resolvedAt) entries.push({ at: alert.resolvedAt, level: "ok", text: "Resolved: " + (alert.rule === "root_cause" ? alert.subject : title) });
   for (const { receiver, transition, outcome, sentAt, attempts, error } of alert.notifications) {
@@ -35,9 +42,9 @@ export function Timeline({ incident: { onset, alerts, cause }, range }) {
     .filter((/** @type {any} */ event) => /^(member|link)\.(?!changed)/.test(event.kind) && event.subject.split(" → ").every((/** @type {string} */ name) => hosts.includes(name))
       && Date.parse(event.at) >= Date.parse(onset) - 60000)
     .slice(-EVENTS_MAX).reverse()
-    .map((/** @type {any} */ event) => ({ at: event.at, level: shapeOf(event.kind).level, text: `${event.subject} ${event.kind.split(".")[1]}` }));
+    .map((/** @type {any} */ event) => ({ at: event.at, level: shapeOf(event.kind).level, text: describe(event) }));
   /** @type {Entry[]} */
-  const entries = [{ at: onset, level: "bad", text: "Onset" }, ...events, ...alerts.slice(0, ALERTS_MAX).flatMap(ofAlert)];
+  const entries = [{ at: onset, level: "bad", text: cause ? "Onset" : "Detected" }, ...events, ...alerts.slice(0, ALERTS_MAX).flatMap(ofAlert)];
   const time = (/** @type {Entry} */ entry) => (entry.at ? Date.parse(entry.at) : Number.MAX_VALUE);
   const distinct = [...new Map(entries.map((entry) => [Math.floor(time(entry) / 1000) + entry.text, entry])).values()].sort((a, b) => time(a) - time(b));
   return html`<${Card} title="Timeline" id="incident-timeline"><div>${distinct.map(({ at, level, text }) => html`<div class="event">

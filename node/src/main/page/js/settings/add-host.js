@@ -17,9 +17,9 @@ export default function AddHost() {
   return html`<${Heading} title="Add a host" /><div class="stack steps">
     <${Card} title="Install Gossamer on it"><p class="soft">Use the same package or tarball as here. The hosts must reach each other on Gossamer's ports, 7401 to 7405 by default.</p><//>
     <${Card} title="Run this there"><${Refusal} failure=${failure} />
-      ${invite ? html`<div class="metrics"><button aria-pressed=${String(asService)} onClick=${() => setAsService(true)}>As a service</button>
-          <button aria-pressed=${String(!asService)} onClick=${() => setAsService(false)}>In the foreground</button></div>
-        <${Snippet} id="join-line" text=${asService ? invite.serviceCommand : invite.command} />
+      ${invite ? html`${invite.serviceCommand && html`<div class="metrics"><button aria-pressed=${String(asService)} onClick=${() => setAsService(true)}>As a service</button>
+          <button aria-pressed=${String(!asService)} onClick=${() => setAsService(false)}>In the foreground</button></div>`}
+        <${Snippet} id="join-line" text=${(asService && invite.serviceCommand) || invite.command} />
         ${invite.containsSecret && html`<p class="partial">This line contains the mesh secret. Whoever has it can join the mesh.</p>`}
         ${invite.notes.map((/** @type {string} */ note) => html`<p class="soft small wrap">${note}</p>`)}`
       : may("admin") ? html`<div><button class="main" id="show-line" onClick=${reveal}>Show the line</button></div>`

@@ -37,7 +37,7 @@ export function ReceiverForm({ config, receiver, close }) {
   };
   const input = (/** @type {any} */ field) => html`<${Input} key=${type + field.name} name=${field.name} label=${field.name} placeholder=${field.defaultValue}
     value=${textOf(field, receiver?.[field.name])} multiline=${field.collection || TEMPLATES.includes(field.name) || MAPPINGS.includes(field.name)}
-    hint=${isMapping(field, receiver?.[field.name]) ? "one name=value per line" : field.collection ? "one per line" : field.description} />`;
+    hint=${isMapping(field, receiver?.[field.name]) ? "one name=value per line" : field.collection ? "one per line" : field.name === "url" ? "where to send notifications, such as an incoming webhook" : field.description} />`;
   return html`<${FormDialog} title=${receiver ? "Edit " + receiver.name : "Add a receiver"} action=${receiver ? "Save" : "Add"} send=${send} close=${close}>
     <div class="pair"><${Input} label="Name" name="name" required value=${receiver?.name} readonly=${Boolean(receiver)} />
       <${Select} label="Type" name="type" value=${type} options=${receiver ? [[type, type]] : types.map((one) => [one.name, one.name])} onPick=${setType} /></div>

@@ -96,7 +96,7 @@ function Rows({ a, b }) {
   const rows = pairs.slice(0, ROWS_MAX).map((pair) => {
     const { service, operation } = pair.a ?? pair.b, change = pair.b?.durationSeconds - pair.a?.durationSeconds;
     return { class: pair === greatest ? "chosen" : "", cells: [
-      html`<div style=${{ paddingLeft: Math.min(pair.depth, INDENT_LEVELS_MAX) * 10 + "px" }}><${Service} name=${service} /><span class="soft">${operation}</span></div>`,
+      html`<div style=${{ paddingLeft: `calc(${Math.min(pair.depth, INDENT_LEVELS_MAX)} * var(--indent))` }}><${Service} name=${service} /> <span class="soft">${operation}</span></div>`,
       ...side(pair.a, a), ...side(pair.b, b),
       Number.isNaN(change) ? html`<span class="tag warn">only in ${pair.a ? "A" : "B"}</span>`
         : html`<span class=${Math.abs(change) < NOTABLE_SHARE * scale ? "soft" : change > 0 ? "bad" : "ok"}>${signed(change)}</span>`] };

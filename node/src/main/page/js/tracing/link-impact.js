@@ -19,7 +19,7 @@ export default function LinkImpact({ args, query }) {
     <${Outcome} of=${result} />
     <div class="scroll" tabindex="0"><table><thead><tr><th>Call</th><th>Hosts</th>${["Calls", "Errors", "Median transit", "Longest transit"].map((label) => html`<th class="number">${label}</th>`)}<th>Example traces</th></tr></thead>
       <tbody>${result.data.calls.map((/** @type {any} */ row) => html`<tr>
-        <td><${Service} name=${row.caller} />→ <${Service} name=${row.callee} /></td><td>${row.from} → ${row.to}</td>
+        <td><${Service} name=${row.caller} /><span class="arrow">→</span><${Service} name=${row.callee} /></td><td>${row.from} → ${row.to}</td>
         ${[(result.data.estimate ? "≈ " : "") + whole(row.calls), whole(row.errors), duration(row.transitP50Seconds), duration(row.transitMaxSeconds)].map((text) => html`<td class="number">${text}</td>`)}
         <td>${row.exampleTraceIds.map((/** @type {string} */ id) => html`<${TraceLink} id=${id} />${" "}`)}</td></tr>`)}</tbody></table></div>
     <p class="soft small">Transit is the client span's duration minus the server span's.</p>

@@ -21,6 +21,8 @@ import { BUILDER_KEYS, build, chartedSpans, narrow } from "./traceql.js";
 const PAGE_SIZE = 50;
 const SERVICES_SHOWN = 4;
 const LINES_MAX = 20;
+/** SDKs send their spans every five seconds by default. */
+const ARRIVAL_SECONDS = 6;
 const SLOW_SHARE = 0.05;
 const NO_FIELDS = Object.fromEntries(BUILDER_KEYS.map((key) => [key, ""]));
 
@@ -97,16 +99,18 @@ function Distribution({ text, range, region, errors }) {
   const selection = region ? `{ ${durationCondition(region)} }, 5, ${region.start}000000000, ${region.end}000000000` : errors && "{ status = error }, 5";
   const compared = useGet(selection ? "traceql" : null, { q: `${spans} | compare(${selection})`, ...startEnd(range) });
   const cells = useMemo(() => (histogram.data ? cellsOf(histogram.data) : []), [histogram.data]);
+  // A live range moves on, but this result does not: the gap would look like an outage.
+  const charted = useMemo(() => range, [histogram.data]);
   if (!cells.length) return html`<${Refusal} failure=${histogram.failure} />`;
   const shortcuts = html`<div class="row"><span class="soft small">Explain</span><div class="metrics">
-    <button id="explain-slow" onClick=${() => select(slowest(cells, range))}>the slowest</button>
+    <button id="explain-slow" onClick=${() => select(slowest(cells, charted))}>the slowest</button>
     <button id="explain-errors" aria-pressed=${String(errors)} onClick=${() => setQuery({ select: "errors" }, { undoable: true })}>the errors</button></div></div>`;
   const what = region ? `${duration(secondsOfPower(region.low))} to ${duration(secondsOfPower(region.high))}, ${clock(region.start * 1000)} to ${clock(region.end * 1000)}` : "failed spans";
   const controls = html`<div class="row">${region && html`<button onClick=${() => zoomTo(region.start, region.end)}>Zoom to this time</button>`}
     <button onClick=${() => setQuery({ select: "" })}>Clear selection</button></div>`;
   return html`<${Card} title=${spans === text ? "Duration of matching spans" : "Duration of requests"} aside=${shortcuts}>
       ${histogram.data.coverage.warnings.map((/** @type {string} */ warning) => html`<p class="partial">◐ ${warning}</p>`)}
-      <${HeatMap} cells=${cells} step=${histogram.data.stepSeconds} range=${range} selected=${region} onSelect=${select} /><//>
+      <${HeatMap} cells=${cells} step=${histogram.data.stepSeconds} range=${charted} selected=${region} onSelect=${select} /><//>
     ${selection && html`<${Card} id="differences" title=${html`What sets the selection apart <span class="soft">${what}</span>`} aside=${controls}><${Outcome} of=${compared} />
       ${compared.data && html`<${Differences} comparison=${compared.data.comparison} onFilter=${(/** @type {string} */ condition) => runQuery(narrow(text, condition))} />`}<//>`}`;
 }
@@ -123,6 +127,7 @@ function Series({ reply: { series, stepSeconds, unit }, range }) {
 /** @param {{matches: any[], query: Query, filtered: boolean}} props */
 function Results({ matches, query, filtered }) {
   const [picked, setPicked] = useState([]);
+  const readAt = useMemo(() => Date.now(), [matches[0]]);
   const longest = Math.max(1e-9, ...matches.map(({ summary }) => summary.durationSeconds));
   const sorted = query.sort ? [...matches].sort((a, b) => b.summary.durationSeconds - a.summary.durationSeconds) : matches;
   const toggle = (/** @type {string} */ id) => setPicked(picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id].slice(-2));
@@ -134,7 +139,8 @@ function Results({ matches, query, filtered }) {
       html`<a href=${href("trace", [trace.traceId], { span: filtered ? spanSets[0]?.spans[0]?.spanId : "" })}><b>${trace.service}</b> ${trace.operation || "(unnamed)"}</a>${" "}
         ${trace.errors > 0 && html`<span class="tag bad">▲ ${count(trace.errors, "error")}</span>`}
         ${call && html`<span class=${fault ? "tag warn" : "tag"}>${fault && "◆ "}${call.cause} ${faultyLink(call)}</span>`}
-        ${trace.missingParents > 0 && html`<span class="tag">incomplete</span>`}`,
+        ${readAt - Date.parse(trace.start) < (trace.durationSeconds + ARRIVAL_SECONDS) * 1000 ? html`<span class="badge" title="Some of its spans may not have arrived yet">new</span>`
+          : trace.missingParents > 0 && html`<span class="tag">incomplete</span>`}`,
       html`<div class="meter"><i style=${{ width: (100 * trace.durationSeconds) / longest + "%" }}></i><span>${duration(trace.durationSeconds)}</span></div>`,
       trace.spans,
       html`${trace.services.slice(0, SERVICES_SHOWN).map((/** @type {string} */ name) => html`<${Service} name=${name} /> `)}${trace.services.length > SERVICES_SHOWN && "+" + (trace.services.length - SERVICES_SHOWN)}`] };

@@ -9,12 +9,15 @@ import { compact } from "./shared.js";
 
 /** @typedef {import("../time-range.js").Range} Range */
 
+/** SDKs send spans in batches. */
+const EXPORT_DELAY_SECONDS = 15;
+
 /** Adds empty steps up to the last complete one, so that a service that has stopped drops to zero. @param {any} reply @param {number} end */
 function withIdleSteps({ series, stepSeconds, coverage }, end) {
   const known = new Set(series.map(secondsAt));
   const idle = [];
   if (coverage.missing.length) return series;
-  for (let time = Math.min(...known); time + 2 * stepSeconds <= Math.min(end, Date.now() / 1000); time += stepSeconds) {
+  for (let time = Math.min(...known); time + stepSeconds <= Math.min(end, Date.now() / 1000 - EXPORT_DELAY_SECONDS); time += stepSeconds) {
     if (!known.has(time)) idle.push({ start: new Date(time * 1000).toISOString(), perSecond: 0, errors: 0 });
   }
   return [...series, ...idle];

@@ -2,6 +2,8 @@
 // The list of services, and one service's rate, errors, latency, operations and neighbours.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
+import { incidentsOf, involvementOf } from "../incidents/involvement.js";
+import { IncidentRow } from "../incidents/summary.js";
 import { Card, Empty, Figures, Heading, Table, Tag, number, optional, wrapping } from "../parts.js";
 import { href, nodeTo } from "../route.js";
 import { Term } from "../terms.js";
@@ -15,6 +17,7 @@ import { Choice, ErrorRate, GettingStarted, Outcome, Service, TraceLink, rate, w
 
 const FILTERS = { environment: "Environment", namespace: "Namespace", version: "Version", zone: "Zone" };
 const HOSTS_NAMED_MAX = 3;
+const INCIDENTS_MAX = 3;
 
 /** @param {Query} query */
 const filtersOf = (query) => Object.fromEntries(Object.keys(FILTERS).map((name) => [name, query[name]]));
@@ -28,6 +31,12 @@ function Filters({ values, query }) {
 /** @param {{node: any}} props a ServiceMapNode that is not up */
 const Availability = ({ node }) => html`<${Tag} level=${{ down: "bad", degraded: "warn" }[node.state]}>${node.state}<//>`;
 
+/** @param {{name: string}} props */
+function Involvement({ name }) {
+  const involved = involvementOf(name);
+  return involved && html`<${Tag} level=${involved.level}>${involved.text}<//>`;
+}
+
 /** @param {import("../views.js").ViewProps} props */
 export function Services({ query }) {
   const range = rangeOf(query);
@@ -40,10 +49,11 @@ export function Services({ query }) {
     ...[...measured].sort((a, b) => b.errors / b.count - a.errors / a.count || b.count - a.count),
   ];
   const name = (/** @type {any} */ { service }) => html`<${Service} name=${service} query=${filtersOf(query)} />
-    ${unavailable.filter((node) => node.name === service).map((node) => html`<${Availability} node=${node} />`)}`;
+    ${unavailable.filter((node) => node.name === service).map((node) => html`<${Availability} node=${node} />`)}
+    ${range.live && html`<${Involvement} name=${service} />`}`;
   return html`<${Heading} title="Services"><${Filters} values=${stats.data?.filterValues} query=${query} /><//>
     <${Outcome} of=${graph.failure ? graph : stats} />
-    ${stats.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${measured} />`}
+    ${stats.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${measured} live=${range.live} />`}
     ${stats.data && (rows.length ? html`<${StatsTable} heading="Service" rows=${rows} earlier=${stats.earlier?.services} name=${name} />` : html`<${GettingStarted} signal="requests in this time range" />`)}`;
 }
 
@@ -61,14 +71,15 @@ export function ServicePage({ args: [service], query }) {
   return html`<${Heading} title=${service} note=${outside && `${node.type}, known from its callers' spans`}><${Filters} values=${stats.data?.filterValues} query=${query} />
       ${!outside && Object.entries({ explore: "Traces", logs: "Logs", metrics: "Metrics" }).map(([view, label]) => html`<a class="button" href=${href(view, [], { service })}>${label}</a>`)}<//>
     ${node?.downNodes.length > 0 && html`<p class=${"card banner is-" + (node.state === "down" ? "bad" : "warn")}><${Availability} node=${node} />${" "}
-      No answer from <${Hosts} names=${node.downNodes} />${node.lastSeen && `, where it was last seen at ${clock(node.lastSeen)}`}.</p>`}
+      No answer from <${Hosts} names=${node.downNodes} />${node.lastSeen && `, where it was last seen around ${clock(node.lastSeen)}`}.</p>`}
+    ${incidentsOf(service).slice(0, INCIDENTS_MAX).map((entry) => html`<${IncidentRow} key=${entry.incident.id} entry=${entry} />`)}
     <${Outcome} of=${graph.failure ? graph : stats} />
     ${stats.data && graph.data && !total && !outside && html`<${Empty} title="This service reported no requests in this time range">Choose a longer time range at the top.<//>`}
     ${total && html`<${Figures} list=${[figure("Requests", (row) => whole(row.count)), figure("Rate", (row) => rate(row.perSecond)), figure("Errors", (row) => percent(row.errors / row.count)),
         ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row[name + "Seconds"])))]} />
       <${Card}><${SeriesCharts} result=${stats} range=${range} /><//>
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
-    ${all.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${all.data.services} detailed />`}`;
+    ${all.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${all.data.services} live=${range.live} detailed />`}`;
 }
 
 /** @param {{names: string[]}} props */

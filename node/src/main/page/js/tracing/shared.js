@@ -94,7 +94,7 @@ export function colourOf(service) {
 /** @param {{name: string, query?: Query}} properties */
 export function Service({ name, query = {} }) {
   const dot = html`<i style=${{ background: colourOf(name) }}></i>`;
-  return name ? html`<a class="service" href=${href("service", [name], query)}>${dot}${name}</a>` : html`<span class="service soft">${dot}unknown</span>`;
+  return name ? html`<a class="service" title=${name} href=${href("service", [name], query)}>${dot}${name}</a>` : html`<span class="service soft">${dot}unknown</span>`;
 }
 
 /** @param {{id: string, children?: any}} properties */
@@ -131,7 +131,7 @@ export function GettingStarted({ signal }) {
 /** The share of failures, linked to an example. @param {{row: {errors: any, count?: any, calls?: any, errorTraceId?: string}}} properties */
 export function ErrorRate({ row }) {
   const ratio = row.errors / (row.count ?? row.calls) || 0;
-  const text = html`<span class=${ratio >= FAILING_RATIO ? "bad" : ""}>${ratio >= FAILING_RATIO && "▲ "}${ratio > 0 && ratio < 0.001 ? "<0.1%" : percent(ratio)}</span>`;
+  const text = html`<span class=${ratio >= FAILING_RATIO ? "bad" : ""}>${ratio >= FAILING_RATIO && "▲ "}${percent(ratio)}</span>`;
   return row.errorTraceId ? html`<${TraceLink} id=${row.errorTraceId}>${text}<//>` : text;
 }
 

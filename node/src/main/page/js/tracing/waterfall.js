@@ -90,7 +90,7 @@ export function Waterfall({ spans, total, selected, onSelect }) {
           const open = !collapsed.has(index);
           return html`<div key=${index} id=${"span-" + index} class="span-row" role="treeitem" aria-level=${span.depth + 1} aria-selected=${String(index === selected)}
             aria-expanded=${hasChildren(index) ? String(open) : undefined} onClick=${() => onSelect(index)}>
-            <span title=${span.service + " " + span.operation} style=${{ paddingLeft: Math.min(span.depth, INDENT_LEVELS_MAX) * 10 + "px" }}>
+            <span title=${span.service + " " + span.operation} style=${{ paddingLeft: `calc(${Math.min(span.depth, INDENT_LEVELS_MAX)} * var(--indent))` }}>
               <span class="fold" aria-hidden="true" onClick=${(/** @type {Event} */ event) => (event.stopPropagation(), fold(index, open))}>${hasChildren(index) ? (open ? "▾" : "▸") : ""}</span>
               <span class="service"><i style=${{ background: colourOf(span.service) }}></i>${span.service}</span>
               ${span.error && html`<b class="bad" title="Error">▲ </b>`}${span.call?.verdict === "network" && html`<b class="warn" title="Slowed by the network">◆ </b>`}

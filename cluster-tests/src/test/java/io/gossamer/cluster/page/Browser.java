@@ -68,7 +68,12 @@ final class Browser implements AutoCloseable {
     void open(String hash) {
         driver.get("about:blank");
         driver.get(base + hash);
-        await("#connection");
+        try {
+            await("#connection");
+        } catch (IllegalStateException notStarted) {
+            throw new IllegalStateException(
+                    "the UI did not start: " + text("body") + " " + consoleErrors(), notStarted);
+        }
         await("main h1");
     }
 
@@ -109,6 +114,29 @@ final class Browser implements AutoCloseable {
     /** Runs a script before those of each page that is loaded from now on. */
     void onEachLoad(String script) {
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+    }
+
+    void timeZone(String id) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", id));
+    }
+
+    /** Moves a finger sideways across the middle of an element. */
+    void swipe(String selector) {
+        await(selector);
+        List<?> box = (List<?>) script("""
+                const area = document.querySelector(arguments[0]);
+                area.scrollIntoView({ block: "center" });
+                const { left, top, width, height } = area.getBoundingClientRect();
+                return [top + height / 2, ...[0.3, 0.5, 0.7].map((share) => left + share * width)];
+                """, selector);
+        for (int at = 1; at < box.size(); at++) {
+            touch(at == 1 ? "touchStart" : "touchMove", List.of(Map.of("x", box.get(at), "y", box.get(0))));
+        }
+        touch("touchEnd", List.of());
+    }
+
+    private void touch(String type, List<?> points) {
+        driver.executeCdpCommand("Input.dispatchTouchEvent", Map.of("type", type, "touchPoints", points));
     }
 
     void scheme(String lightOrDark) {

@@ -230,6 +230,10 @@ class OnCallIT extends ClusterTest {
         browser.await(".uplot canvas");
         assertThat(browser.text("#impact")).contains("shop");
         check("an incident");
+        browser.go("#/services");
+        browser.awaitText("#service-map .is-down", "cause of an incident");
+        assertThat(browser.text("#service-map .is-down")).contains("payments");
+        browser.script("history.back()");
         browser.click("#examples .example a");
         browser.awaitText("#span-details", "lock wait " + MARKUP);
         assertThat(browser.text("#span-details h2")).isEqualTo("charge");

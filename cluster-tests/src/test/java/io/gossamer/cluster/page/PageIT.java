@@ -286,6 +286,10 @@ class PageIT extends ClusterTest {
         assertThat(browser.attribute("nav a[href^='#/services']", "href")).matches("#/services\\?start=\\d+&end=\\d+");
         browser.script("history.back()");
         browser.awaitText("#time-range", "Last 5 minutes");
+        browser.swipe("#history .u-over");
+        browser.awaitText("#time-range", " to ");
+        browser.script("history.back()");
+        browser.awaitText("#time-range", "Last 5 minutes");
         browser.click("#time-range button");
         browser.fill("[name=compare]", "previous");
         browser.awaitText("#time-range", "compared");

@@ -35,7 +35,8 @@ class PatternsIT {
               const json = {
                 nodes: names.map((name, n) => [name + "-id", name, n < 3 ? "eu-1" : "eu-2", "ALIVE"]), links: pairs.length, at: 0, leftOut: 0, unreached: [],
                 from: pairs.map(([from]) => from), to: pairs.map(([, to]) => to), state: column((one) => one.state ?? 2), tier: 2, age: 3,
-                stateAge: column((one) => one.stateAge ?? null), sent: 100, received: 100, loss: column((one) => one.loss ?? 0),
+                stateAge: column((one) => one.stateAge ?? null), sent: column((one) => one.sent ?? 100), received: column((one) => one.received ?? 100),
+                loss: column((one) => (one.sent ? null : (one.loss ?? 0))),
                 lostForward: column((one) => one.there ?? 0), lostReverse: column((one) => one.back ?? 0),
                 p50: 0.001, p99: null, max: 0.002, ipdv: 0.0001, impaired: 0,
               };
@@ -191,6 +192,23 @@ class PatternsIT {
         assertThat(sentences(loses("n1", "n4", "back")))
                 .singleElement(STRING)
                 .matches("warn n1 → n4: 18% loss since [0-9: -]+, all on the return path");
+    }
+
+    @Test
+    void aWindowWithTooFewProbesForALossRatioIsStillCalledLossy() {
+        assertThat(sentences(link("n1", "n2", DEGRADED, Map.of("sent", 9, "received", 6))))
+                .containsExactly("warn n1 → n2: 33% loss");
+    }
+
+    @Test
+    void sharesAreNotRoundedToAllOrNothingAndTimesAreLocal() {
+        browser.timeZone("America/New_York");
+        Object texts = browser.waitInPage("""
+                import("./js/words.js").then(({ percent, inLocalTime }) => arguments[0]([
+                  ...[0, 0.0004, 0.9996, 1].map(percent), inLocalTime("slow since 23:58 UTC; affects shop.", "2020-01-02T00:01:00Z")]));
+                """);
+        assertThat(texts)
+                .isEqualTo(List.of("0%", "<0.1%", "99.9%", "100%", "slow since 2020-01-01 18:58; affects shop."));
     }
 
     @Test

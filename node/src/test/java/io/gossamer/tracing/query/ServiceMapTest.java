@@ -19,8 +19,8 @@ import io.gossamer.proto.ServiceMapNode;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.storage.trace.Peer;
-import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.Tier;
 import java.nio.file.Path;
 import java.util.List;
@@ -282,8 +282,9 @@ final class ServiceMapTest {
     void aServiceIsDownAlthoughAnotherNodeKeptOneOfItsTraces() throws Exception {
         order(1, false);
         send("n3", new TestSpan(1, 7, 3, "stock", SPAN_KIND_SERVER));
-        SpanRecord copy = new TestSpan(1, 3, 2, "cart", SPAN_KIND_SERVER).copiedFrom("n2").build();
-mesh.stores.get("n1").append(Tier.KEPT, List.of(copy), duplicate -> {});
+        SpanRecord copy =
+                new TestSpan(1, 3, 2, "cart", SPAN_KIND_SERVER).copiedFrom("n2").build();
+        mesh.stores.get("n1").append(Tier.KEPT, List.of(copy), duplicate -> {});
         Rosters.publish(mesh, "n2", mesh.stores.get("n2"), SummaryMesh.NOW_MILLIS);
         mesh.down.put("n2", "dead");
 
