@@ -70,12 +70,9 @@ final class CauseRunner implements AutoCloseable {
         narrator.note("the shop is running; web UI at " + shop.daemon());
         List<CauseResult> results = new ArrayList<>();
         try (Shoppers shoppers = new Shoppers(shop.frontend(), 1)) {
+            // Starting seven JVMs at once can overload a small machine, which the daemons rightly report.
+            awaitCalm(shoppers);
             for (CauseScenario scenario : scenarios) {
-                if (!results.isEmpty()) {
-                    heal();
-                }
-                // Starting seven JVMs at once can overload a small machine, which the daemons rightly report.
-                awaitCalm(shoppers);
                 CauseResult result = run(scenario, timing, shoppers);
                 narrator.note(result.toString());
                 results.add(result);
@@ -85,7 +82,7 @@ final class CauseRunner implements AutoCloseable {
     }
 
     private CauseResult run(CauseScenario scenario, Timing timing, Shoppers shoppers) throws Exception {
-        // A page during the baseline is a false one, and counts against the scenario.
+        // A page during the baseline or the recovery is a false one, and counts against the scenario.
         int first = lab.notifications().size();
         narrator.start();
         watch(timing.baseline(), shoppers, () -> false);
@@ -108,6 +105,8 @@ final class CauseRunner implements AutoCloseable {
                     + (alert.getInhibited() ? ", inhibited" : "")
                     + (alert.getCauseId().isEmpty() ? "" : ", linked to its cause") + ")");
         }
+        heal();
+        awaitCalm(shoppers);
         return result(scenario, first, onset);
     }
 

@@ -22,7 +22,7 @@ class CauseScenariosIT {
 
     @ParameterizedTest
     @EnumSource
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void eachCauseIsOnePageThatNamesIt(CauseScenario scenario) throws Exception {
         Needs.that(Lab.obstacle().isEmpty(), "the lab can run");
         Narrator narrator = new Narrator(System.out, "");

@@ -117,6 +117,9 @@ final class CauseAlerts {
         if (sent && !findings.isConfirmed(cause)) {
             return;
         }
+        if (!sent && isAftermath(cause, symptoms)) {
+            return;
+        }
         CauseSuspect suspect = own.filter(alert -> alert.hasCause()
                         && alert.getSubject().equals(cause.suspect().getSubject())
                         && Timestamps.compare(
@@ -154,11 +157,42 @@ final class CauseAlerts {
         String leadId = lead.get().getId();
         if (isFiring(lead.get())) {
             linked.addAll(related);
+        } else {
+            // An alert that lost a cause which was sent, for one that has not been, would go out by itself.
+            linked.removeIf(symptom -> firedCause(symptom).isPresent());
         }
         linked.stream()
                 .filter(alert -> !alert.getId().equals(leadId))
                 .forEach(alert -> links.put(alert.getId(), leadId));
         diagnoses.putIfAbsent(leadId, suspect);
+    }
+
+    /** Whether it only describes what an alert has already reported: a host or link that has recovered, or trouble that has ended. */
+    private boolean isAftermath(Ranked cause, List<AlertRecord> symptoms) {
+        List<AlertRecord> earlier = symptoms.stream()
+                .flatMap(symptom -> firedCause(symptom).stream())
+                .toList();
+        Optional<AlertRecord> recovered = earlier.stream()
+                .filter(alert -> alert.hasResolvedAt()
+                        && !alert.getRule().equals(CausePlan.RULE)
+                        && reports(alert, cause.suspect(), pairKey(cause.suspect())))
+                .findFirst();
+        recovered.ifPresent(lead -> symptoms.stream()
+                .filter(symptom -> isMainCause(cause, symptom))
+                .forEach(symptom -> links.put(symptom.getId(), lead.getId())));
+        return recovered.isPresent() || (!cause.ongoing() && earlier.size() == symptoms.size());
+    }
+
+    /** The alert that the symptom is linked to, if it has fired. It may have resolved since. */
+    private Optional<AlertRecord> firedCause(AlertRecord symptom) {
+        String id = symptom.getCauseId();
+        return id.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(mesh.control().open().get(id))
+                        .or(() -> mesh.control().resolved().stream()
+                                .filter(alert -> alert.getId().equals(id))
+                                .findFirst())
+                        .filter(alert -> isFiring(alert) || alert.hasFiringAt());
     }
 
     /** Probes can explain an alert's examples without a baseline, so this works where the ranking has no answer. */
@@ -222,12 +256,23 @@ final class CauseAlerts {
 
     /** The open alerts about the suspect's host or link, oldest first. */
     private List<AlertRecord> relatedAlerts(CauseSuspect suspect) {
-        String link = suspect.getKind().equals(Ranked.NETWORK) ? mesh.pairKey().apply(suspect.getNodesList()) : "";
+        String link = pairKey(suspect);
         return mesh.control().open().values().stream()
-                .filter(alert -> NetworkAlerts.reports(
-                        alert, mesh.pairsByKey().getOrDefault(alert.getKey(), Set.of()), suspect, link))
+                .filter(alert -> reports(alert, suspect, link))
                 .sorted(Comparator.comparingLong(alert -> alert.getPendingAt().getStateNanos()))
                 .toList();
+    }
+
+    private String pairKey(CauseSuspect suspect) {
+        return suspect.getKind().equals(Ranked.NETWORK) ? mesh.pairKey().apply(suspect.getNodesList()) : "";
+    }
+
+    private boolean reports(AlertRecord alert, CauseSuspect suspect, String link) {
+        return (alert.hasCause()
+                        && alert.hasResolvedAt()
+                        && alert.getCause().getSubject().equals(suspect.getSubject()))
+                || NetworkAlerts.reports(
+                        alert, mesh.pairsByKey().getOrDefault(alert.getKey(), Set.of()), suspect, link);
     }
 
     private boolean canLead(AlertRecord alert) {

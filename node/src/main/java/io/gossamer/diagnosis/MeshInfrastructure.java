@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 /** Answers the ranking's questions about links and hosts from probe history, alerts and host samples. Confined to one analysis. */
 final class MeshInfrastructure implements Infrastructure {
     private static final long HOSTS_TIMEOUT_SECONDS = 5;
+    /** An onset this close to the start of the range may be older. */
+    private static final long EDGE_MILLIS = 3_000;
 
     private final TraceQueries queries;
     private final HostEvidence hosts;
@@ -86,8 +88,10 @@ final class MeshInfrastructure implements Infrastructure {
         if (callees.isEmpty()) {
             callees.addAll(calls.calleeNodes());
         }
+        long onsetMillis = calls.onsetNanos() / 1_000_000;
+        boolean onsetSeen = onsetMillis > range.startMillis() + EDGE_MILLIS;
         return callees.stream()
-                .flatMap(node -> NetworkAlerts.outage(alerts, node, calls.onsetNanos() / 1_000_000).stream())
+                .flatMap(node -> NetworkAlerts.outage(alerts, node, onsetMillis, onsetSeen).stream())
                 .findFirst();
     }
 

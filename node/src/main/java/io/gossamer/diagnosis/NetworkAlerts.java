@@ -52,21 +52,33 @@ final class NetworkAlerts {
         };
     }
 
-    /** The outage of a host that accounts for calls to it that have failed since the onset. A dead daemon alone does not. */
-    static Optional<Infrastructure.Component> outage(List<AlertRecord> alerts, String node, long onsetMillis) {
-        return alerts.stream()
-                .filter(alert -> isOutageOf(alert, node)
-                        && !CheckWords.showsHostUp(alert.getSummary())
-                        && alert.getPendingAt().getWallUnixMillis() <= onsetMillis + OUTAGE_LAG_MILLIS_MAX)
-                .findFirst()
-                .map(alert -> new Infrastructure.Component(
+    /**
+     * The outage of a host that accounts for calls to it that have failed since the onset. If the host answers and only its daemon
+     * does not, the two must have begun together, as in a reboot, or an earlier analysis must have found that.
+     *
+     * @param onsetSeen false if the calls may have been failing before the range
+     */
+    static Optional<Infrastructure.Component> outage(
+            List<AlertRecord> alerts, String node, long onsetMillis, boolean onsetSeen) {
+        for (AlertRecord alert : alerts) {
+            long lagMillis = alert.getPendingAt().getWallUnixMillis() - onsetMillis;
+            if (!isOutageOf(alert, node) || lagMillis > OUTAGE_LAG_MILLIS_MAX) {
+                continue;
+            }
+            boolean daemonOnly =
+                    alert.getRule().equals(Rules.NODE_STOPPED) || CheckWords.showsHostUp(alert.getSummary());
+            if (!daemonOnly
+                    || (onsetSeen && lagMillis >= -OUTAGE_LAG_MILLIS_MAX)
+                    || alert.getCause().getKind().equals(Ranked.HOST)) {
+                return Optional.of(new Infrastructure.Component(
                         Ranked.HOST,
                         node,
                         List.of(node),
-                        alert.getRule().equals(Rules.NODE_STOPPED)
-                                ? "its daemon was stopped, and calls to the host fail"
-                                : "the host is unreachable",
+                        daemonOnly ? "its daemon and its services stopped together" : "the host is unreachable",
                         MeshInfrastructure.sentence(alert.getSummary())));
+            }
+        }
+        return Optional.empty();
     }
 
     /** A finding for each of these nodes that {@code node_impaired} names. */

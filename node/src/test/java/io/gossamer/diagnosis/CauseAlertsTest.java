@@ -68,10 +68,20 @@ class CauseAlertsTest {
 
     private CauseAlerts evaluate(int second, Findings findings) {
         ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
-        List<AlertChange> changes = open.values().stream()
-                .map(alert -> AlertChange.newBuilder().setAfter(alert).build())
-                .toList();
-        state.apply(1, Commands.alerts(StateStamp.getDefaultInstance(), changes).toByteArray());
+        long index = 0;
+        for (AlertRecord.Builder alert : open.values()) {
+            // An alert has to be open before it can resolve.
+            boolean resolved = alert.getPhase() == AlertPhase.PHASE_RESOLVED;
+            AlertChange.Builder change = AlertChange.newBuilder().setAfter(alert);
+            change.getAfterBuilder().setPhase(resolved ? AlertPhase.PHASE_FIRING : alert.getPhase());
+            apply(state, ++index, change);
+            if (resolved) {
+                apply(
+                        state,
+                        ++index,
+                        change.setExpectedRevision(1).setAfter(alert.clone().setRevision(2)));
+            }
+        }
         return new CauseAlerts(
                 new CauseAlerts.Mesh(
                         NodeId.of(new byte[NodeId.BYTES]),
@@ -81,6 +91,13 @@ class CauseAlertsTest {
                         Map.of("zone", Set.of("pair"))),
                 findings,
                 CONFIG);
+    }
+
+    private static void apply(ControlState state, long index, AlertChange.Builder change) {
+        state.apply(
+                index,
+                Commands.alerts(StateStamp.getDefaultInstance(), List.of(change.build()))
+                        .toByteArray());
     }
 
     private static Map<String, String> links(CauseAlerts alerts) {
@@ -121,6 +138,42 @@ class CauseAlertsTest {
         assertThat(links(evaluate(60, twice(cause("db", Map.of("there", 1.0))))))
                 .as("another cause is known")
                 .isEmpty();
+    }
+
+    @Test
+    void anAlertKeepsACauseThatWasSentUntilItsNewOneFires() {
+        slow("shop").setCauseId("link");
+        alert("link", "link_rtt", AlertPhase.PHASE_FIRING);
+        AlertRecord.Builder db = alert("db", CausePlan.RULE, AlertPhase.PHASE_PENDING);
+        Ranked cause = cause("db", Map.of("shop", 1.0));
+        assertThat(evaluate(60, twice(cause)).detections).singleElement().returns(true, Detection::ripe);
+        assertThat(links(evaluate(60, twice(cause)))).isEmpty();
+        db.setPhase(AlertPhase.PHASE_FIRING);
+        assertThat(links(evaluate(60, twice(cause)))).isEqualTo(Map.of("shop", "db"));
+    }
+
+    @Test
+    void whatALinkDidBeforeItRecoveredIsNoNewCause() {
+        slow("shop").setCauseId("link");
+        slow("search");
+        AlertRecord.Builder link = alert("link", "link_rtt", AlertPhase.PHASE_RESOLVED)
+                .putLabels("from", "n1")
+                .putLabels("to", "n2");
+        link.getFiringAtBuilder().setStateNanos(1);
+        link.getResolvedAtBuilder().setStateNanos(2);
+        CauseAlerts alerts = evaluate(60, twice(cause("n1 ↔ n2", Map.of("shop", 1.0, "search", 1.0))));
+        assertThat(alerts.detections).isEmpty();
+        assertThat(links(alerts)).isEqualTo(Map.of("shop", "link", "search", "link"));
+    }
+
+    @Test
+    void troubleThatHasEndedIsNoNewCauseOfAlertsThatHaveOne() {
+        slow("shop").setCauseId("link");
+        alert("link", "link_rtt", AlertPhase.PHASE_FIRING);
+        Ranked ongoing = cause("db", Map.of("shop", 1.0));
+        Ranked ended = new Ranked(ongoing.suspect(), ongoing.slowShares(), Map.of(), false);
+        assertThat(evaluate(60, twice(ended)).detections).isEmpty();
+        assertThat(evaluate(60, twice(ongoing)).detections).hasSize(1);
     }
 
     @Test

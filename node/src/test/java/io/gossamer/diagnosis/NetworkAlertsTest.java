@@ -21,23 +21,34 @@ class NetworkAlertsTest {
 
     @Test
     void anOutageExplainsFailuresThatBeganWithIt() {
-        assertThat(NetworkAlerts.outage(alert("node_unreachable", "n2 is unreachable", ONSET + 3_000), "n2", ONSET))
+        assertThat(NetworkAlerts.outage(
+                        alert("node_unreachable", "n2 is unreachable", ONSET + 3_000), "n2", ONSET, true))
                 .map(Infrastructure.Component::condition)
                 .hasValue("the host is unreachable");
     }
 
     @Test
     void aLaterOutageDoesNot() {
-        assertThat(NetworkAlerts.outage(alert("node_unreachable", "n2 is unreachable", ONSET + 70_000), "n2", ONSET))
+        assertThat(NetworkAlerts.outage(
+                        alert("node_unreachable", "n2 is unreachable", ONSET + 70_000), "n2", ONSET, true))
                 .isEmpty();
     }
 
     @Test
-    void aDeadDaemonOnALiveHostDoesNot() {
+    void aDeadDaemonOnALiveHostDoesOnlyIfItStoppedWithTheServices() {
         String summary = "n2 is unreachable; its host answers ICMP but its API port refuses connections:"
                 + " the daemon is not running (n1, n3)";
-        assertThat(NetworkAlerts.outage(alert("node_unreachable", summary, ONSET), "n2", ONSET))
-                .isEmpty();
+        List<AlertRecord> alerts = alert("node_unreachable", summary, ONSET);
+        assertThat(NetworkAlerts.outage(alerts, "n2", ONSET + 600_000, true)).isEmpty();
+        assertThat(NetworkAlerts.outage(alerts, "n2", ONSET, false)).isEmpty();
+        assertThat(NetworkAlerts.outage(alerts, "n2", ONSET, true))
+                .map(Infrastructure.Component::condition)
+                .hasValue("its daemon and its services stopped together");
+
+        AlertRecord.Builder booting = alerts.get(0).toBuilder();
+        booting.getCauseBuilder().setKind("host");
+        assertThat(NetworkAlerts.outage(List.of(booting.build()), "n2", ONSET + 600_000, false))
+                .isPresent();
     }
 
     @Test

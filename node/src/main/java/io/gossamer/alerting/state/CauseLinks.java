@@ -26,7 +26,7 @@ final class CauseLinks {
     static final long SAME_INCIDENT_NANOS = Duration.ofMinutes(3).toNanos();
 
     /** Service alerts look back over a window, so they outlast a link or host that has recovered. */
-    static final long OUTLAST_NANOS = Duration.ofSeconds(90).toNanos();
+    static final long OUTLAST_NANOS = Duration.ofMinutes(2).toNanos();
 
     /** How long a cause's notification may wait in its group, or be retried, and still stand for other alerts. */
     static final long QUEUED_NANOS_MAX = Duration.ofMinutes(2).toNanos();

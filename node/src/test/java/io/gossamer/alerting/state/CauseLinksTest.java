@@ -271,7 +271,7 @@ class CauseLinksTest {
         run(20);
         settleCause(NotificationState.NOTIFICATION_SENT);
         detections.remove(CAUSE);
-        run(80);
+        run(110);
         assertThat(receivers(SYMPTOM)).containsExactly("log");
         run(15);
         assertThat(receivers(SYMPTOM)).contains("shop");
