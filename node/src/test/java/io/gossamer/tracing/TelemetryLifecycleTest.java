@@ -125,7 +125,7 @@ class TelemetryLifecycleTest {
         EmbeddedNode node = track(EmbeddedNode.start(directory, "n1", Map.of()));
         assertPrivate(raft);
         await().untilAsserted(() -> assertThat(run(node, "status"))
-                .contains("The trace store was damaged", "The history database was damaged"));
+                .contains("The trace store was damaged", "The history database was damaged and has been rebuilt"));
         await().untilAsserted(() -> assertThat(node.context().events().recent(10, "storage.damaged"))
                 .hasSize(2));
         assertThat(Fixtures.stored(node, Tier.RECENT, 7_000)).hasSize(1);

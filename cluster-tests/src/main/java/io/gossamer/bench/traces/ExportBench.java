@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code bench traces-export [--n SPANS]}: the time to export 320,000 spans with one timestamp, against a quarter as many. */
+/** {@code bench traces-export [--n SPANS]}: the daemon's CPU time to export 320,000 spans with one timestamp, against a quarter as many. */
 public final class ExportBench {
     private static final int BATCH = 1_000;
     private static final int RUNS = 3;
@@ -37,7 +37,7 @@ public final class ExportBench {
             double small = bench.secondsToExport(spans / 4);
             double large = bench.secondsToExport(spans);
             // Linear is 4, and quadratic 16.
-            bench.figures.atMost("time_ratio_for_4_times_the_spans", large / small, 6);
+            bench.figures.atMost("cpu_ratio_for_4_times_the_spans", large / small, 6);
             return bench.figures.end();
         }
     }
@@ -49,15 +49,15 @@ public final class ExportBench {
         }
         double best = Double.MAX_VALUE;
         for (int run = 0; run < RUNS; run++) {
-            long start = System.nanoTime();
+            double start = server.cpuSeconds();
             String csv = server.get("/api/v1/export/spans.csv");
-            best = Math.min(best, (System.nanoTime() - start) / 1e9);
+            best = Math.min(best, server.cpuSeconds() - start);
             long rows = csv.lines().count() - 1;
             if (rows != sent) {
                 throw new IOException("The export has " + rows + " of " + sent + " spans");
             }
         }
-        return figures.put("seconds_for_" + sent + "_spans", best);
+        return figures.put("cpu_seconds_for_" + sent + "_spans", best);
     }
 
     private void sendBatch() throws IOException {

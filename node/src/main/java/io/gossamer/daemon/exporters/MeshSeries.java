@@ -20,6 +20,7 @@ import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -143,13 +144,15 @@ final class MeshSeries {
     }
 
     void onSpans(List<SpanRecord> spans) {
+        Map<String, OutcomeSeries.Counts> batch = new LinkedHashMap<>();
         for (SpanRecord span : spans) {
             SpanKind kind = span.kind();
             if (kind == SpanKind.SPAN_KIND_SERVER || kind == SpanKind.SPAN_KIND_CONSUMER || span.parentId() == 0) {
-                services.addRequest(
-                        List.of(Escape.truncate(span.service(), LABEL_LENGTH_MAX)), span.error(), span.durationNanos());
+                batch.computeIfAbsent(span.service(), absent -> new OutcomeSeries.Counts())
+                        .add(span.error(), span.durationNanos(), 1);
             }
         }
+        batch.forEach((service, counts) -> services.addAll(List.of(Escape.truncate(service, LABEL_LENGTH_MAX)), counts));
     }
 
     /** Updates the gauges before a scrape. */

@@ -64,14 +64,21 @@ final class OutcomeSeries implements MultiCollector {
         }
     }
 
-    private static final class Counts {
+    /** Not thread-safe. */
+    static final class Counts {
         final long[] buckets = new long[BOUNDS.length];
         long attempts;
         long failures;
         double sumSeconds;
         long usedNanos;
 
-        void observe(long nanos, long count) {
+        void add(boolean failed, long nanos, long count) {
+            attempts += count;
+            failures += failed ? count : 0;
+            observe(nanos, count);
+        }
+
+        private void observe(long nanos, long count) {
             int found = Arrays.binarySearch(BOUNDS, nanos / 1e9);
             buckets[found < 0 ? -found - 1 : found] += count;
             sumSeconds += nanos / 1e9 * count;
@@ -107,10 +114,16 @@ final class OutcomeSeries implements MultiCollector {
     }
 
     synchronized void addRequests(List<String> labels, boolean failed, long nanos, long count) {
+        counts(labels).add(failed, nanos, count);
+    }
+
+    /** Adds requests that the caller has summed, which is cheaper than finding the label set for each. */
+    synchronized void addAll(List<String> labels, Counts batch) {
         Counts counts = counts(labels);
-        counts.attempts += count;
-        counts.failures += failed ? count : 0;
-        counts.observe(nanos, count);
+        counts.attempts += batch.attempts;
+        counts.failures += batch.failures;
+        counts.sumSeconds += batch.sumSeconds;
+        Arrays.setAll(counts.buckets, i -> counts.buckets[i] + batch.buckets[i]);
     }
 
     private Counts counts(List<String> labels) {

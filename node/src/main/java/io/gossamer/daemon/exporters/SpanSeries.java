@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,8 @@ final class SpanSeries {
     private static final String USER = "user";
 
     private static final String VIRTUAL = "virtual_node";
+
+    private record Shape(String service, String name, SpanKind kind, StatusCode status) {}
 
     private final OutcomeSeries spans;
     private final OutcomeSeries graph;
@@ -63,6 +66,7 @@ final class SpanSeries {
     }
 
     synchronized void onSpans(List<SpanRecord> records) {
+        Map<Shape, OutcomeSeries.Counts> batch = new LinkedHashMap<>();
         for (SpanRecord span : records) {
             String service = label(span.service());
             SpanKind kind = span.kind() == SpanKind.UNRECOGNIZED ? SpanKind.SPAN_KIND_UNSPECIFIED : span.kind();
@@ -71,10 +75,8 @@ final class SpanSeries {
             StatusCode status = (span.flat() == null ? span.span() : span.flat().rest())
                     .getStatus()
                     .getCode();
-            spans.addRequest(
-                    List.of(service, admit(spanNames, service, label(name)), kind.name(), status.name()),
-                    false,
-                    span.durationNanos());
+            batch.computeIfAbsent(new Shape(service, name, kind, status), absent -> new OutcomeSeries.Counts())
+                    .add(false, span.durationNanos(), 1);
             switch (kind) {
                 case SPAN_KIND_SERVER -> {
                     if (span.parentId() == 0 && !span.shared()) {
@@ -85,6 +87,13 @@ final class SpanSeries {
                 default -> {}
             }
         }
+        batch.forEach((shape, counts) -> spans.addAll(
+                List.of(
+                        shape.service(),
+                        admit(spanNames, shape.service(), label(shape.name())),
+                        shape.kind().name(),
+                        shape.status().name()),
+                counts));
     }
 
     private void addCall(SpanRecord span, String service, String operation) {

@@ -25,6 +25,8 @@ public final class OtlpSpans {
     private static final int RESOURCE_SPANS = TracesData.RESOURCE_SPANS_FIELD_NUMBER << 3 | BYTES;
     private static final int SCOPE_SPANS = ResourceSpans.SCOPE_SPANS_FIELD_NUMBER << 3 | BYTES;
     private static final int SPANS = ScopeSpans.SPANS_FIELD_NUMBER << 3 | BYTES;
+    private static final int STRING_VALUE = AnyValue.STRING_VALUE_FIELD_NUMBER << 3 | BYTES;
+    private static final int INT_VALUE = AnyValue.INT_VALUE_FIELD_NUMBER << 3 | VARINT;
     /** The nesting level of a span in a request. */
     private static final int SPAN_DEPTH = 3;
 
@@ -134,13 +136,20 @@ public final class OtlpSpans {
         return span.build(origin, RESTS.decode(new ByteSource(rest, 0, rest.length), budget));
     }
 
-    /** Recognises a key followed by a string and nothing else. */
+    /** Recognises a key followed by a string or an integer and nothing else. */
     private static EncodedAttribute readAttribute(ByteSource in, DecodeBudget budget) throws IOException {
         ByteBuffer whole = in.view();
         if (isNext(in, KeyValue.KEY_FIELD_NUMBER)) {
             String key = NAMES.read(in, budget);
-            if (isLast(in, KeyValue.VALUE_FIELD_NUMBER) && isLast(in, AnyValue.STRING_VALUE_FIELD_NUMBER)) {
+            int tag = isLast(in, KeyValue.VALUE_FIELD_NUMBER) && in.hasMore() ? in.varint32() : 0;
+            if (tag == STRING_VALUE && in.varint32() == in.remaining()) {
                 return EncodedAttribute.of(key, in.text(in.remaining()));
+            }
+            if (tag == INT_VALUE) {
+                long value = in.varint();
+                if (!in.hasMore()) {
+                    return EncodedAttribute.of(key, value);
+                }
             }
         }
         return EncodedAttribute.of(OtlpProto.read(whole, KeyValue.newBuilder(), budget, SPAN_DEPTH + 1)

@@ -26,6 +26,8 @@ public final class EncodedAttribute {
     final long hash;
     final long keyHash;
     final long term;
+    /** The key's {@link String#hashCode}, which rules out most attributes in a search by key without loading theirs. */
+    final int keyCode;
 
     private final String key;
     private final String text;
@@ -40,6 +42,7 @@ public final class EncodedAttribute {
         this.key = key;
         this.text = text;
         this.message = message;
+        keyCode = key.hashCode();
         bytes = message == null ? encode(keyBytes, textBytes) : message.toByteArray();
         hash = Hashes.of(bytes);
         keyHash = Hashes.of(keyBytes);
@@ -48,6 +51,10 @@ public final class EncodedAttribute {
 
     public static EncodedAttribute of(String key, String value) {
         return new EncodedAttribute(key, value, key.isEmpty() ? Attributes.of(key, value) : null);
+    }
+
+    public static EncodedAttribute of(String key, long value) {
+        return new EncodedAttribute(key, Long.toString(value), Attributes.of(key, value));
     }
 
     public static EncodedAttribute of(KeyValue attribute) {

@@ -71,7 +71,7 @@ public record FlatSpan(
     EncodedAttribute find(String key) {
         int hash = key.hashCode();
         for (EncodedAttribute attribute : attributes) {
-            if (attribute.key().hashCode() == hash && attribute.key().equals(key)) {
+            if (attribute.keyCode == hash && attribute.key().equals(key)) {
                 return attribute;
             }
         }

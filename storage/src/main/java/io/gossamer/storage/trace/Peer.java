@@ -2,6 +2,7 @@ package io.gossamer.storage.trace;
 
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +87,13 @@ public record Peer(Type type, String name) {
     private static final int NAME_LENGTH_MAX = 200;
     private static final Set<String> CACHES = Set.of("redis", "valkey", "memcached", "hazelcast", "geode");
     private static final Map<String, Integer> INDEXES = new HashMap<>();
+    private static final int KEY_CODE_MASK = 1023;
+    /** Rules out most other keys by their hash code. */
+    private static final BitSet KEY_CODES = new BitSet();
 
     static {
         KEYS.forEach(key -> INDEXES.put(key, INDEXES.size()));
+        KEYS.forEach(key -> KEY_CODES.set(key.hashCode() & KEY_CODE_MASK));
     }
 
     public static Peer of(SpanRecord span) {
@@ -96,7 +101,7 @@ public record Peer(Type type, String name) {
         FlatSpan flat = span.flat();
         if (flat != null) {
             for (EncodedAttribute attribute : flat.attributes()) {
-                Integer index = INDEXES.get(attribute.key());
+                Integer index = KEY_CODES.get(attribute.keyCode & KEY_CODE_MASK) ? INDEXES.get(attribute.key()) : null;
                 if (index != null) {
                     values[index] = attribute.text();
                 }
