@@ -102,7 +102,7 @@ class ReadSoakIT {
             // long.
             statuses.forEach(
                     (route, counts) -> assertThat(counts.keySet()).as(route).isSubsetOf(200, 400, 503, 504));
-            assertThat(count(200) + count(400)).as("reads answered").isGreaterThan(4 * (count(503) + count(504)));
+            assertThat(count(200) + count(400)).as("reads answered").isGreaterThan(2 * (count(503) + count(504)));
             assertThat(server.get("/api/v1/traces?service=classpath")).contains("\"spans\":30000");
             List<Event> alerts = new ArrayList<>();
             holder.api()

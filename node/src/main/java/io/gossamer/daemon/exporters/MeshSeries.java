@@ -152,7 +152,8 @@ final class MeshSeries {
                         .add(span.error(), span.durationNanos(), 1);
             }
         }
-        batch.forEach((service, counts) -> services.addAll(List.of(Escape.truncate(service, LABEL_LENGTH_MAX)), counts));
+        batch.forEach(
+                (service, counts) -> services.addAll(List.of(Escape.truncate(service, LABEL_LENGTH_MAX)), counts));
     }
 
     /** Updates the gauges before a scrape. */

@@ -71,6 +71,9 @@ public final class Placement {
      */
     public void place(List<SpanNode> spans) {
         Map<Origin, Optional<String>> named = new HashMap<>();
+        Map<Origin, Optional<String>> machineNames = new HashMap<>();
+        Function<SpanNode, Optional<String>> machineOf =
+                span -> machineNames.computeIfAbsent(span.records.get(0).origin(), origin -> machine(span));
         Map<String, Set<String>> machinesByReceiver = new HashMap<>();
         Set<String> gateways = new HashSet<>();
         List<SpanNode> described =
@@ -79,14 +82,14 @@ public final class Placement {
             Optional<String> member =
                     named.computeIfAbsent(span.records.get(0).origin(), origin -> named(resource(span)));
             Set<String> machines = machinesByReceiver.computeIfAbsent(span.host, absent -> new HashSet<>());
-            member.or(() -> machine(span)).ifPresent(machines::add);
+            member.or(() -> machineOf.apply(span)).ifPresent(machines::add);
             if (machines.size() > 1 || !member.orElse(span.host).equals(span.host)) {
                 gateways.add(span.host);
             }
         }
         for (SpanNode span : described) {
             Optional<String> member = named.getOrDefault(span.records.get(0).origin(), Optional.empty());
-            span.host = member.or(() -> gateways.contains(span.host) ? machine(span) : Optional.empty())
+            span.host = member.or(() -> gateways.contains(span.host) ? machineOf.apply(span) : Optional.empty())
                     .orElse(span.host);
         }
     }
