@@ -140,7 +140,7 @@ final class CauseAlerts {
             boolean early = cause.ongoing() && related.stream().noneMatch(this::canLead);
             boolean ripe = own.isPresent()
                     && findings.isConfirmed(cause)
-                    && symptoms.stream().anyMatch(each -> isDue(each, early));
+                    && symptoms.stream().anyMatch(each -> isDue(each, early) && (sent || isNews(cause, each)));
             String key = own.map(AlertRecord::getKey)
                     .orElseGet(() -> "cause:"
                             + Digest.of(suspect.getSubject() + symptoms.get(0).getId()));
@@ -167,12 +167,10 @@ final class CauseAlerts {
         diagnoses.putIfAbsent(leadId, suspect);
     }
 
-    /** Whether it only describes what an alert has already reported: a host or link that has recovered, or trouble that has ended. */
+    /** Whether it is a host or link whose alert has resolved. If so, the symptoms stay with that alert. */
     private boolean isAftermath(Ranked cause, List<AlertRecord> symptoms) {
-        List<AlertRecord> earlier = symptoms.stream()
+        Optional<AlertRecord> recovered = symptoms.stream()
                 .flatMap(symptom -> firedCause(symptom).stream())
-                .toList();
-        Optional<AlertRecord> recovered = earlier.stream()
                 .filter(alert -> alert.hasResolvedAt()
                         && !alert.getRule().equals(CausePlan.RULE)
                         && reports(alert, cause.suspect(), pairKey(cause.suspect())))
@@ -180,7 +178,12 @@ final class CauseAlerts {
         recovered.ifPresent(lead -> symptoms.stream()
                 .filter(symptom -> isMainCause(cause, symptom))
                 .forEach(symptom -> links.put(symptom.getId(), lead.getId())));
-        return recovered.isPresent() || (!cause.ongoing() && earlier.size() == symptoms.size());
+        return recovered.isPresent();
+    }
+
+    /** An alert that another fault raised is no reason to page for trouble that is slight or over. */
+    private boolean isNews(Ranked cause, AlertRecord symptom) {
+        return firedCause(symptom).isEmpty() || (cause.ongoing() && cause.alarming());
     }
 
     /** The alert that the symptom is linked to, if it has fired. It may have resolved since. */

@@ -62,13 +62,9 @@ final class MeshInfrastructure implements Infrastructure {
     List<Ranked> qualify(List<Ranked> ranked) {
         return ranked.stream()
                 .map(each -> networkUnchecked && each.isConfident() && restsOnCalls(each.suspect())
-                        ? new Ranked(
-                                each.suspect().toBuilder()
-                                        .setConfidence(Ranked.MEDIUM)
-                                        .build(),
-                                each.slowShares(),
-                                each.errorShares(),
-                                each.ongoing())
+                        ? each.with(each.suspect().toBuilder()
+                                .setConfidence(Ranked.MEDIUM)
+                                .build())
                         : each)
                 .toList();
     }

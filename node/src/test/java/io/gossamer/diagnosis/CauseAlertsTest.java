@@ -59,7 +59,7 @@ class CauseAlertsTest {
         if (subject.contains("↔")) {
             suspect.setKind("network").addAllNodes(List.of(subject.split(" ↔ ")));
         }
-        return new Ranked(suspect.build(), slowShares, Map.of(), true);
+        return new Ranked(suspect.build(), slowShares, Map.of(), true, true);
     }
 
     private Findings twice(Ranked... causes) {
@@ -114,7 +114,7 @@ class CauseAlertsTest {
 
         Findings once = Findings.NONE.next(Set.of(), List.of(db), 0);
         assertThat(evaluate(30, once).detections).singleElement().returns(false, Detection::ripe);
-        Ranked burst = new Ranked(db.suspect(), db.slowShares(), Map.of(), false);
+        Ranked burst = new Ranked(db.suspect(), db.slowShares(), Map.of(), false, true);
         assertThat(evaluate(59, twice(burst)).detections).singleElement().returns(false, Detection::ripe);
     }
 
@@ -167,13 +167,17 @@ class CauseAlertsTest {
     }
 
     @Test
-    void troubleThatHasEndedIsNoNewCauseOfAlertsThatHaveOne() {
+    void slightOrEndedTroubleDoesNotPageOnTheAlertsOfAnotherFault() {
         slow("shop").setCauseId("link");
         alert("link", "link_rtt", AlertPhase.PHASE_FIRING);
-        Ranked ongoing = cause("db", Map.of("shop", 1.0));
-        Ranked ended = new Ranked(ongoing.suspect(), ongoing.slowShares(), Map.of(), false);
-        assertThat(evaluate(60, twice(ended)).detections).isEmpty();
-        assertThat(evaluate(60, twice(ongoing)).detections).hasSize(1);
+        alert("db", CausePlan.RULE, AlertPhase.PHASE_PENDING);
+        Ranked db = cause("db", Map.of("shop", 1.0));
+        Ranked ended = new Ranked(db.suspect(), db.slowShares(), Map.of(), false, true);
+        Ranked slight = new Ranked(db.suspect(), db.slowShares(), Map.of(), true, false);
+        assertThat(evaluate(60, twice(ended)).detections).singleElement().returns(false, Detection::ripe);
+        assertThat(evaluate(60, twice(slight)).detections).singleElement().returns(false, Detection::ripe);
+        slow("shop").clearCauseId();
+        assertThat(evaluate(60, twice(slight)).detections).singleElement().returns(true, Detection::ripe);
     }
 
     @Test

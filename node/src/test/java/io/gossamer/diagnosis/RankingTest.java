@@ -323,6 +323,18 @@ class RankingTest {
     }
 
     @Test
+    void aSlightDelayIsNotAlarming() throws Exception {
+        shop.databaseMillis = 25;
+        assertThat(rank("").get(0).alarming()).isFalse();
+    }
+
+    @Test
+    void aLongDelayIsAlarming() throws Exception {
+        shop.databaseMillis = 200;
+        assertThat(rank("").get(0).alarming()).isTrue();
+    }
+
+    @Test
     void oneSlowReplicaOfThree() throws Exception {
         shop.slow.put("payments-1", 250.0);
         CauseSuspect cause = cause();

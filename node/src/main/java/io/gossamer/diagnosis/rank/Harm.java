@@ -18,15 +18,18 @@ final class Harm {
 
     final Map<String, Double> errorShares = new TreeMap<>();
 
+    /** Whether the anomalies alone make about as many requests of some service slow, or fail, as raise a service alert. */
+    boolean alarming;
+
     /** The requests of one service in the range. */
     static final class Requests {
         private final IdentityHashMap<SampledSpan, Double> slowByMillis = new IdentityHashMap<>();
+        private final List<SampledSpan> verySlow = new ArrayList<>();
         private final List<SampledSpan> failed = new ArrayList<>();
         private final List<Observation> all = new ArrayList<>();
         private int count;
         private double millis;
         private int compared;
-        private int verySlow;
         private double usualMillis;
         private double usualFailures;
 
@@ -41,7 +44,9 @@ final class Harm {
                 compared++;
                 usualMillis += usual.mean();
                 usualFailures += usual.errorShare();
-                verySlow += request.value() > Math.max(2 * usual.p95(), usual.p95() + 50) ? 1 : 0;
+                if (request.value() > Math.max(2 * usual.p95(), usual.p95() + 50)) {
+                    verySlow.add(request.span());
+                }
                 if (request.value() > Math.max(1.5 * usual.p95(), usual.p95() + 10)) {
                     slowByMillis.put(request.span(), request.value() - usual.mean());
                 }
@@ -60,11 +65,13 @@ final class Harm {
             return compared == 0 ? 0 : millis / count - usualMillis / compared;
         }
 
+        private boolean isMany(long requests) {
+            return requests >= Math.max(5, 0.08 * count);
+        }
+
         /** Users would notice: the mean rose by half, or about as many requests are slow as raise a service alert. */
         boolean isMuchSlower() {
-            return isSlow()
-                    && (verySlow >= Math.max(5, 0.08 * count)
-                            || addedMillis() >= Math.max(25, 0.5 * usualMillis / compared));
+            return isSlow() && (isMany(verySlow.size()) || addedMillis() >= Math.max(25, 0.5 * usualMillis / compared));
         }
 
         /** The figures since the onset, or of the whole range if there were no requests since. */
@@ -121,10 +128,14 @@ final class Harm {
                     explained += Math.min(1, added.getOrDefault(slow.getKey(), 0.0) / slow.getValue());
                 }
                 slowShares.put(service, explained / total);
+                alarming |= own.isMany(own.verySlow.stream()
+                        .filter(span -> added.getOrDefault(span, 0.0) >= own.slowByMillis.getOrDefault(span, 0.0) / 2)
+                        .count());
             }
             if (own.isFailing()) {
                 long explained = own.failed.stream().filter(failedBy::contains).count();
                 errorShares.put(service, Math.min(1, explained / (own.failed.size() - own.usualFailures)));
+                alarming |= explained >= Math.max(5, 0.04 * own.count);
             }
         });
     }

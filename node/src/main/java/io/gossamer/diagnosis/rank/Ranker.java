@@ -264,6 +264,7 @@ public final class Ranker {
                 suspect.build(),
                 harm.slowShares,
                 harm.errorShares,
-                candidate.headline().isOngoing());
+                candidate.headline().isOngoing(),
+                harm.alarming);
     }
 }

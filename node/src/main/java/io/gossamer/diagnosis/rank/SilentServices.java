@@ -42,6 +42,6 @@ final class SilentServices {
         suspect.addEvidenceBuilder()
                 .setSignal("silence")
                 .setText(caller + ", which sent it requests or messages during the baseline, is still active.");
-        return new Ranked(suspect.build(), Map.of(), Map.of(), false);
+        return new Ranked(suspect.build(), Map.of(), Map.of(), false, false);
     }
 }

@@ -53,7 +53,7 @@ final class UntracedLogs {
                         .addEvidence(evidence)
                         .setScore(Math.max(sum, score) + 0.2 * Math.min(sum, score))
                         .build();
-                ranked.set(i, new Ranked(joined, known.slowShares(), known.errorShares(), known.ongoing()));
+                ranked.set(i, known.with(joined));
                 return;
             }
         }
@@ -68,6 +68,6 @@ final class UntracedLogs {
                 .setConfidence(line.getSeverity() >= Templates.ERROR ? Ranked.MEDIUM : Ranked.LOW)
                 .addEvidence(evidence)
                 .build();
-        ranked.add(new Ranked(suspect, Map.of(), Map.of(), false));
+        ranked.add(new Ranked(suspect, Map.of(), Map.of(), false, false));
     }
 }
