@@ -1,5 +1,7 @@
 package io.gossamer.swarm;
 
+import java.net.SocketException;
+import java.io.EOFException;
 import io.gossamer.model.Endpoint;
 import io.gossamer.wire.MalformedPacketException;
 import io.gossamer.wire.gossip.Opened;
@@ -17,18 +19,28 @@ import java.util.Optional;
 
 /** The asking side of anti-entropy over one connection: hands over what a member holds, frame by frame. */
 final class SyncStream implements AutoCloseable {
-    /** Leaves room in a frame for the sender. */
-    private static final int UPDATES_BYTES_MAX = 44 * 1024;
+    /** Few enough signatures for a daemon that has just started to check before the connection times out. */
+    private static final int UPDATES_BYTES_MAX = 16 * 1024;
+
+    private static final int ATTEMPTS_MAX = 5;
 
     private final SwarmMember member;
-    private final Socket socket = new Socket();
+    private final InetSocketAddress leader;
     private final Endpoint peer;
+    private Socket socket;
 
     SyncStream(SwarmMember member, InetSocketAddress leader) throws IOException {
         this.member = member;
         this.peer = new Endpoint(leader.getAddress().getHostAddress(), leader.getPort());
-        socket.setSoTimeout(10_000);
+        this.leader = leader;
+        this.socket = connect(leader);
+    }
+
+    private static Socket connect(InetSocketAddress leader) throws IOException {
+        Socket socket = new Socket();
+        socket.setSoTimeout(30_000);
         socket.connect(leader, 2_000);
+        return socket;
     }
 
     /** Returns when the other side has taken all of them in. */
@@ -47,7 +59,23 @@ final class SyncStream implements AutoCloseable {
         exchange(frame);
     }
 
+    /** A busy daemon closes the connection; a real member would come back, too. */
     private void exchange(List<Update> updates) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                exchangeOnce(updates);
+                return;
+            } catch (EOFException | SocketException closed) {
+                if (attempt == ATTEMPTS_MAX) {
+                    throw closed;
+                }
+                socket.close();
+                socket = connect(leader);
+            }
+        }
+    }
+
+    private void exchangeOnce(List<Update> updates) throws IOException {
         SyncRequest request = new SyncRequest(member.sender(), 0, Optional.empty(), updates);
         socket.getOutputStream().write(member.envelope().sealFrame(SyncCodec.encode(request)));
         DataInputStream in = new DataInputStream(socket.getInputStream());

@@ -276,6 +276,12 @@ class RelayedQueryTest {
                     .allMatch(group -> group.relays().size() == 2);
             assertThat(large.members())
                     .allMatch(member -> plan.groupOf(member.id()).isPresent());
+            NodeId voter = new NodeId(0, 2);
+            assertThat(large.members().stream()
+                            .map(member -> plan.uplinks(member, voter).stream().findFirst().orElse(member.id()))
+                            .distinct())
+                    .as("the members that call a voter")
+                    .hasSameSizeAs(plan.groups());
         }
     }
 }
