@@ -1,7 +1,5 @@
 package io.gossamer.swarm;
 
-import java.net.SocketException;
-import java.io.EOFException;
 import io.gossamer.model.Endpoint;
 import io.gossamer.wire.MalformedPacketException;
 import io.gossamer.wire.gossip.Opened;
@@ -10,9 +8,11 @@ import io.gossamer.wire.gossip.SyncReply;
 import io.gossamer.wire.gossip.SyncRequest;
 import io.gossamer.wire.record.Update;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -14,6 +14,7 @@ import io.gossamer.storage.trace.SpanPage;
 import io.gossamer.storage.trace.SpanSummary;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.text.Escape;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads what reports and exports need from tracing. Blocks. */
 public final class TraceSource {
@@ -51,6 +53,13 @@ public final class TraceSource {
             return;
         }
         reply.getCoverage().getWarningsList().forEach(warning -> report.addNotes("Services: " + warning));
+        if (reply.getCoverage().getMissingCount() > 0) {
+            String names = reply.getCoverage().getMissingList().stream()
+                    .map(missing -> missing.getNode())
+                    .collect(Collectors.joining(", "));
+            report.addNotes(
+                    "Services: requests on nodes that did not answer are not counted: " + Escape.truncate(names, 500));
+        }
         reply.getServicesList().stream()
                 .sorted(Comparator.comparingDouble(
                                 (RequestStats each) -> (double) each.getErrors() / Math.max(1, each.getCount()))

@@ -278,7 +278,9 @@ class RelayedQueryTest {
                     .allMatch(member -> plan.groupOf(member.id()).isPresent());
             NodeId voter = new NodeId(0, 2);
             assertThat(large.members().stream()
-                            .map(member -> plan.uplinks(member, voter).stream().findFirst().orElse(member.id()))
+                            .map(member -> plan.uplinks(member, voter).stream()
+                                    .findFirst()
+                                    .orElse(member.id()))
                             .distinct())
                     .as("the members that call a voter")
                     .hasSameSizeAs(plan.groups());
