@@ -122,7 +122,9 @@ final class CauseRunner implements AutoCloseable {
         if (!watch(RECOVERY_MAX, shoppers, () -> openAlerts().isEmpty())) {
             throw new IllegalStateException(
                     "alerts are still open after " + RECOVERY_MAX.toMinutes() + " minutes without a fault: "
-                            + openAlerts().stream().map(Alert::getSummary).toList());
+                            + openAlerts().stream()
+                                    .map(alert -> alert.getState() + ": " + alert.getSummary())
+                                    .toList());
         }
     }
 
