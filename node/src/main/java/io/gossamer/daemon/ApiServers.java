@@ -97,7 +97,7 @@ public final class ApiServers implements AutoCloseable {
                         REQUEST_TIMEOUT,
                         REPLY_TIMEOUT),
                 context.scheduler().apiLoop(),
-                context.scheduler().workers(),
+                context.scheduler().httpWorkers(),
                 routes,
                 policy,
                 context.apiTally());

@@ -28,6 +28,7 @@ public final class Scheduler {
     private final ExecutorService lookups;
     private final ScheduledExecutorService files;
     private final WorkerPool workers;
+    private final WorkerPool httpWorkers;
     private final WorkerPool readers;
     private final EventLoopGroup apiLoop;
 
@@ -41,6 +42,8 @@ public final class Scheduler {
         this.files = single("gossamer-files");
         this.workers = new WorkerPool(Niceness.threads("gossamer-worker"), WORKERS, tally);
         opened.accept(workers);
+        this.httpWorkers = new WorkerPool(Niceness.threads("gossamer-http"), WORKERS, tally);
+        opened.accept(httpWorkers);
         this.readers = new WorkerPool(Niceness.threads("gossamer-history"), READERS, tally);
         opened.accept(readers);
         this.apiLoop = loops();
@@ -79,9 +82,14 @@ public final class Scheduler {
         return files;
     }
 
-    /** Calls of the faces. */
+    /** gRPC calls and short tasks. */
     public WorkerPool workers() {
         return workers;
+    }
+
+    /** HTTP requests. They have their own queue, because a large mesh's reports can fill that of {@link #workers} for seconds. */
+    public WorkerPool httpWorkers() {
+        return httpWorkers;
     }
 
     /** Calls that read this host's history, and may wait for its disk. */
