@@ -44,6 +44,7 @@ const UNKNOWN = { text: "unknown", tone: "unknown", rank: 2 };
 /** Verdicts of targets and results of single nodes. @type {Record<string, typeof UP>} */
 const STATES = { TARGET_ANSWERS: UP, answers: UP, TARGET_DOWN: DOWN, fails: DOWN, TARGET_PARTLY: { text: "partly down", tone: "warn", rank: 1 } };
 const PHASES = { lookup: "Lookup", connect: "Connect", proxy: "Proxy", tls: "TLS", first_byte: "First byte", body: "Body" };
+const LISTED_MAX = 500;
 const EXPIRY_WARNING_DAYS = 14;
 
 /** @param {string} name */
@@ -64,11 +65,11 @@ function downSince({ verdict, vantages }) {
 
 /** @param {import("./views.js").ViewProps} props */
 export default function Targets({ args: [name], query }) {
-  const { data, failure, reload } = useGet("targets", { name }, { refreshSeconds: 5 });
+  const { data, failure, reload } = useGet("targets", name ? { name } : { limit: LISTED_MAX }, { refreshSeconds: 5 });
   const range = rangeOf(query);
   return html`<div class="stack targets">
     ${!data && html`<h1>Targets</h1>`}
-    ${data && !name && html`<${TargetList} targets=${data.targets} ...${{ query, range, reload }} />`}
+    ${data && !name && html`<${TargetList} targets=${data.targets} total=${data.total} answering=${data.answering} ...${{ query, range, reload }} />`}
     ${name && data?.targets[0] && html`<${TargetDetail} target=${data.targets[0]} ...${{ query, range, reload }} />`}
     <${Refusal} failure=${failure} /><${Unreached} nodes=${data?.unreached} />
   </div>`;
@@ -76,10 +77,15 @@ export default function Targets({ args: [name], query }) {
 
 /** @typedef {{query: Record<string, string>, range: import("./time-range.js").Range, reload: () => void}} Context */
 
-/** @param {{targets: Target[]} & Context} props */
-function TargetList({ targets, query, range, reload }) {
+/** @param {{targets: Target[], total?: number, answering?: number} & Context} props */
+function TargetList({ targets, total = 0, answering = 0, query, range, reload }) {
+  const cut = total > targets.length;
+  const found = useGet(cut && query.q ? "targets" : null, { limit: LISTED_MAX, search: query.q }, { refreshSeconds: 5 });
+  /** @type {Target[]} */
+  const listed = found.data?.targets ?? targets;
+  const matching = found.data?.total ?? total;
   const uptime = useUptime(targets.length > 0, range);
-  const shown = targets
+  const shown = listed
     .filter((target) => [target.name, target.url, labelsOf(target)].join(" ").toLowerCase().includes((query.q ?? "").toLowerCase()))
     .sort((a, b) => stateOf(a.verdict).rank - stateOf(b.verdict).rank);
   const rows = shown.map((target) => {
@@ -91,14 +97,14 @@ function TargetList({ targets, query, range, reload }) {
       html`<${UptimeBars} uptime=${uptime} name=${target.name} />`, html`<${Uptime} uptime=${uptime} name=${target.name} />`,
       timeText(times[(times.length - 1) >> 1]), certificate && html`<${Expiry} ends=${certificate.certificateEnds} />`] };
   });
-  const up = targets.filter((target) => stateOf(target.verdict) === UP).length;
-  return html`<${Heading} title="Targets" note=${targets.length > 0 && `${up} of ${targets.length} up`}>
+  const up = cut ? answering : targets.filter((target) => stateOf(target.verdict) === UP).length;
+  return html`<${Heading} title="Targets" note=${targets.length > 0 && `${up} of ${Math.max(total, targets.length)} up${matching > LISTED_MAX ? `; the worst ${LISTED_MAX} are listed` : ""}`}>
       <${Filter} label="Name, URL or label" name="q" query=${query} /><${TargetButton} onChange=${reload} /><//>
     ${rows.length > 0 ? html`<${Card}><${Table} label="Targets" rows=${rows}
         columns=${[wrapping("Target"), "State", { label: "History", class: "optional uptime-column" }, number("Uptime"), number("Response", "optional"), optional("Certificate")]} /><//>`
       : targets.length > 0 ? html`<${Empty} title="No target matches" />`
         : html`<${Empty} title="No targets yet">A target is a URL, port or DNS name that several hosts probe. Choose “Add a target”, or run <code>gossamer target add URL</code>.<//>`}
-    <${Refusal} failure=${uptime.failure} />`;
+    <${Refusal} failure=${found.failure ?? uptime.failure} />`;
 }
 
 /** The latest probe, which the phases describe too; for kinds without a total, the recent median. @param {Vantage} vantage */

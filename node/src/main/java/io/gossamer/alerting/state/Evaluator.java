@@ -181,8 +181,8 @@ public final class Evaluator {
         boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
         book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
         book.useCauses(rules.explain(detections));
-        List<AlertChange> changes =
-                book.step(view, detections, (rule, key) -> judge(picture, rule, key), inhibition::inhibitedBy, now);
+        List<AlertChange> changes = book.step(
+                view, detections, (rule, key) -> judge(picture, detections, rule, key), inhibition::inhibitedBy, now);
         for (Command part : Commands.alertsInParts(stamp, changes)) {
             commands.add(extended ? Commands.withExtendedLimits(part) : part);
         }
@@ -194,11 +194,9 @@ public final class Evaluator {
     }
 
     /** A rule that is switched off here is over; one that only another version knows is left alone. */
-    private Verdict judge(MeshPicture picture, String rule, String key) {
+    private Verdict judge(MeshPicture picture, List<Detection> detections, String rule, String key) {
         if (rule.equals(Rules.MANY_ALERTS)) {
-            return picture.isYoung()
-                    ? Verdict.blind()
-                    : Verdict.cleared("the remaining problems have alerts of their own");
+            return Floods.judge(picture, key, detections, single -> judge(picture, detections, key, single));
         }
         Detector detector = detectors.get(rule);
         if (detector != null) {

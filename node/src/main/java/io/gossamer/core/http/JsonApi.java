@@ -101,6 +101,6 @@ public final class JsonApi {
                 CallFailure.invalid(
                         "the response is too large for JSON (%s kB, the limit is %d)"
                                 .formatted(kilobytes, JSON_FROM_BYTES_MAX / 1024),
-                        "narrow it (links: from, to, bad_only; alerts: brief, id), or use gRPC, as the command line does with -o json"));
+                        "narrow it (links: from, to, bad_only; alerts: brief, id; targets: limit, offset, search), or use gRPC, as the command line does with -o json"));
     }
 }

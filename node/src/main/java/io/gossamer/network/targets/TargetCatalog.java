@@ -63,13 +63,13 @@ final class TargetCatalog {
 
     TargetsReply targets(TargetsRequest request) {
         MeshPicture now = picture.get();
-        TargetsReply.Builder reply = TargetsReply.newBuilder();
+        List<TargetStatus> all = new ArrayList<>();
         for (TargetRecord target : now.control().targets().values()) {
             if (request.getName().isEmpty() || request.getName().equals(target.getName())) {
-                reply.addTargets(status(now, target));
+                all.add(status(now, target));
             }
         }
-        return reply.build();
+        return TargetPage.of(all, request);
     }
 
     private static TargetStatus status(MeshPicture picture, TargetRecord target) {

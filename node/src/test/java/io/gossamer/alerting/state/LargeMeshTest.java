@@ -132,9 +132,31 @@ class LargeMeshTest {
         assertThat(many.getSeverity()).isEqualTo("warning");
         assertThat(many.getSummary()).startsWith("990 more node_impaired problems");
 
+        assertThat(many.getEvidence(0).getStatement()).matches("By zone: z0 \\d+, z1 \\d+, z2 \\d+");
+
         mesh.impaired = node -> false;
         mesh.run(5);
 
         assertThat(mesh.state.view().open()).isEmpty();
+    }
+
+    @Test
+    void aSmallGroupInAFloodStillGetsAnAlertAndSilenceEndsNothing() {
+        LargeMesh mesh = new LargeMesh(600);
+        mesh.impaired = node -> node % LargeMesh.ZONES == 0;
+        mesh.run(4);
+        mesh.impaired = node -> node % LargeMesh.ZONES == 0 || node == 1;
+        mesh.run(4);
+
+        assertThat(mesh.firing()).hasSize(Floods.KEPT + 2).anyMatch(alert -> alert.getSubject()
+                .equals("n1"));
+
+        mesh.silent = mesh.impaired;
+        mesh.run(12);
+
+        assertThat(mesh.firing())
+                .filteredOn(alert -> alert.getRule().equals("many_alerts"))
+                .singleElement()
+                .returns(false, AlertRecord::hasClearSince);
     }
 }
