@@ -26,7 +26,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CauseRunner implements AutoCloseable {
     private static final Duration FAULT_MAX = Duration.ofSeconds(120);
-    private static final Duration RECOVERY_MAX = Duration.ofMinutes(6);
+    /** An alert that fires in several scenarios counts as flapping, and is slow to resolve. */
+    private static final Duration RECOVERY_MAX = Duration.ofMinutes(15);
+
     private static final long STATUS_NANOS = 30_000_000_000L;
 
     private final Narrator narrator;
