@@ -107,7 +107,10 @@ class OnCallIT extends ClusterTest {
             browser.visit(site + link);
             signIn(operator);
             acknowledgeAndSilence();
-            assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 401"));
+            // The event stream can be cut around a sign-out; the browser opens it again.
+            assertThat(browser.consoleErrors())
+                    .allMatch(error -> error.contains("status of 401")
+                            || (error.contains("/events?") && error.contains("ERR_INCOMPLETE_CHUNKED_ENCODING")));
         }
     }
 
