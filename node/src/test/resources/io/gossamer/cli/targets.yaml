@@ -88,3 +88,5 @@ targets:
   options: {}
   labels: {}
 unreached: []
+total: 0
+answering: 0
