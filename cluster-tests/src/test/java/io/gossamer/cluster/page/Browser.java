@@ -89,6 +89,18 @@ final class Browser implements AutoCloseable {
 
     /** Presses at one point of an element and releases at another; the points are shares of its width and height. */
     void drag(String selector, double fromX, double fromY, double toX, double toY) {
+        Await.until("a drag on " + selector, 60, () -> {
+            try {
+                dragOnce(selector, fromX, fromY, toX, toY);
+                return true;
+            } catch (StaleElementReferenceException redrawn) {
+                driver.resetInputState();
+                return false;
+            }
+        });
+    }
+
+    private void dragOnce(String selector, double fromX, double fromY, double toX, double toY) {
         await(selector);
         WebElement area = driver.findElement(By.cssSelector(selector));
         script("arguments[0].scrollIntoView({ block: 'center' })", area);

@@ -192,7 +192,7 @@ final class HttpBadInputTest {
     @Test
     void whenAllWorkersAreHeldALivenessProbeIsStillAnsweredAndTheRestGets503() throws Exception {
         CountDownLatch hold = new CountDownLatch(1);
-        WorkerPool workers = node.context().scheduler().workers();
+        WorkerPool workers = node.context().scheduler().httpWorkers();
         Runnable wait = () -> {
             try {
                 hold.await();
