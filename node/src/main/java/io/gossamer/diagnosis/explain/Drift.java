@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain;
 
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.query.Templates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain;
 
+import io.gossamer.tracing.query.Templates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.alerts.ServiceId;
 import io.gossamer.tracing.alerts.Surprise;
+import io.gossamer.tracing.query.Templates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

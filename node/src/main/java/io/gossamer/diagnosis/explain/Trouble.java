@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.explain;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.text.Escape;
+import io.gossamer.tracing.query.Templates;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

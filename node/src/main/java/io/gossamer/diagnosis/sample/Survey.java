@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis.sample;
 
-import io.gossamer.diagnosis.explain.Templates;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleReply.LogCount;
 import io.gossamer.proto.CauseSampleRequest;
@@ -12,6 +11,7 @@ import io.gossamer.storage.trace.SpanSummary;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
+import io.gossamer.tracing.query.Templates;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package io.gossamer.diagnosis.sample;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.diagnosis.explain.SampledSpan;
-import io.gossamer.diagnosis.explain.Templates;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.storage.database.StorageException;
@@ -16,6 +15,7 @@ import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.alerts.SpanOutcome;
 import io.gossamer.tracing.changes.Flags;
+import io.gossamer.tracing.query.Templates;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.nio.ByteBuffer;

@@ -117,6 +117,7 @@ public final class TraceQueryModule implements NodeModule {
                 TraceLinksGrpc.getLinkedTracesMethod(),
                 request -> LinkedTraces.find(queries, request));
         routes.add("logs", TraceQueryGrpc.getSearchLogsMethod(), queries::searchLogs);
+        routes.add("log-summary", TraceQueryGrpc.getSummarizeLogsMethod(), queries::summarizeLogs);
         routes.add("app-metrics", TraceQueryGrpc.getAppMetricsMethod(), queries::appMetrics);
         routes.add("traceql", TraceQlGrpc.getRunTraceQlMethod(), traceQl::run);
         routes.add("traceql-fields", TraceQlGrpc.getTraceQlFieldsMethod(), traceQl::fields);

@@ -144,6 +144,7 @@ public final class LocalShard {
             case SCAN -> SpanRows.scan(open, request, reply);
             case NAMES -> names(open, request.getNames().getService(), reply);
             case LOGS -> LogSearch.read(open, request, reply);
+            case LOG_SUMMARY -> LogSummary.read(open, request, reply);
             case AGGREGATION -> SpanAggregator.read(open, name.get(), asked, reply);
             case LINKS -> {}
             default -> throw CallFailure.invalid("this node does not support the query", "upgrade it");

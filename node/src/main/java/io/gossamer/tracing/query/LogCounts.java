@@ -4,11 +4,12 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.TraceStore;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Counts the matching log records of this node's store. */
 public final class LogCounts {
@@ -22,7 +23,7 @@ public final class LogCounts {
     /** By service. Copies of other nodes' records do not count. */
     public static Map<String, Long> count(TraceStore store, SearchLogsRequest request, BooleanSupplier expired)
             throws StorageException {
-        List<AttributeFilter> attributes = AttributeFilter.parse(request.getAttributes());
+        Predicate<LogEntry> condition = LogSearch.condition(request);
         Map<String, Long> counts = new HashMap<>();
         store.scanLogs(
                 LogSearch.filter(request),
@@ -32,8 +33,7 @@ public final class LogCounts {
                     if (expired.getAsBoolean()) {
                         throw new CallFailure(CallFailure.Kind.TIMEOUT, "counting the logs took too long", "");
                     }
-                    if (entry.origin().node().isEmpty()
-                            && attributes.stream().allMatch(filter -> filter.matches(entry))) {
+                    if (entry.origin().node().isEmpty() && condition.test(entry)) {
                         counts.merge(entry.service(), 1L, Long::sum);
                     }
                 });

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Log search: reading one shard, and merging all shards by time. Records with the same time are ordered by node, then as stored. */
 final class LogSearch {
@@ -50,6 +51,9 @@ final class LogSearch {
             if (byAttribute && !answer.getConditionsApplied() && answer.getLogsCount() > 0) {
                 replies.remove(node);
                 run.exclude(node, "it runs an older release that cannot filter logs by attribute");
+            } else if (!request.getPattern().isEmpty() && !answer.getPatternApplied() && answer.getLogsCount() > 0) {
+                replies.remove(node);
+                run.exclude(node, "it runs an older release that cannot filter logs by pattern");
             }
         }
         List<Entry> merged = merge(replies);
@@ -112,12 +116,10 @@ final class LogSearch {
     }
 
     static void read(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
-        List<AttributeFilter> attributes =
-                AttributeFilter.parse(request.getLogs().getAttributes());
-        reply.setConditionsApplied(true);
+        reply.setConditionsApplied(true).setPatternApplied(true);
         List<LogEntry> entries = store.logs(
                 filter(request.getLogs()),
-                entry -> attributes.stream().allMatch(filter -> filter.matches(entry)),
+                condition(request.getLogs()),
                 request.getFromNanos(),
                 request.getToNanos(),
                 request.getLimit());
@@ -134,6 +136,23 @@ final class LogSearch {
                 budget.isExceeded() || reply.getLogsCount() < entries.size() || entries.size() >= request.getLimit());
     }
 
+    /** The part of a request that {@link #filter} leaves out. */
+    static Predicate<LogEntry> condition(SearchLogsRequest request) {
+        List<AttributeFilter> attributes = AttributeFilter.parse(request.getAttributes());
+        String pattern = request.getPattern();
+        return entry -> attributes.stream().allMatch(filter -> filter.matches(entry))
+                && (pattern.isEmpty() || pattern.equals(Templates.ofLog(entry.severity(), body(entry.log()))));
+    }
+
+    static String body(LogRecord log) {
+        return log.hasBody() ? Attributes.text(log.getBody()) : log.getEventName();
+    }
+
+    static String severity(LogRecord log) {
+        int number = log.getSeverityNumberValue();
+        return number >= 1 && number <= 24 ? SEVERITIES.get((number - 1) / 4) : log.getSeverityText();
+    }
+
     static LogFilter filter(SearchLogsRequest request) {
         int level = SEVERITIES.indexOf(
                 request.getSeverity().toUpperCase(Locale.ROOT).replace("WARNING", "WARN"));
@@ -146,14 +165,13 @@ final class LogSearch {
 
     private static AppLog describe(LogEntry entry) {
         LogRecord log = entry.log();
-        int number = log.getSeverityNumberValue();
         return AppLog.newBuilder()
                 .setTime(Timestamps.fromNanos(entry.timeNanos()))
                 .setService(entry.service())
                 .setNode(entry.origin().node())
-                .setSeverity(number >= 1 && number <= 24 ? SEVERITIES.get((number - 1) / 4) : log.getSeverityText())
-                .setSeverityNumber(number)
-                .setBody(log.hasBody() ? Attributes.text(log.getBody()) : log.getEventName())
+                .setSeverity(severity(log))
+                .setSeverityNumber(log.getSeverityNumberValue())
+                .setBody(body(log))
                 .setTraceId(TraceView.hex(log.getTraceId()))
                 .setSpanId(TraceView.hex(log.getSpanId()))
                 .putAllAttributes(TraceView.texts(log.getAttributesList()))

@@ -19,6 +19,7 @@ import io.gossamer.proto.ServiceNamesRequest;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.SummarizeLogsReply;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.TraceId;
@@ -264,6 +265,13 @@ public final class TraceQueries {
         TimeRange range =
                 unbounded ? TimeRange.ALL : range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
         return run(run -> LogSearch.page(run, run.stores(), request, range)
+                .setCoverage(run.coverage())
+                .build());
+    }
+
+    public SummarizeLogsReply summarizeLogs(SearchLogsRequest request) {
+        TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
+        return run(run -> LogSummary.gather(run, request, range)
                 .setCoverage(run.coverage())
                 .build());
     }

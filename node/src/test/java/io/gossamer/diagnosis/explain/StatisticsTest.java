@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.tracing.query.Templates;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;

@@ -363,6 +363,47 @@ final class TraceQueriesTest {
     }
 
     @Test
+    void logsOfAllNodesAreCountedByTimeAndPattern() throws Exception {
+        for (int i = 0; i < 60; i++) {
+            boolean failed = i % 4 == 0;
+            String body = failed
+                    ? "payment 7f3a-" + i + " declined for user=" + (char) ('a' + i % 20)
+                    : "served in " + i + "ms";
+            mesh.stores
+                    .get("n" + (1 + i % 3))
+                    .appendLogs(List.of(new LogEntry(
+                            Origin.of("web"),
+                            LogRecord.newBuilder()
+                                    .setTimeUnixNano((BASE_MILLIS + 1_000L * i) * 1_000_000)
+                                    .setSeverityNumberValue(failed ? 17 : 9)
+                                    .setBody(AnyValue.newBuilder().setStringValue(body))
+                                    .build())));
+        }
+        SearchLogsRequest.Builder request = SearchLogsRequest.newBuilder()
+                .setStart(Timestamps.fromMillis(BASE_MILLIS))
+                .setEnd(Timestamps.fromMillis(BASE_MILLIS + 120_000));
+        var summary = mesh.queries.summarizeLogs(request.build());
+        assertThat(summary.getPatternsList())
+                .map(each -> each.getRecords() + " " + each.getSeverity() + " " + each.getText())
+                .containsExactly("45 INFO served in *", "15 ERROR payment * declined for user=*");
+        assertThat(summary.getStepSeconds()).isEqualTo(5);
+        assertThat(summary.getVolumeCount()).isEqualTo(24);
+        assertThat(summary.getVolume(0).getRecords()).isEqualTo(5);
+        assertThat(summary.getVolume(0).getErrors()).isEqualTo(2);
+        assertThat(summary.getVolume(23).getRecords()).isZero();
+        assertThat(mesh.queries
+                        .summarizeLogs(request.clone().setLimit(1).build())
+                        .getOtherRecords())
+                .isEqualTo(15);
+
+        request.setPattern(summary.getPatterns(1).getId());
+        assertThat(mesh.queries.searchLogs(request.build()).getLogsList())
+                .hasSize(15)
+                .allMatch(log -> log.getBody().contains("declined"));
+        assertThat(mesh.queries.summarizeLogs(request.build()).getRecords()).isEqualTo(15);
+    }
+
+    @Test
     void aLogOfAKeptTraceIsCountedOnce() throws Exception {
         LogRecord log = LogRecord.newBuilder()
                 .setTimeUnixNano(BASE_MILLIS * 1_000_000)

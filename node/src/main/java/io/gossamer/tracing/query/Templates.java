@@ -1,4 +1,4 @@
-package io.gossamer.diagnosis.explain;
+package io.gossamer.tracing.query;
 
 import io.gossamer.text.Escape;
 import java.util.HashSet;
@@ -53,6 +53,7 @@ public final class Templates {
     private static final Pattern LINE_NUMBER = Pattern.compile("[#:](\\d{1,5})\\b");
     private static final Pattern LITERAL = Pattern.compile("'[^']*'?|(?<![\\w$])\\d[\\w.]*");
     private static final Pattern COLUMNS = Pattern.compile("(?i)^(select ).{25,}? (from )");
+    private static final Pattern VARIABLE = Pattern.compile("(?U)(?<==)[\\w.-]++|(?<![\\w.-])(?=[\\w.-]*\\d)[\\w.-]++");
     private static final String PLACE = "@";
 
     private Templates() {}
@@ -90,12 +91,12 @@ public final class Templates {
         return template.append(place).toString();
     }
 
-    static String withoutPlace(String template) {
+    public static String withoutPlace(String template) {
         int place = template.indexOf(PLACE);
         return place < 0 ? template : template.substring(0, place);
     }
 
-    static String beginning(String template) {
+    public static String beginning(String template) {
         int end = 0;
         for (int word = 0; word < BEGINNING_WORDS && end < template.length(); word++) {
             int space = template.indexOf(' ', end);
@@ -113,6 +114,12 @@ public final class Templates {
         String start = Escape.truncate(line, CHARACTERS_MAX);
         String message = HEADER.matcher(start).replaceFirst("");
         return message.isBlank() ? start : message;
+    }
+
+    /** The message of a line with an asterisk for each part that {@link #ofLog} takes to be variable. */
+    static String masked(String line) {
+        return VARIABLE.matcher(withoutHeader(line).lines().findFirst().orElse(""))
+                .replaceAll("*");
     }
 
     public static String ofOperation(String name) {

@@ -1,0 +1,192 @@
+package io.gossamer.tracing.query;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.LogPattern;
+import io.gossamer.proto.LogVolume;
+import io.gossamer.proto.SearchLogsRequest;
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.SummarizeLogsReply;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.text.Escape;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/** Counts log records by time and by pattern. Each node counts its own, and only the counts travel. */
+final class LogSummary {
+    /** A node counts no more, so that its reply arrives within the timeout of a query. */
+    static final int RECORDS_MAX = 500_000;
+
+    /** Bounds the memory of one count. Records of further patterns are counted, but not listed. */
+    private static final int PATTERNS_MAX = 5_000;
+
+    private static final int STEPS_MAX = 120;
+    private static final int TEXT_MAX = 300;
+    private static final long[] STEP_SECONDS = {5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 86_400};
+
+    private record Key(String service, String id) {}
+
+    private static final class Tally {
+        long records;
+        long firstNanos = Long.MAX_VALUE;
+        long lastNanos = -1;
+        String severity = "";
+        String newest = "";
+
+        void add(long count, long first, long last, String itsSeverity, String text) {
+            records += count;
+            firstNanos = Math.min(firstNanos, first);
+            if (last > lastNanos) {
+                lastNanos = last;
+                severity = itsSeverity;
+                newest = text;
+            }
+        }
+    }
+
+    private final long stepNanos;
+    private final Map<Long, LogVolume.Builder> volume = new TreeMap<>();
+    private final Map<Key, Tally> patterns = new HashMap<>();
+    private long records;
+
+    private LogSummary(long stepNanos) {
+        this.stepNanos = stepNanos;
+    }
+
+    /** Asks every node, and adds up the replies. */
+    static SummarizeLogsReply.Builder gather(QueryRun run, SearchLogsRequest request, TimeRange range) {
+        // Reject bad input here, or every node would be reported as failing.
+        LogSearch.filter(request);
+        AttributeFilter.parse(request.getAttributes());
+        int limit = PageTokens.limit(request.getLimit(), 50);
+        LogSummary sum = new LogSummary(stepNanos(range));
+        ShardRequest.Builder read = range.request().setLimit(Math.min(4 * limit, run.share(20_000, 10)));
+        read.getLogSummaryBuilder().setFilter(request).setStepNanos(sum.stepNanos);
+        run.askAll(read).forEach((node, reply) -> {
+            sum.add(reply.getLogSummary());
+            if (reply.getTruncated()) {
+                run.warn("Only the newest %,d records of %s are counted. Choose a shorter range or add a filter."
+                        .formatted(RECORDS_MAX, node));
+            }
+        });
+        for (long time = range.fromNanos(); time < range.toNanos(); time += sum.stepNanos) {
+            sum.stepAt(time);
+        }
+        return sum.reply(limit);
+    }
+
+    private static long stepNanos(TimeRange range) {
+        long least = (range.toNanos() - range.fromNanos()) / STEPS_MAX;
+        long day = TimeUnit.DAYS.toNanos(1);
+        return LongStream.of(STEP_SECONDS)
+                .map(TimeUnit.SECONDS::toNanos)
+                .filter(step -> step >= least)
+                .findFirst()
+                .orElse((least / day + 1) * day);
+    }
+
+    /** Counts this node's records. Copies of other nodes' records do not count. */
+    static void read(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
+        SearchLogsRequest filter = request.getLogSummary().getFilter();
+        Predicate<LogEntry> condition = LogSearch.condition(filter);
+        long least = (request.getToNanos() - request.getFromNanos()) / STEPS_MAX;
+        LogSummary sum = new LogSummary(
+                Math.max(Math.max(1, least), request.getLogSummary().getStepNanos()));
+        try {
+            store.scanLogs(LogSearch.filter(filter), request.getFromNanos(), request.getToNanos(), entry -> {
+                if (entry.origin().node().isEmpty() && condition.test(entry)) {
+                    if (sum.records == RECORDS_MAX) {
+                        throw new CancellationException();
+                    }
+                    sum.add(entry);
+                }
+            });
+        } catch (CancellationException enough) {
+            reply.setTruncated(true);
+        }
+        reply.setLogSummary(sum.reply(request.getLimit()));
+    }
+
+    private void add(LogEntry entry) {
+        int severity = entry.severity();
+        long nanos = entry.timeNanos();
+        count(
+                nanos,
+                1,
+                severity >= Templates.WARNING && severity < Templates.ERROR ? 1 : 0,
+                severity >= Templates.ERROR ? 1 : 0);
+        String body = LogSearch.body(entry.log());
+        Key key = new Key(entry.service(), Templates.ofLog(severity, body));
+        if (patterns.size() < PATTERNS_MAX || patterns.containsKey(key)) {
+            patterns.computeIfAbsent(key, first -> new Tally())
+                    .add(1, nanos, nanos, LogSearch.severity(entry.log()), Escape.truncate(body, 2 * TEXT_MAX));
+        }
+    }
+
+    private void add(SummarizeLogsReply part) {
+        for (LogVolume step : part.getVolumeList()) {
+            count(Timestamps.toNanos(step.getStart()), step.getRecords(), step.getWarnings(), step.getErrors());
+        }
+        for (LogPattern pattern : part.getPatternsList()) {
+            patterns.computeIfAbsent(new Key(pattern.getService(), pattern.getId()), first -> new Tally())
+                    .add(
+                            pattern.getRecords(),
+                            Timestamps.toNanos(pattern.getFirst()),
+                            Timestamps.toNanos(pattern.getLast()),
+                            pattern.getSeverity(),
+                            pattern.getText());
+        }
+    }
+
+    private void count(long nanos, long all, long warnings, long errors) {
+        LogVolume.Builder step = stepAt(nanos);
+        step.setRecords(step.getRecords() + all)
+                .setWarnings(step.getWarnings() + warnings)
+                .setErrors(step.getErrors() + errors);
+        records += all;
+    }
+
+    private LogVolume.Builder stepAt(long nanos) {
+        return volume.computeIfAbsent(nanos - Math.floorMod(nanos, stepNanos), start -> LogVolume.newBuilder()
+                .setStart(Timestamps.fromNanos(start)));
+    }
+
+    private SummarizeLogsReply.Builder reply(int limit) {
+        List<LogPattern> common = patterns.entrySet().stream()
+                .sorted(Comparator.comparingLong((Map.Entry<Key, Tally> each) -> -each.getValue().records)
+                        .thenComparing(each -> each.getKey().service())
+                        .thenComparing(each -> each.getKey().id()))
+                .limit(limit)
+                .map(each -> describe(each.getKey(), each.getValue()))
+                .toList();
+        SummarizeLogsReply.Builder reply = SummarizeLogsReply.newBuilder()
+                .setStepSeconds(stepNanos / 1e9)
+                .setRecords(records)
+                .setOtherRecords(records
+                        - common.stream().mapToLong(LogPattern::getRecords).sum())
+                .addAllPatterns(common);
+        volume.values().forEach(reply::addVolume);
+        return reply;
+    }
+
+    private static LogPattern describe(Key key, Tally tally) {
+        return LogPattern.newBuilder()
+                .setId(key.id())
+                .setService(key.service())
+                .setSeverity(tally.severity)
+                .setText(Escape.truncate(Templates.masked(tally.newest), TEXT_MAX))
+                .setRecords(tally.records)
+                .setFirst(Timestamps.fromNanos(tally.firstNanos))
+                .setLast(Timestamps.fromNanos(tally.lastNanos))
+                .build();
+    }
+}
