@@ -55,6 +55,7 @@ public final class AlertService {
     private final ReplicationModule replication;
     private final AlertLoop loop;
     private final AlertCommands commands;
+    private final Notes notes;
     private volatile Supplier<List<String>> groupRuleNames = List::of;
     private volatile Supplier<CompletableFuture<List<RuleStatus>>> groupRules =
             () -> CompletableFuture.completedFuture(List.of());
@@ -71,6 +72,7 @@ public final class AlertService {
         this.replication = replication;
         this.loop = loop;
         this.commands = new AlertCommands(replication.decisions());
+        this.notes = new Notes(replication.decisions(), replication.control());
     }
 
     void register(RpcRegistry rpcs) {
@@ -80,6 +82,7 @@ public final class AlertService {
                 .get()
                 .thenApply(more -> rules().toBuilder().addAllRules(more).build()));
         rpcs.async(MeshGrpc.getAcknowledgeMethod(), Permission.OPERATE, (request, caller) -> acknowledge(request));
+        rpcs.async(MeshGrpc.getAddNoteMethod(), Permission.OPERATE, (request, caller) -> notes.add(request));
         rpcs.async(MeshGrpc.getAddSilenceMethod(), Permission.OPERATE, (request, caller) -> addSilence(request));
         rpcs.async(MeshGrpc.getExpireSilenceMethod(), Permission.OPERATE, (request, caller) -> expireSilence(request));
     }
@@ -120,6 +123,9 @@ public final class AlertService {
                         .getName());
         AlertsReply.Builder sourced = reply.toBuilder()
                 .setSource(MemberMapper.ref(view, members.self()).getName());
+        if (!request.getBrief()) {
+            notes.addTo(sourced);
+        }
         replication
                 .consensus()
                 .view()

@@ -85,6 +85,9 @@ final class AlertViews {
                     record.getFiringAt().getStateNanos() - record.getPendingAt().getStateNanos();
             alert.setFiringAt(timestamp(record.getFiringAt())).setPendingSeconds(pendingNanos / 1e9);
         }
+        if (record.getAcknowledged().hasAt()) {
+            alert.setAcknowledgedAt(timestamp(record.getAcknowledged().getAt()));
+        }
         if (record.hasResolvedAt()) {
             alert.setResolvedAt(timestamp(record.getResolvedAt()));
         }

@@ -43,6 +43,10 @@ final class AlertTable {
         return new ArrayList<>(resolved.values());
     }
 
+    boolean has(String id) {
+        return open.containsKey(id) || resolved.containsKey(id);
+    }
+
     void restore(List<AlertRecord> openAlerts, List<AlertRecord> resolvedAlerts) {
         open.clear();
         openByTrouble.clear();

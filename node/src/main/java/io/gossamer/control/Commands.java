@@ -11,6 +11,7 @@ import io.gossamer.proto.Command;
 import io.gossamer.proto.DepartureRecord;
 import io.gossamer.proto.DrainRecord;
 import io.gossamer.proto.ExpireSilenceAction;
+import io.gossamer.proto.NoteRecord;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationOutcomes;
 import io.gossamer.proto.RemoveTargetAction;
@@ -78,6 +79,11 @@ public final class Commands {
                         .setBy(by)
                         .setComment(comment))
                 .build();
+    }
+
+    /** The note's id must be new, so that asking twice adds one note. */
+    public static Command addNote(StateStamp stamp, NoteRecord note) {
+        return stamped(stamp).setAddNote(note).build();
     }
 
     /** {@code id} must be new: made by the caller, so that asking twice adds one silence. */

@@ -8,6 +8,7 @@ import io.gossamer.model.Tally;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.ControlSnapshot;
 import io.gossamer.proto.MeshConfigState;
+import io.gossamer.proto.NoteRecord;
 import io.gossamer.proto.RefreshTokenRecord;
 import io.gossamer.proto.RuleSet;
 import io.gossamer.proto.SecurityState;
@@ -39,6 +40,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
     private volatile SecurityState security = SecurityState.getDefaultInstance();
     private volatile MeshConfigState meshConfig = MeshConfigState.getDefaultInstance();
     private volatile List<RefreshTokenRecord> refreshTokens = List.of();
+    private volatile List<NoteRecord> notes = List.of();
     private long index;
     private long restores;
     private long stateNanos;
@@ -73,6 +75,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
         return refreshTokens;
     }
 
+    /** The notes on alerts, oldest first; never blocks. */
+    public List<NoteRecord> notes() {
+        return notes;
+    }
+
     /** Called on the applying thread after each command and restore; must be quick and must not throw. */
     public synchronized void onChange(Consumer<ControlView> listener) {
         listeners.add(listener);
@@ -86,6 +93,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
             advance(command.getStamp());
             act(command);
             alerts.expire(stateNanos);
+            notes = NoteTable.retain(notes, alerts::has);
             tally.count("applied");
         } catch (InvalidProtocolBufferException garbage) {
             counts.add("command_malformed");
@@ -115,6 +123,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                         .forEach(change ->
                                 alerts.change(change, command.getAlerts().getExtendedLimits(), now));
             case ACKNOWLEDGE -> alerts.acknowledge(command.getAcknowledge(), now);
+            case ADD_NOTE -> notes = NoteTable.add(notes, command.getAddNote(), now);
             case ADD_SILENCE -> operators.addSilence(command.getAddSilence(), now);
             case EXPIRE_SILENCE ->
                 operators.expireSilence(command.getExpireSilence().getId(), now);
@@ -161,6 +170,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                 .setUsesTargetChanges(targets.usesChanges())
                 .setManyTargets(targets.allowsMany())
                 .addAllRefreshTokens(refreshTokens)
+                .addAllNotes(notes)
                 .addAllTargets(targets.byName().values())
                 .build();
         if (meshConfig.getVersionsCount() > 0) {
@@ -199,6 +209,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
         security = snapshot.getSecurity();
         meshConfig = snapshot.getMeshConfig();
         refreshTokens = snapshot.getRefreshTokensList();
+        notes = snapshot.getNotesList();
         stateNanos = snapshot.getStateNanos();
         wallUnixMillis = snapshot.getWallUnixMillis();
         counts.restore(new TreeMap<>(snapshot.getCountsMap()));

@@ -2,6 +2,7 @@ package io.gossamer.control;
 
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.DepartureRecord;
 import io.gossamer.proto.DrainRecord;
 import io.gossamer.proto.RuleRecord;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The replicated state at one index, immutable: safe to read from any thread.
@@ -89,6 +92,13 @@ public record ControlView(
             }
         }
         return Optional.empty();
+    }
+
+    /** The explanations of the alerts that name a cause, by alert id. */
+    public Map<String, CauseSuspect> causes() {
+        return Stream.concat(open.values().stream(), resolved.stream())
+                .filter(AlertRecord::hasCause)
+                .collect(Collectors.toMap(AlertRecord::getId, AlertRecord::getCause, (a, b) -> a));
     }
 
     /** Is the node in maintenance at this state time? */

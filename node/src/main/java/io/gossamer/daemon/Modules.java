@@ -189,7 +189,8 @@ final class Modules implements AutoCloseable {
                 traceQuery,
                 hosts.evidence(),
                 serviceAlerts.monitor(),
-                changes.log()));
+                changes.log(),
+                history));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));

@@ -18,9 +18,9 @@ import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.diagnosis.group.CauseDetector;
 import io.gossamer.diagnosis.group.Incidents;
 import io.gossamer.diagnosis.sample.LocalSampler;
+import io.gossamer.history.HistoryModule;
 import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.host.changes.ChangeLog;
-import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.CauseSampleGrpc;
 import io.gossamer.proto.CauseSampleReply;
@@ -31,7 +31,6 @@ import io.gossamer.proto.Incident;
 import io.gossamer.proto.ListIncidentsReply;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.text.Escape;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import io.gossamer.tracing.alerts.ServiceMonitor;
@@ -40,10 +39,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Serves root-cause queries and incidents, and names the cause of service alerts. Its threads start when there is work. */
 public final class DiagnosisModule implements NodeModule {
@@ -53,6 +51,7 @@ public final class DiagnosisModule implements NodeModule {
     private final ReplicationModule replication;
     private final AlertingModule alerting;
     private final TracingModule tracing;
+    private final HistoryModule history;
     private final ServiceMonitor monitor;
     private final RootCauseAnalysis analysis;
     private final BackgroundAnalyst analyst;
@@ -74,7 +73,9 @@ public final class DiagnosisModule implements NodeModule {
             TraceQueryModule traces,
             HostEvidence hosts,
             ServiceMonitor monitor,
-            ChangeLog changes) {
+            ChangeLog changes,
+            HistoryModule history) {
+        this.history = history;
         this.monitor = monitor;
         this.context = context;
         this.replication = replication;
@@ -121,7 +122,7 @@ public final class DiagnosisModule implements NodeModule {
                 (request, caller) -> ListIncidentsReply.newBuilder()
                         .addAllIncidents(incidents(request.getIncludeResolved()))
                         .build());
-        rpcs.unary(
+        rpcs.async(
                 DiagnosisGrpc.getGetIncidentMethod(), Permission.READ, (request, caller) -> incident(request.getId()));
         rpcs.async(
                 CauseSampleGrpc.getReadCauseSampleMethod(),
@@ -155,22 +156,16 @@ public final class DiagnosisModule implements NodeModule {
                 .toList();
     }
 
-    private Incident incident(String id) {
-        return all(false).stream()
-                .filter(incident -> incident.getAlertsList().stream()
-                        .anyMatch(alert -> alert.getId().equals(id)))
-                .findFirst()
-                .orElseThrow(() -> new CallFailure(
-                        CallFailure.Kind.NOT_FOUND,
-                        "there is no incident '" + Escape.truncate(id, 64) + "'",
-                        "an alert is an incident from when it fires until seven days after it resolves"));
+    private CompletableFuture<Incident> incident(String id) {
+        return Incidents.containing(all(false), id)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> id.isEmpty() || control().alert(id).isPresent()
+                        ? CompletableFuture.failedFuture(ArchivedIncidents.notFound(id, List.of()))
+                        : history.relatedAlerts(id).thenApply(related -> ArchivedIncidents.of(id, related)));
     }
 
     private List<Incident> all(boolean brief) {
-        ControlView view = control();
-        Map<String, CauseSuspect> diagnoses = Stream.concat(view.open().values().stream(), view.resolved().stream())
-                .filter(AlertRecord::hasCause)
-                .collect(Collectors.toMap(AlertRecord::getId, AlertRecord::getCause, (a, b) -> a));
+        Map<String, CauseSuspect> diagnoses = control().causes();
         AlertsRequest request = AlertsRequest.newBuilder()
                 .setIncludeResolved(true)
                 .setBrief(brief)

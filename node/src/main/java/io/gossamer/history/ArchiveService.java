@@ -59,9 +59,12 @@ final class ArchiveService implements AutoCloseable {
         nodes.answerLocally(
                 ArchiveGrpc.getTimelineMethod(),
                 request -> new EventArchive(store.requireArchive().events()).page(request, now()));
-        nodes.answerLocally(
-                ArchiveGrpc.getIncidentsMethod(),
-                request -> new IncidentArchive(store.requireArchive().incidents()).page(request, now()));
+        nodes.answerLocally(ArchiveGrpc.getIncidentsMethod(), request -> {
+            IncidentArchive archive = new IncidentArchive(store.requireArchive().incidents());
+            return request.getAlertId().isEmpty()
+                    ? archive.page(request, now())
+                    : archive.related(request.getAlertId());
+        });
         rpcs.async(
                 ArchiveGrpc.getAggregateMethod(),
                 Permission.READ,
@@ -82,9 +85,22 @@ final class ArchiveService implements AutoCloseable {
         if (request.getLocalOnly()) {
             return nodes.askSelf(ArchiveGrpc.getIncidentsMethod(), request);
         }
+        if (!request.getAlertId().isEmpty()) {
+            return relatedAlerts(request.getAlertId());
+        }
         TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), now());
         return queries.submit(
                 () -> new MeshTimeline(nodes).incidents(range, request.getLimit(), request.getPageToken()));
+    }
+
+    /** Asks the other nodes only if this one's records are incomplete. */
+    CompletableFuture<PastIncidentsReply> relatedAlerts(String alertId) {
+        return nodes.askSelf(ArchiveGrpc.getIncidentsMethod(), MeshTimeline.relatedRequest(alertId))
+                .exceptionally(unreadable -> PastIncidentsReply.getDefaultInstance())
+                .thenCompose(own -> own.getIncidentsCount() > 0
+                                && own.getIncidentsList().stream().allMatch(MeshTimeline::isComplete)
+                        ? CompletableFuture.completedFuture(own)
+                        : queries.submit(() -> new MeshTimeline(nodes).related(alertId)));
     }
 
     private RestoreReply restore(BackupPage page) throws StorageException {

@@ -115,7 +115,8 @@ final class Archiver implements AutoCloseable {
             }
             if (changed.getAndSet(false) || round) {
                 recordNames();
-                incidents.record(alerts.get(), context.clock().wallMillis());
+                incidents.record(
+                        alerts.get(), control.get().causes(), context.clock().wallMillis());
             }
 
         } catch (StorageException e) {

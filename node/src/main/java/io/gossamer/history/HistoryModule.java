@@ -13,9 +13,11 @@ import io.gossamer.model.LinkSummary;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.AlertsRequest;
+import io.gossamer.proto.PastIncidentsReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** Stores closed windows, events and incidents, and answers queries about the past. */
@@ -68,10 +70,7 @@ public final class HistoryModule implements NodeModule {
                 readers,
                 new LocalPastMatrix(context.self(), store.reader(), context.clock(), aheadMillis),
                 context.apiTally());
-        AlertsRequest all = AlertsRequest.newBuilder()
-                .setIncludeResolved(true)
-                .setBrief(true)
-                .build();
+        AlertsRequest all = AlertsRequest.newBuilder().setIncludeResolved(true).build();
         this.archiver = store.archive()
                 .map(archive -> new Archiver(
                         context, archive, membership::view, replication.control()::view, () -> alerting.service()
@@ -127,6 +126,11 @@ public final class HistoryModule implements NodeModule {
 
     public HistoryService service() {
         return service;
+    }
+
+    /** The archived alert with this id, and those that share its cause. */
+    public CompletableFuture<PastIncidentsReply> relatedAlerts(String alertId) {
+        return archiveService.relatedAlerts(alertId);
     }
 
     public HistoryStore store() {

@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
+import io.gossamer.control.NoteTable;
+import io.gossamer.control.raft.CapabilityGuard;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.AcknowledgeRequest;
+import io.gossamer.proto.AddNoteRequest;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.StateStamp;
@@ -134,6 +140,56 @@ class DecisionsTest {
                 commands.acknowledge(request),
                 CallFailure.Kind.CONFLICT,
                 "alert a1 is resolved; only pending and firing alerts can be acknowledged");
+    }
+
+    private CompletableFuture<?> note(String alertId, String text) {
+        return new Notes(decisions, control)
+                .add(AddNoteRequest.newBuilder()
+                        .setAlertId(alertId)
+                        .setBy("me")
+                        .setText(text)
+                        .build());
+    }
+
+    @Test
+    void notesOutlastTheResolutionAndASnapshotAndGoWithTheirAlert() {
+        alert(AlertPhase.PHASE_FIRING, 0);
+        note("a1", " rolling back\n").join();
+        control.apply(++index, unapplied);
+        alert(AlertPhase.PHASE_RESOLVED, 1);
+        note("a1", "done").join();
+        control.restore(index, control.snapshot());
+
+        AlertsReply.Builder reply =
+                AlertsReply.newBuilder().addAlerts(Alert.newBuilder().setId("a1"));
+        new Notes(decisions, control).addTo(reply);
+        assertThat(reply.getAlerts(0).getNotesList())
+                .map(note -> note.getBy() + ": " + note.getText())
+                .containsExactly("me: rolling back", "me: done");
+        assertThat(CapabilityGuard.requiredBy(control.snapshot())).contains(Capability.INCIDENT_NOTES);
+
+        control.apply(
+                ++index,
+                Commands.tick(StateStamp.newBuilder()
+                                .setElapsedNanos(2_000_000_000)
+                                .build())
+                        .toByteArray());
+        assertThat(control.notes()).isEmpty();
+        assertThatThrownBy(() -> note("a1", "late")).hasFieldOrPropertyWithValue("kind", CallFailure.Kind.NOT_FOUND);
+    }
+
+    @Test
+    void aNoteBeyondALimitIsRefused() {
+        alert(AlertPhase.PHASE_FIRING, 0);
+        assertThatThrownBy(() -> note("a1", " ")).hasMessage("the note has 0 characters");
+        assertThatThrownBy(() -> note("a1", "x".repeat(2_001))).hasMessage("the note has 2001 characters");
+        for (int i = 0; i < NoteTable.PER_ALERT_MAX; i++) {
+            note("a1", "語".repeat(2_000)).join();
+        }
+        assertRefused(
+                note("a1", "one more"),
+                CallFailure.Kind.BUSY,
+                "the alert has 100 notes, which is the limit; link to a document instead");
     }
 
     @Test

@@ -323,6 +323,9 @@ class ExplanationTest {
                 .satisfies(cause -> {
                     assertThat(cause.suspect().getSubject()).isEqualTo("stock");
                     assertThat(cause.suspect().getAffectedServicesList()).containsExactly("checkout", "frontend");
+                    assertThat(cause.suspect().getChainList())
+                            .map(step -> step.getFrom() + " > " + step.getTo())
+                            .containsExactly("stock > checkout", "checkout > frontend");
                 });
     }
 

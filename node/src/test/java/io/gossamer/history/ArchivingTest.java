@@ -105,11 +105,12 @@ class ArchivingTest {
                                     firing,
                                     firing.toBuilder().setId("b").build(),
                                     Alert.newBuilder().setId("pending").build()),
+                            Map.of(),
                             start + 1000);
             IncidentArchive restarted = new IncidentArchive(archive.incidents());
-            restarted.record(List.of(), start + DAY);
-            restarted.record(List.of(resolved), start + DAY);
-            restarted.record(List.of(), start + 8 * DAY);
+            restarted.record(List.of(), Map.of(), start + DAY);
+            restarted.record(List.of(resolved), Map.of(), start + DAY);
+            restarted.record(List.of(), Map.of(), start + 8 * DAY);
             passDays(archive, 396);
             assertThat(restarted.page(all, clock.wallMillis()).getIncidentsList())
                     .map(each -> each.getId() + " " + each.getResolveReason() + " "

@@ -38,6 +38,8 @@ public enum Capability {
     SCRAPING(15),
     /** Rule groups and service objectives. */
     QUERY_RULES(16),
+    /** Notes on incidents. */
+    INCIDENT_NOTES(9),
     /** Relays, compact summaries and 10,000 targets. */
     RELAY(11);
 

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
             AlertsVerb.Ls.class,
             AlertVerb.class,
             AcknowledgeVerb.class,
+            NoteCommand.class,
             SilenceVerb.class,
             SilencesVerb.class,
             UnsilenceVerb.class

@@ -246,6 +246,8 @@ public final class Explainer {
                             .limit(SERVICES_MAX)
                             .toList());
         }
+        Place origin = lead.place.isService() || lead.place.kind() == Place.Kind.DEPENDENCY ? lead.place : named;
+        suspect.addAllChain(Chain.of(guilty.equals(origin) ? "" : trigger.subject(), origin, affected, entities));
         addEvidence(suspect, lead, trouble);
         return new Cause(
                 suspect.build(),

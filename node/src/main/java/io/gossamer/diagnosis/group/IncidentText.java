@@ -85,6 +85,7 @@ final class IncidentText {
                 .clearAffectedServices()
                 .addAllAffectedServices(affected)
                 .clearDependency()
+                .clearChain()
                 .setSummary(Phrases.summary(
                         known + "; cause unclear" + guess + ",", onsetUnixMillis * 1_000_000, affected, ""))
                 .build();

@@ -48,6 +48,13 @@ public final class Incidents {
                 .toList();
     }
 
+    public static Optional<Incident> containing(List<Incident> incidents, String alertId) {
+        return incidents.stream()
+                .filter(incident -> incident.getAlertsList().stream()
+                        .anyMatch(alert -> alert.getId().equals(alertId)))
+                .findFirst();
+    }
+
     /** An alert whose cause is still pending stands for itself. */
     private static Alert lead(Alert alert, Map<String, Alert> byId) {
         Alert lead = alert;

@@ -1,19 +1,24 @@
 package io.gossamer.history.timeline;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.history.series.TimeRange;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.PastIncident;
 import io.gossamer.proto.PastIncidentsReply;
 import io.gossamer.proto.PastIncidentsRequest;
 import io.gossamer.storage.archive.RecordLog;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.text.Escape;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +29,11 @@ public final class IncidentArchive {
     static final String END_UNKNOWN = "unknown";
     private static final long REFRESH_MILLIS = 300_000;
     private static final int TEXT_MAX = 400;
+    private static final long DAY_MILLIS = 86_400_000;
+    /** Keeps a reply with details within the limit of a message. */
+    private static final int RELATED_MAX = 100;
+
+    private static final int LINKED_READ_MAX = 2_000;
 
     private final RecordLog log;
     /** The stored incidents that have no end yet. */
@@ -42,7 +52,8 @@ public final class IncidentArchive {
      * Records changes. An unfinished incident that is not among these alerts ended while this node was not
      * looking, and is closed at the time it was last seen. It is reopened if it appears again.
      */
-    public void record(Collection<Alert> alerts, long nowMillis) throws StorageException {
+    public void record(Collection<Alert> alerts, Map<String, CauseSuspect> causes, long nowMillis)
+            throws StorageException {
         if (!loaded) {
             log.scanBackwards(Long.MAX_VALUE, "", bytes -> {
                 parse(bytes)
@@ -57,7 +68,7 @@ public final class IncidentArchive {
             if (!alert.hasFiringAt()) {
                 continue;
             }
-            PastIncident incident = describe(alert);
+            PastIncident incident = describe(alert, Optional.ofNullable(causes.get(alert.getId())));
             seen.put(alert.getId(), incident.hashCode());
             PastIncident open = firing.get(alert.getId());
             boolean stale = open != null
@@ -85,7 +96,7 @@ public final class IncidentArchive {
         loaded = false;
     }
 
-    private static PastIncident describe(Alert alert) {
+    private static PastIncident describe(Alert alert, Optional<CauseSuspect> cause) {
         PastIncident.Builder incident = PastIncident.newBuilder()
                 .setId(alert.getId())
                 .setRule(alert.getRule())
@@ -95,7 +106,10 @@ public final class IncidentArchive {
                 .setFiringAt(alert.getFiringAt())
                 .setAcknowledgedBy(alert.getAcknowledgedBy())
                 .setSilenced(alert.getSilenced())
-                .setInhibited(alert.getInhibited());
+                .setInhibited(alert.getInhibited())
+                .setCauseId(alert.getCauseId())
+                .setAlert(alert);
+        cause.ifPresent(known -> incident.setCause(known).setHeadline(known.getHeadline()));
         if (alert.getState() == AlertState.RESOLVED) {
             incident.setResolvedAt(later(alert.getFiringAt(), alert.getResolvedAt()))
                     .setResolveReason(alert.getResolveReason());
@@ -132,10 +146,63 @@ public final class IncidentArchive {
             parse(bytes)
                     .filter(incident ->
                             !incident.hasResolvedAt() || Timestamps.toMillis(incident.getResolvedAt()) >= start)
-                    .ifPresent(reply::addIncidents);
+                    .ifPresent(incident ->
+                            reply.addIncidents(incident.toBuilder().clearAlert().clearCause()));
             return reply.getIncidentsCount() < limit;
         });
         return reply.build();
+    }
+
+    /** The alert with this id, the alert that names its cause, and the others of that cause. Empty if the id is unknown. */
+    public PastIncidentsReply related(String alertId) throws StorageException {
+        PastIncidentsReply.Builder reply = PastIncidentsReply.newBuilder();
+        Optional<PastIncident> lead = find(alertId);
+        if (lead.isEmpty()) {
+            return reply.build();
+        }
+        Map<String, PastIncident> found = new LinkedHashMap<>();
+        PastIncident top = lead.get();
+        while (lead.isPresent() && found.putIfAbsent(lead.get().getId(), lead.get()) == null) {
+            top = lead.get();
+            lead = top.getCauseId().isEmpty() ? Optional.empty() : find(top.getCauseId());
+        }
+        List<PastIncident> linked = linkedDuring(top);
+        // A linked alert can be the cause of others.
+        for (int before = 0; before < found.size(); ) {
+            before = found.size();
+            linked.stream()
+                    .filter(each -> found.containsKey(each.getCauseId()) && found.size() < RELATED_MAX)
+                    .forEach(each -> found.putIfAbsent(each.getId(), each));
+        }
+        return reply.addAllIncidents(found.values()).build();
+    }
+
+    /** The key has a time that the id does not tell, so this reads backwards until it finds the id. */
+    private Optional<PastIncident> find(String id) throws StorageException {
+        byte[] wanted = id.getBytes(StandardCharsets.UTF_8);
+        List<PastIncident> found = new ArrayList<>();
+        log.scanBackwards(Long.MAX_VALUE, "", bytes -> {
+            if (Bytes.indexOf(bytes, wanted) >= 0) {
+                parse(bytes).filter(each -> each.getId().equals(id)).ifPresent(found::add);
+            }
+            return found.isEmpty();
+        });
+        return found.stream().findFirst();
+    }
+
+    /** The alerts with a cause that began to fire while this one was open, or in the day before. */
+    private List<PastIncident> linkedDuring(PastIncident lead) throws StorageException {
+        long start = Timestamps.toMillis(lead.getFiringAt()) - DAY_MILLIS;
+        long end = lead.hasResolvedAt() ? Timestamps.toMillis(lead.getResolvedAt()) + REFRESH_MILLIS : Long.MAX_VALUE;
+        List<PastIncident> linked = new ArrayList<>();
+        log.scanBackwards(end, "", bytes -> {
+            Optional<PastIncident> incident = parse(bytes);
+            incident.filter(each -> !each.getCauseId().isEmpty()).ifPresent(linked::add);
+            return linked.size() < LINKED_READ_MAX
+                    && incident.map(each -> Timestamps.toMillis(each.getFiringAt()) >= start)
+                            .orElse(true);
+        });
+        return linked;
     }
 
     private static Optional<PastIncident> parse(byte[] bytes) {

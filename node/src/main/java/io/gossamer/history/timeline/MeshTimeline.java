@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /** Merges the events and incidents of all nodes. Replies are merged as they arrive, so memory does not grow with the mesh. Blocks. */
@@ -157,6 +158,35 @@ public final class MeshTimeline {
                                 : Timestamps.toMillis(merged.lastKey().getFiringAt()) + ":"
                                         + merged.lastKey().getId())
                 .build();
+    }
+
+    /** What {@link IncidentArchive#related} gives on all nodes: of each alert, the record that knows most. */
+    public PastIncidentsReply related(String alertId) {
+        Map<String, PastIncident> merged = new TreeMap<>();
+        Comparator<PastIncident> better =
+                Comparator.comparing(PastIncident::hasAlert).thenComparing(BY_KNOWLEDGE);
+        List<Unreached> unreached = nodes.askAll(
+                ArchiveGrpc.getIncidentsMethod(), relatedRequest(alertId), (node, reply) -> reply.getIncidentsList()
+                        .forEach(each -> merged.merge(each.getId(), each, BinaryOperator.maxBy(better))));
+        return PastIncidentsReply.newBuilder()
+                .addAllIncidents(merged.values())
+                .addAllUnreached(unreached)
+                .build();
+    }
+
+    /** An older node ignores the id, and finds nothing in this range. */
+    public static PastIncidentsRequest relatedRequest(String alertId) {
+        return PastIncidentsRequest.newBuilder()
+                .setAlertId(alertId)
+                .setSince(Instant.EPOCH.toString())
+                .setUntil(Instant.EPOCH.plusSeconds(1).toString())
+                .setLocalOnly(true)
+                .build();
+    }
+
+    /** Whether the node that wrote this record saw the alert end, and kept its details. */
+    public static boolean isComplete(PastIncident incident) {
+        return incident.hasAlert() && incident.getAlert().hasResolvedAt();
     }
 
     /** Visits every page of the incidents in a range; there is at least one. */
