@@ -132,6 +132,7 @@ function tickOf(tick, step) {
 
 function drawMarks(plot, marks) {
   const { ctx: pen, bbox: box } = plot;
+  const written = [];
   pen.save();
   for (const mark of marks) {
     const x = plot.valToPos(mark.time, "x", true);
@@ -144,10 +145,15 @@ function drawMarks(plot, marks) {
     pen.lineTo(x, box.top + box.height);
     pen.stroke();
     pen.font = "600 " + 11 * devicePixelRatio + "px Inter, system-ui, sans-serif";
-    // "resolved" is often close to "onset", so the two labels point away from each other.
-    pen.textAlign = !mark.label ? "center" : mark.level === "ok" && box.left + box.width - x > 30 * devicePixelRatio ? "left" : "right";
     pen.textBaseline = "alphabetic";
-    pen.fillText(mark.label ?? mark.shape, x, box.top - 4 * devicePixelRatio);
+    pen.textAlign = "left";
+    // A label goes to whichever side of its line is free, and is left out if neither is. Earlier marks in the list go first.
+    const text = mark.label ?? mark.shape, { width } = pen.measureText(text), gap = 3 * devicePixelRatio;
+    const sides = !mark.label ? [x - width / 2] : mark.level === "series2" ? [x - width - gap, x + gap] : [x + gap, x - width - gap];
+    const left = sides.find((at) => at >= 0 && at + width <= pen.canvas.width && written.every(([from, to]) => at >= to + gap || at + width + gap <= from));
+    if (left === undefined) continue;
+    written.push([left, left + width]);
+    pen.fillText(text, left, box.top - 4 * devicePixelRatio);
   }
   pen.restore();
 }

@@ -72,7 +72,7 @@ export function NodeView({ args: [name], query }) {
     <div class="glance">
       <div class="stack">
         ${urgent && related}
-        <${Card} title="Resources" id="resources">${isAnswering(host) ? html`<${HostCharts} node=${host.id} range=${range} marks=${marksOf(changes, range)} />`
+        <${Card} title="Resources" id="resources">${isAnswering(host) ? html`<${HostCharts} node=${host.id} range=${range} marks=${marksOf(changes)} />`
           : html`<p class="soft">${host.name} stores its own history, which cannot be read while it is ${stateOf(host.state).word}.</p>`}<//>
         ${isAnswering(host) && html`<${Programs} node=${host.id} />`}
         <${Links} host=${host} />

@@ -89,12 +89,28 @@ export function Menu({ id, label, panel }) {
     ${open && html`<div class="menu-panel">${panel(() => setOpen(false))}</div>`}</div>`;
 }
 
-/** Text to paste elsewhere. Browsers offer the clipboard only to secure origins; otherwise the text is selected. */
+/** Browsers offer the clipboard API only to secure origins, so the older command is tried next. Resolves to whether the text was copied. */
+export async function copyText(text) {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    const fill = (event) => {
+      event.clipboardData.setData("text/plain", text);
+      event.preventDefault();
+    };
+    document.addEventListener("copy", fill);
+    const copied = document.execCommand("copy");
+    document.removeEventListener("copy", fill);
+    return copied;
+  }
+}
+
+/** Text to paste elsewhere. If the browser refuses to copy it, it is selected. */
 export function Snippet({ text, id }) {
   const [copied, setCopied] = useState(null);
   const place = useRef();
-  const select = () => getSelection().selectAllChildren(place.current);
-  const copy = () => (navigator.clipboard ? navigator.clipboard.writeText(text).then(() => setCopied(text), select) : select());
+  const copy = async () => ((await copyText(text)) ? setCopied(text) : getSelection().selectAllChildren(place.current));
   return html`<div class="snippet"><pre id=${id} ref=${place}>${text}</pre><button type="button" onClick=${copy}>${copied === text ? "Copied" : "Copy"}</button></div>`;
 }
 

@@ -1,8 +1,8 @@
 // @ts-check
-// Acknowledging and silencing an incident, which applies to each of its open alerts.
+// Acknowledging and silencing an incident, which applies to each of its open alerts, and adding notes to it.
 import { html, useState } from "../ui.js";
 import { post } from "../api.js";
-import { Checkbox, DURATIONS, FormDialog, Input, Select } from "../forms.js";
+import { Checkbox, DURATIONS, DialogButton, FormDialog, Input, Select } from "../forms.js";
 import { onKeys } from "../keys.js";
 import { may, session, userName } from "../login.js";
 import { count } from "../words.js";
@@ -47,8 +47,17 @@ function rememberedName(name) {
 /** @param {Fields} fields */
 const signature = ({ by, comment }) => ({ by: userName() || rememberedName(by), comment });
 
-const Signature = () => html`${!userName() && html`<${Input} label="Your name" name="by" required maxlength="64" value=${rememberedName()} />`}
-  <${Input} label="Comment (optional)" name="comment" maxlength="256" />`;
+const Name = () => !userName() && html`<${Input} label="Your name" name="by" required maxlength="64" value=${rememberedName()} />`;
+
+const Signature = () => html`<${Name} /><${Input} label="Comment (optional)" name="comment" maxlength="256" />`;
+
+/** @param {{alertId: string, onChange: () => void}} props */
+export function AddNote({ alertId, onChange }) {
+  const send = (/** @type {Fields} */ fields) => post("add-note", { alertId, by: signature(fields).by, text: fields.text }).then(onChange);
+  return html`<${DialogButton} role="operator" id="add-note" label="Add a note" dialog=${(/** @type {() => void} */ close) => html`
+    <${FormDialog} title="Add a note to the timeline" action="Add" send=${send} close=${close}>
+      <${Name} /><${Input} label="Note" name="text" multiline required maxlength="2000" /><//>`} />`;
+}
 
 /** @param {{alerts: any[], close: () => void}} props */
 function Acknowledge({ alerts, close }) {

@@ -1,6 +1,7 @@
 // @ts-check
 // Chooses the charts that show an incident's onset.
 import { html } from "../ui.js";
+import { marksOf } from "../changes.js";
 import { HostCharts } from "../host-charts.js";
 import { LinkCharts, MeshCharts } from "../link-charts.js";
 import { Card } from "../parts.js";
@@ -18,15 +19,14 @@ function failingCaller(cause) {
   return cause?.symptom === "errors" && !failing.some((row) => row.service === cause.service) ? failing[0]?.service : undefined;
 }
 
-/** @param {{incident: any, range: import("../time-range.js").Range, time: object}} props */
-export function OnsetCharts({ incident, range, time }) {
+/** @param {{incident: any, changes: any[], range: import("../time-range.js").Range, time: object}} props */
+export function OnsetCharts({ incident, changes, range, time }) {
   const { cause, alerts, onset, resolvedAt } = incident;
   // A host that is gone has no charts of its own, but others have probed it.
   const { labels, rule, evidence } = (cause?.kind === "host" && alerts.find((/** @type {any} */ alert) => GONE_RULES.includes(alert.rule) && alert.labels.node === cause.nodes[0])) || alerts[0];
   const marks = [{ time: Date.parse(onset) / 1000, level: "bad", label: cause ? "onset" : "detected" }];
   if (resolvedAt) marks.push({ time: Date.parse(resolvedAt) / 1000, level: "ok", label: "resolved" });
-  for (const change of cause?.changes ?? []) marks.push({ time: Date.parse(change.at) / 1000, level: "unknown", label: change.kind });
-  const common = { range, marks };
+  const common = { range, marks: [...marks, ...marksOf(changes)] };
   const card = (/** @type {string} */ title, /** @type {string} */ label, /** @type {string} */ link, /** @type {any} */ charts) =>
     html`<${Card} key=${title} title=${title} aside=${html`<a href=${link}>${label}</a>`}>${charts}<//>`;
   const witness = evidence.find((/** @type {any} */ one) => !one.clears && one.reporter && one.reporter.name !== labels.node)?.reporter.name;

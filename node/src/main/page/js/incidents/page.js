@@ -1,19 +1,22 @@
 // @ts-check
 // One incident: its cause and evidence, charts around the onset, impact, example traces and timeline. Notifications link here.
-import { html } from "../ui.js";
+import { html, useState } from "../ui.js";
 import { AlertLine } from "../alerts.js";
-import { Card, Facts, Refusal, Table, Tag, When, number } from "../parts.js";
+import { Card, Facts, Refusal, Snippet, Table, Tag, When, copyText, number } from "../parts.js";
 import { href, nodeTo } from "../route.js";
 import { Term } from "../terms.js";
 import { isFixed, presetOf, rangeOf } from "../time-range.js";
 import { Service, rate } from "../tracing/shared.js";
 import { clock, count, duration, percent } from "../words.js";
 import { Actions } from "./actions.js";
+import { Chain } from "./chain.js";
+import { servicesOf, useIncidentChanges } from "./changes.js";
 import { OnsetCharts } from "./charts.js";
 import { Examples } from "./examples.js";
 import { useIncident } from "./load.js";
+import { markdownOf } from "./markdown.js";
 import { Affected, Severity, lasted, levelOf, readable, reasonOf, titleOf } from "./summary.js";
-import { Timeline } from "./timeline.js";
+import { Timeline, useTimeline } from "./timeline.js";
 
 /** @typedef {import("../time-range.js").Range} Range */
 
@@ -41,34 +44,49 @@ export default function IncidentPage({ args: [id = ""], query }) {
   if (!incident) {
     return html`<h1>Incident</h1>${failure ? html`<${Refusal} failure=${failure} /><p><a href=${href("incidents")}>All incidents</a></p>` : html`<p class="soft">Loading…</p>`}`;
   }
+  return html`<${Incident} incident=${incident} query=${query} failure=${failure} reload=${reload} />`;
+}
+
+/** @param {{incident: any, query: import("../views.js").Query, failure?: Error, reload: () => void}} props */
+function Incident({ incident, query, failure, reload }) {
   const range = rangeAround(incident, query);
+  const changes = useIncidentChanges(incident, range);
+  const entries = useTimeline(incident, range, changes);
   const time = range.live ? {} : { range: "", start: range.start, end: range.growing ? range.end + MARGIN_SECONDS.min : range.end };
-  return html`<${Head} incident=${incident} time=${time} onChange=${reload} />
+  return html`<${Head} incident=${incident} time=${time} entries=${entries} onChange=${reload} />
     ${failure && html`<p class="partial" role="status">◐ Not up to date: ${failure.message}</p>`}
     <div class="glance">
       <div class="stack">
-        <${OnsetCharts} incident=${incident} range=${range} time=${time} />
+        <${OnsetCharts} incident=${incident} changes=${changes} range=${range} time=${time} />
         <${Evidence} incident=${incident} time=${time} />
         <${Examples} incident=${incident} time=${time} />
       </div>
       <div class="stack">
+        <${Chain} cause=${incident.cause} services=${servicesOf(incident)} time=${time} />
         <${Impact} rows=${incident.cause?.impact ?? []} time=${time} />
-        <${Timeline} incident=${incident} range=${range} />
+        <${Timeline} incident=${incident} entries=${entries} onChange=${reload} />
         <${Alerts} alerts=${incident.alerts} />
       </div>
     </div>`;
 }
 
-/** @param {any} incident @returns {string[]} */
-function affectedServices({ cause, alerts }) {
-  return [...new Set([cause?.service, ...(cause?.affectedServices ?? []), ...alerts.map((/** @type {any} */ alert) => alert.labels.service)])].filter(Boolean);
+/** If the browser refuses to copy the summary, it is shown. @param {{markdown: () => string}} props */
+function CopySummary({ markdown }) {
+  const [state, setState] = useState({});
+  const copy = async () => {
+    const text = markdown(), copied = await copyText(text);
+    setState(copied ? { copied } : { text });
+    if (copied) setTimeout(() => setState({}), 3000);
+  };
+  return html`<div class="copy-summary"><button id="copy-summary" onClick=${copy} aria-live="polite">${state.copied ? "✓ Copied" : "Copy as Markdown"}</button></div>
+    ${state.text && html`<${Snippet} text=${state.text} />`}`;
 }
 
-/** @param {{incident: any, time: object, onChange: () => void}} props */
-function Head({ incident, time, onChange }) {
+/** @param {{incident: any, time: object, entries: import("./timeline.js").Entry[], onChange: () => void}} props */
+function Head({ incident, time, entries, onChange }) {
   const { cause, alerts, resolvedAt, severity, onset } = incident;
   const [lead] = alerts;
-  const services = affectedServices(incident);
+  const services = servicesOf(incident);
   const answer = (/** @type {any} */ label, /** @type {any} */ value) => value && html`<div><dt class="label">${label}</dt><dd>${value}</dd></div>`;
   const hosts = cause?.nodes.slice(0, 4).map((/** @type {string} */ name) => html`<a href=${nodeTo(name, time)}>${name}</a>${" "}`);
   return html`<section class=${"card banner incident-head is-" + (resolvedAt ? "ok" : levelOf(severity))} id="incident">
@@ -89,12 +107,12 @@ function Head({ incident, time, onChange }) {
       ${answer("Ended", resolvedAt && html`<${When} time=${resolvedAt} />`)}
       ${answer(html`<${Term} name="confidence">Confidence<//>`, cause?.confidence)}
     </dl>
+    <${CopySummary} markdown=${() => markdownOf(incident, entries, location.origin + location.pathname)} />
   </section>`;
 }
 
 /** @param {{incident: any, time: object}} props */
-function Evidence({ incident: { cause, alerts: [lead], archived }, time }) {
-  if (archived) return html`<p class="soft">This alert comes from the archive, which does not keep evidence.</p>`;
+function Evidence({ incident: { cause, alerts: [lead] }, time }) {
   /** @type {any[]} */
   const reports = lead.rule === "root_cause" && cause ? [] : lead.evidence;
   const reported = (/** @type {boolean} */ clears) => reports.filter((one) => one.clears === clears).slice(0, LIST_MAX).map((one) => html`<li>
@@ -117,7 +135,7 @@ function Impact({ rows, time }) {
   return html`<${Card} title="Impact" id="impact"><${Table} label="Impact by service" columns=${["Service", number("Requests"), number("Errors"), number("Mean time")]}
     rows=${rows.slice(0, LIST_MAX).map((row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} query=${time} />`, rate(row.requestsPerSecond),
       change(percent(row.baselineErrorRatio), percent(row.errorRatio), row.errorRatio > row.baselineErrorRatio + 0.01),
-      change(duration(row.baselineMeanSeconds), duration(row.meanSeconds), row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;
+      change(duration(row.baselineMeanSeconds), duration(row.meanSeconds), row.baselineMeanSeconds > 0 && row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;
 }
 
 /** @param {{alerts: any[]}} props */

@@ -1,14 +1,16 @@
 // @ts-check
-// What happened in an incident, oldest first: the changes before it, its alerts, who was notified, and events of the hosts concerned.
+// What happened in an incident, oldest first: changes, its alerts, who was notified and who acknowledged, notes, and events of the hosts concerned.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
 import { shapeOf } from "../events.js";
 import { Card, SHAPES } from "../parts.js";
 import { sinceUntil } from "../time-range.js";
 import { clock, count } from "../words.js";
+import { AddNote } from "./actions.js";
+import { hostsOf } from "./changes.js";
 import { alertTitle, levelOf } from "./summary.js";
 
-/** @typedef {{at?: string, level: string, text: string}} Entry */
+/** @typedef {{at?: string, level: string, text: string, note?: boolean}} Entry */
 
 const ALERTS_MAX = 8;
 const EVENTS_MAX = 8;
@@ -33,22 +35,37 @@ function ofAlert(alert) {
   return entries;
 }
 
-/** @param {{incident: any, range: import("../time-range.js").Range}} props */
-export function Timeline({ incident: { onset, alerts, cause }, range }) {
-  const { node, from, to } = alerts[0].labels;
-  const hosts = [node, from, to, ...(cause?.nodes ?? [])].filter(Boolean);
+/** What people did. Acknowledging an incident acknowledges its alerts one after another, which is one entry. @param {any[]} alerts @returns {Entry[]} */
+function ofPeople(alerts) {
+  const acknowledgements = new Map(alerts.filter((alert) => alert.acknowledgedAt).reverse().map(({ acknowledgedAt, acknowledgedBy, acknowledgeComment }) => {
+    const text = `${acknowledgedBy || "Someone"} acknowledged` + (acknowledgeComment && ": " + acknowledgeComment);
+    return [text, { at: acknowledgedAt, level: "ok", text }];
+  }));
+  const notes = alerts.flatMap((alert) => alert.notes ?? []).map(({ at, by, text }) => ({ at, level: "unknown", note: true, text: `${by || "Someone"}: ${text}` }));
+  return [...acknowledgements.values(), ...notes];
+}
+
+/** @param {any} incident @param {import("../time-range.js").Range} range @param {any[]} changes @returns {Entry[]} */
+export function useTimeline(incident, range, changes) {
+  const { onset, alerts, cause } = incident;
+  const hosts = hostsOf(incident);
   const { data } = useGet(hosts.length ? "timeline" : null, sinceUntil(range), { refreshSeconds: range.growing || range.live ? 60 : 0 });
   const events = (data?.entries ?? []).map((/** @type {any} */ entry) => entry.event)
     .filter((/** @type {any} */ event) => /^(member|link)\.(?!changed)/.test(event.kind) && event.subject.split(" → ").every((/** @type {string} */ name) => hosts.includes(name))
       && Date.parse(event.at) >= Date.parse(onset) - 60000)
     .slice(-EVENTS_MAX).reverse()
     .map((/** @type {any} */ event) => ({ at: event.at, level: shapeOf(event.kind).level, text: describe(event) }));
-  const changes = (cause?.changes ?? []).map((/** @type {any} */ change) => ({ at: change.at, level: "unknown", text: "Change: " + change.summary }));
   /** @type {Entry[]} */
-  const entries = [...changes, { at: onset, level: "bad", text: cause ? "Onset" : "Detected" }, ...events, ...alerts.slice(0, ALERTS_MAX).flatMap(ofAlert)];
+  const entries = [...changes.map((change) => ({ at: change.at, level: "unknown", text: "Change: " + change.summary })),
+    { at: onset, level: "bad", text: cause ? "Onset" : "Detected" }, ...events, ...alerts.slice(0, ALERTS_MAX).flatMap(ofAlert), ...ofPeople(alerts)];
   const time = (/** @type {Entry} */ entry) => (entry.at ? Date.parse(entry.at) : Number.MAX_VALUE);
-  const distinct = [...new Map(entries.map((entry) => [Math.floor(time(entry) / 1000) + entry.text, entry])).values()].sort((a, b) => time(a) - time(b));
-  return html`<${Card} title="Timeline" id="incident-timeline"><div>${distinct.map(({ at, level, text }) => html`<div class="event">
-      <time datetime=${at}>${at ? clock(at) : "now"}</time><span class=${level} aria-hidden="true">${SHAPES[level]}</span><span>${text}</span></div>`)}</div>
+  return [...new Map(entries.map((entry) => [Math.floor(time(entry) / 1000) + entry.text, entry])).values()].sort((a, b) => time(a) - time(b));
+}
+
+/** @param {{incident: any, entries: Entry[], onChange: () => void}} props */
+export function Timeline({ incident: { id, alerts, archived }, entries, onChange }) {
+  return html`<${Card} title="Timeline" id="incident-timeline" aside=${!archived && html`<${AddNote} alertId=${id} onChange=${onChange} />`}>
+    <div>${entries.map(({ at, level, text, note }) => html`<div class=${note ? "event note" : "event"}>
+      <time datetime=${at}>${at ? clock(at) : "now"}</time><span class=${level} aria-hidden="true">${note ? "✎" : SHAPES[level]}</span><span>${text}</span></div>`)}</div>
     ${alerts.length > ALERTS_MAX && html`<p class="soft small">The first ${ALERTS_MAX} of ${alerts.length} alerts.</p>`}<//>`;
 }

@@ -3,7 +3,7 @@
 import { html, useState } from "../ui.js";
 import { Checkbox, DialogButton, FormDialog, Input, Select, linesOf } from "../forms.js";
 import { may } from "../login.js";
-import { ACTIONS, Card, Empty, Heading, Refusal, Table, optional, wrapping } from "../parts.js";
+import { ACTIONS, Card, Empty, Heading, Refusal, Table, wrapping } from "../parts.js";
 import { href } from "../route.js";
 import { count } from "../words.js";
 import { useAlertingConfig, withoutEmpty } from "./alerting-config.js";
@@ -26,6 +26,9 @@ const describe = (route) => [
   route.continue === "true" && "then tries the next route",
 ].filter(Boolean).join("; ");
 
+/** @param {string} name @param {string} options */
+const receiverCell = (name, options) => html`${name}${options && html`<div class="soft small">${options}</div>`}`;
+
 /** @param {Config} config @param {object} changes to the default route @param {string} comment */
 function saveRoot(config, changes, comment) {
   const route = withoutEmpty({ ...config.route, ...changes });
@@ -41,18 +44,18 @@ export default function Routes() {
   const edit = (/** @type {number} */ index) => (/** @type {() => void} */ close) => html`<${RouteForm} config=${config} index=${index} close=${close} />`;
   const moveUp = (/** @type {number} */ at) => saveRoot(config, { routes: routes.toSpliced(at - 1, 2, routes[at], routes[at - 1]) }, "reorder routes").then(() => setFailure(null), setFailure);
   const rows = routes.map((route, at) => ({ key: at, "data-route": at, cells: [
-    html`<code>${conditionsOf(route).join(", ") || "every alert"}</code>`, route.receiver ?? "the default",
-    [describe(route), route.routes && count(route.routes.length, "nested route")].filter(Boolean).join("; "),
+    html`<code>${conditionsOf(route).join(", ") || "every alert"}</code>`,
+    receiverCell(route.receiver ?? "the default", [describe(route), route.routes && count(route.routes.length, "nested route")].filter(Boolean).join("; ")),
     html`<div class="row end">${at > 0 && may("admin") && html`<button onClick=${() => moveUp(at)}>Move up</button>`}
       <${DialogButton} role="admin" class="edit" label="Edit" dialog=${edit(at)} />
       <${DialogButton} role="admin" class="danger" label="Remove" dialog=${(/** @type {() => void} */ close) => html`<${FormDialog} title="Remove this route?" action="Remove" danger close=${close}
         send=${() => saveRoot(config, { routes: routes.toSpliced(at, 1) }, "remove a route")}><p>Its alerts take the next route that matches, or the default.</p><//>`} /></div>`] }));
-  rows.push({ key: -1, "data-route": -1, cells: [routes.length ? "Everything else" : "Every alert", root.receiver ?? "all receivers", describe(root),
+  rows.push({ key: -1, "data-route": -1, cells: [routes.length ? "Everything else" : "Every alert", receiverCell(root.receiver ?? "all receivers", describe(root)),
     html`<${DialogButton} role="admin" class="edit" label="Edit" dialog=${edit(-1)} />`] });
   return html`<${Heading} title="Routes" note="An alert takes the first route that matches">
       ${config.receivers.length > 0 && html`<${DialogButton} role="admin" id="add-route" class="main" label="Add a route" dialog=${edit(routes.length)} />`}<//>
     <${Refusal} failure=${failure ?? config.failure} />
-    ${config.data && (config.receivers.length ? html`<${Card}><${Table} id="routes" label="Routes" rows=${rows} columns=${[wrapping("Alerts"), "Receiver", optional("Options"), ACTIONS]} /><//>`
+    ${config.data && (config.receivers.length ? html`<${Card}><${Table} id="routes" label="Routes" rows=${rows} columns=${[wrapping("Alerts"), wrapping("Receiver"), ACTIONS]} /><//>`
       : html`<${Empty} title="No receivers to route to" action=${html`<a class="button main" href=${href("receivers")}>Add a receiver</a>`} />`)}`;
 }
 

@@ -91,7 +91,7 @@ function Rows({ a, b }) {
   const ownChange = (/** @type {Pair} */ pair) => (pair.b ? criticalSeconds(pair.b) : 0) - (pair.a ? criticalSeconds(pair.a) : 0);
   const greatest = pairs.reduce((best, pair) => (Math.abs(ownChange(pair)) > Math.abs(ownChange(best)) ? pair : best), pairs[0]);
   const side = (/** @type {any} */ span, /** @type {any} */ trace) => (span ? [
-    html`<a class=${span.error ? "bad" : ""} href=${href("trace", [trace.summary.traceId], { span: spanKey(span) })}>${span.error && "▲ "}${duration(span.durationSeconds)}</a>`,
+    html`${span.error && html`<span class="bad" role="img" aria-label="failed" title="failed">▲ </span>`}<a href=${href("trace", [trace.summary.traceId], { span: spanKey(span) })}>${duration(span.durationSeconds)}</a>`,
     html`<i style=${{ left: (95 * span.offsetSeconds) / scale + "%", width: (95 * Math.min(scale - span.offsetSeconds, span.durationSeconds)) / scale + "%", background: colourOf(span.service) }}></i>`] : ["–", ""]);
   const rows = pairs.slice(0, ROWS_MAX).map((pair) => {
     const { service, operation } = pair.a ?? pair.b, change = pair.b?.durationSeconds - pair.a?.durationSeconds;

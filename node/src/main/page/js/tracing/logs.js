@@ -2,10 +2,11 @@
 // Application logs from every node.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
-import { href } from "../route.js";
+import { href, setQuery } from "../route.js";
 import { Empty } from "../parts.js";
 import { rangeOf, startEnd } from "../time-range.js";
 import { clock } from "../words.js";
+import { LogPatterns, LogVolume } from "./log-summary.js";
 import { Attributes, Choice, Field, Outcome, unavailable, usePages } from "./shared.js";
 
 const SEVERITY_WARN = 13;
@@ -14,10 +15,18 @@ const SEVERITY_ERROR = 17;
 /** @param {import("./shared.js").ViewProps} properties */
 export default function Logs({ query }) {
   const names = useGet("service-names");
-  const result = usePages("logs", { ...startEnd(rangeOf(query)), attributes: query.attributes, service: query.service, severity: query.severity, text: query.text, trace_id: query.trace }, "logs");
+  const range = rangeOf(query), grouped = query.group === "pattern";
+  const filter = { ...startEnd(range), attributes: query.attributes, service: query.service, severity: query.severity, text: query.text, trace_id: query.trace, pattern: query.pattern };
+  const result = usePages("logs", filter, "logs");
+  const summary = useGet("log-summary", filter);
+  const search = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    result.reload();
+    summary.reload();
+  };
   const services = [...(names.data?.services ?? []), ...result.items.map((log) => log.service)].sort();
   return html`<div class="stack tracing"><h1>Logs</h1>
-    <form class="card filters" onSubmit=${(/** @type {Event} */ event) => (event.preventDefault(), result.reload())}>
+    <form class="card filters" onSubmit=${search}>
       <${Choice} label="Service" name="service" query=${query} options=${services} />
       <${Choice} label="Minimum severity" name="severity" query=${query} options=${["debug", "info", "warn", "error", "fatal"]} />
       <${Field} label="Text" name="text" id="search" wide query=${query} />
@@ -26,9 +35,15 @@ export default function Logs({ query }) {
       <button class="main">Search</button>
     </form>
     <${Outcome} of=${result} />
-    ${result.items.length > 0 ? html`<section class="card"><${LogLines} logs=${result.items} /></section>`
+    ${result.data && !result.data.coverage.missing.length && html`<${Outcome} of=${summary} />`}
+    ${Number(summary.data?.records) > 0 && html`<${LogVolume} summary=${summary.data} range=${range} />`}
+    ${(result.items.length > 0 || query.pattern) && html`<div class="row"><div class="metrics" role="group" aria-label="Grouping">
+        <button aria-pressed=${String(!grouped)} onClick=${() => setQuery({ group: "" })}>Lines</button>
+        <button id="by-pattern" aria-pressed=${String(grouped)} onClick=${() => setQuery({ group: "pattern" })}>Patterns</button></div>
+      ${query.pattern && html`<span class="soft">Only one pattern is shown.</span><button id="all-patterns" onClick=${() => setQuery({ pattern: "" })}>Show all</button>`}</div>`}
+    ${result.items.length > 0 ? (grouped ? summary.data && html`<${LogPatterns} summary=${summary.data} query=${query} />` : html`<section class="card"><${LogLines} logs=${result.items} /></section>`)
       : result.data && (unavailable(result.data.coverage) ?? html`<${Empty} title="No matching logs">Applications send logs to the same address as their traces. <a href=${href("connect")}>Connect an application</a>.<//>`)}
-    ${result.more}
+    ${!grouped && result.more}
   </div>`;
 }
 

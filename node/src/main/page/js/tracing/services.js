@@ -82,7 +82,7 @@ export function ServicePage({ args: [service], query }) {
       ?? html`<${Empty} title="This service reported no requests in this time range">Choose a longer time range at the top.<//>`)}
     ${total && html`<${Figures} list=${[figure("Requests", (row) => whole(row.count)), figure("Rate", (row) => rate(row.perSecond)), figure("Errors", (row) => percent(row.errors / row.count)),
         ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row[name + "Seconds"])))]} />
-      <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes, range)} /><//><${Changes} changes=${changes} />
+      <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes)} /><//><${Changes} changes=${changes} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
     ${all.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${all.data.services} live=${range.live} detailed />`}`;
 }

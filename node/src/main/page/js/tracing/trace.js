@@ -61,14 +61,15 @@ function Attribution({ call }) {
     <p class="small">Server ${duration(call.serverSeconds)} · network ${duration(call.networkSeconds)} · other ${duration(call.otherSeconds)}</p>`;
 }
 
-/** Whether the network is at fault, where the failure began and where the time went. @param {{summary: any, spans: any[]}} properties */
+/** Where the failure began, whether the network is at fault, and where the time went. @param {{summary: any, spans: any[]}} properties */
 function Verdict({ summary, spans }) {
   const failed = summary.errors > 0 && faultySpan(spans), slowest = slowestSpan(spans);
   const link = (/** @type {any} */ span) => html`<a href=${href("trace", [summary.traceId], { span: spanKey(span) })}>${span.service} ${span.operation}</a>`;
   const [conclusion, ...reasons] = (summary.verdictText || "No call between two hosts was found, so the network was not judged.").split(/(?<=\.) /);
-  const network = summary.networkCall ? html`<${Attribution} call=${summary.networkCall} />` : html`<p><b>${conclusion}</b> ${reasons.join(" ")}</p>`;
-  return html`<div class=${"attribution is-" + summary.verdict} id="trace-verdict">${network}
-    ${failed?.error && html`<p><span class="bad" aria-hidden="true">▲</span> The deepest failure is in ${link(failed)}${failureOf(failed) && ": " + failureOf(failed)}</p>`}
+  const network = summary.networkCall ? html`<${Attribution} call=${summary.networkCall} />` : html`<p><${failed?.error ? "span" : "b"}>${conclusion}<//> ${reasons.join(" ")}</p>`;
+  return html`<div class=${"attribution is-" + (failed?.error && summary.verdict !== "network" ? "failed" : summary.verdict)} id="trace-verdict">
+    ${failed?.error && html`<p class="wrap"><span class="bad" aria-hidden="true">▲</span> <b>Failed in ${link(failed)}${failureOf(failed) && ": " + failureOf(failed)}</b></p>`}
+    ${network}
     ${slowest && criticalSeconds(slowest) > 0 && html`<p>The request waited longest for ${link(slowest)}:${" "}
       ${duration(criticalSeconds(slowest))}, ${percent(criticalSeconds(slowest) / summary.durationSeconds)} of its time.</p>`}
   </div>`;

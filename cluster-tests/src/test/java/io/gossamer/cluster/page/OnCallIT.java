@@ -163,8 +163,10 @@ class OnCallIT extends ClusterTest {
         browser.click("#add-route");
         browser.fill("dialog [name=matchers]", "severity=critical\nteam!=\"" + MARKUP + "\"");
         browser.fill("dialog [name=group_wait]", "1s");
+        browser.fill("dialog [name=repeat_interval]", "4h");
         submit();
         browser.awaitText("#routes", MARKUP);
+        assertThat(browser.text("#routes")).as("visible at any width").contains("repeats every 4h");
         check("routes");
     }
 
@@ -232,6 +234,24 @@ class OnCallIT extends ClusterTest {
         browser.awaitText("#examples", "lock wait " + MARKUP);
         browser.await(".uplot canvas");
         assertThat(browser.text("#impact")).contains("shop");
+        assertThat(browser.text("#chain .is-cause")).contains("payments" + MARKUP);
+        assertThat(browser.text("#chain [data-place=shop]")).contains("fail");
+        browser.click("#add-note");
+        browser.fill("dialog [name=text]", "rolling back | " + MARKUP);
+        submit();
+        browser.awaitText("#incident-timeline .note", "rolling back | " + MARKUP);
+        browser.script("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
+        browser.click("#copy-summary");
+        browser.awaitText("#copy-summary", "Copied");
+        assertThat(String.valueOf(browser.script("return copied")))
+                .startsWith("# ")
+                .contains(
+                        "## Impact",
+                        "| shop |",
+                        "## Evidence",
+                        "#/incident/",
+                        "rolling back \\| \\<i class=injected\\>")
+                .doesNotContain(MARKUP);
         check("an incident");
         browser.go("#/services");
         browser.awaitText("#service-map .is-down", "cause of an incident");
@@ -305,6 +325,7 @@ class OnCallIT extends ClusterTest {
         browser.fill("dialog [name=comment]", MARKUP);
         submit();
         browser.awaitText("#acknowledged", "oncall: " + MARKUP);
+        browser.awaitText("#incident-timeline", "oncall acknowledged: " + MARKUP);
         browser.click("#silence");
         submit();
         browser.awaitText("#incident", "silenced");

@@ -139,7 +139,7 @@ final class TracingUiIT {
         assertThat(browser.text("#span-details"))
                 .contains("n2", "http.route", "exception.stacktrace", "Request failed");
         assertThat(browser.has("#span-3 .critical")).isTrue();
-        assertThat(browser.text("#trace-verdict")).contains("The deepest failure is in payments GET /charge");
+        assertThat(browser.text("#trace-verdict")).startsWith("▲ Failed in payments GET /charge");
         browser.scheme("dark");
         check("trace");
         browser.scheme("light");
@@ -149,7 +149,14 @@ final class TracingUiIT {
         check("service");
         visit("/gossamer/#/logs?severity=error&text=declined");
         browser.awaitText("#logs", MARKUP);
+        browser.await("#log-volume canvas");
         check("logs");
+        browser.click("#by-pattern");
+        browser.awaitText("#log-patterns", "declined");
+        check("log patterns");
+        browser.click("#log-patterns a");
+        browser.await("#all-patterns");
+        browser.awaitText("#logs", MARKUP);
         visit("/gossamer/#/metrics?name=http.server.request.duration");
         browser.awaitText("#plot", "payments@n2");
         visit("/gossamer/#/link/n2/n1");

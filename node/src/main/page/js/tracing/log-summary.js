@@ -1,0 +1,33 @@
+// @ts-check
+// How many logs match over time, and what they say, grouped by pattern.
+import { html } from "../ui.js";
+import { Card, Table, number, optional, wrapping } from "../parts.js";
+import { href } from "../route.js";
+import { TimeChart } from "../time-chart.js";
+import { clock, percent } from "../words.js";
+import { Service, compact, whole } from "./shared.js";
+
+/** @type {Record<string, string>} */
+const LEVELS = { WARN: "warn", ERROR: "bad", FATAL: "bad" };
+
+/** @param {{summary: any, range: import("../time-range.js").Range}} props */
+export function LogVolume({ summary, range }) {
+  const step = summary.stepSeconds;
+  // An open range reaches into the future, for hosts whose clocks run fast.
+  const rows = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(Date.now(), range.end * 1000));
+  const line = (/** @type {string} */ label, /** @type {string} */ field, /** @type {string} */ colour) => ({ label, colour, fill: true, value: (/** @type {any} */ row) => Number(row[field]) });
+  return html`<${Card} id="log-volume"><${TimeChart} title=${`${whole(Number(summary.records))} records; per ${step < 60 ? step + " s" : step < 3600 ? step / 60 + " min" : step / 3600 + " h"}`}
+    range=${range} step=${step} rows=${rows} format=${compact} height=${110}
+    lines=${[line("all", "records", "there"), line("warnings", "warnings", "warn"), line("errors", "errors", "bad")]} /><//>`;
+}
+
+/** @param {{summary: any, query: import("../views.js").Query}} props */
+export function LogPatterns({ summary: { patterns, records, otherRecords }, query }) {
+  const rows = patterns.map((/** @type {any} */ one) => ({ key: one.service + "\n" + one.id, cells: [
+    html`${whole(Number(one.records))}<div class="soft small">${percent(one.records / records)}</div>`,
+    html`<a href=${href("logs", [], { ...query, group: "", service: one.service, pattern: one.id })}><code>${one.text || "(empty)"}</code></a>
+      <div class="small"><b class=${LEVELS[one.severity] ?? "soft"}>${one.severity}</b> <${Service} name=${one.service} /></div>`,
+    clock(one.first), clock(one.last)] }));
+  return html`<${Card}><${Table} id="log-patterns" label="Log patterns" rows=${rows} columns=${[number("Records"), wrapping("Pattern"), optional("First"), optional("Last")]} />
+    ${Number(otherRecords) > 0 && html`<p class="soft small">${whole(Number(otherRecords))} more records have rarer patterns.</p>`}<//>`;
+}
