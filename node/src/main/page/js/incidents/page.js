@@ -2,7 +2,7 @@
 // One incident: its cause and evidence, charts around the onset, impact, example traces and timeline. Notifications link here.
 import { html, useState } from "../ui.js";
 import { AlertLine } from "../alerts.js";
-import { Card, Facts, Refusal, Snippet, Table, Tag, When, copyText, number } from "../parts.js";
+import { Card, Facts, Refusal, Snippet, Table, Tag, When, copyText, number, wrapping } from "../parts.js";
 import { href, nodeTo } from "../route.js";
 import { Term } from "../terms.js";
 import { isFixed, presetOf, rangeOf } from "../time-range.js";
@@ -78,7 +78,7 @@ function CopySummary({ markdown }) {
     setState(copied ? { copied } : { text });
     if (copied) setTimeout(() => setState({}), 3000);
   };
-  return html`<div class="copy-summary"><button id="copy-summary" onClick=${copy} aria-live="polite">${state.copied ? "✓ Copied" : "Copy as Markdown"}</button></div>
+  return html`<button id="copy-summary" onClick=${copy} aria-live="polite">${state.copied ? "✓ Copied" : "Copy as Markdown"}</button>
     ${state.text && html`<${Snippet} text=${state.text} />`}`;
 }
 
@@ -98,7 +98,7 @@ function Head({ incident, time, entries, onChange }) {
     <h1>${titleOf(incident)}</h1>
     ${!incident.archived && html`<${Actions} alerts=${alerts} onChange=${onChange} />`}
     ${!titleOf(incident).endsWith(reasonOf(incident)) && (cause?.headline || !(lead.rule === "root_cause" && cause)) && html`<p class="soft wrap">${reasonOf(incident)}</p>`}
-    <dl class="answers">
+    <div class="incident-facts"><dl class="answers">
       ${answer("Cause", cause && (cause.kind === "unknown" ? "unclear" : html`${cause.subject} <span class="badge">${cause.kind}</span>`))}
       ${answer("Users", cause?.loss)}
       ${answer("Affected", html`<${Affected} services=${services.slice(0, 8)} omitted=${services.length - 8} subject=${incident.subject} query=${time} />`)}
@@ -107,7 +107,7 @@ function Head({ incident, time, entries, onChange }) {
       ${answer("Ended", resolvedAt && html`<${When} time=${resolvedAt} />`)}
       ${answer(html`<${Term} name="confidence">Confidence<//>`, cause?.confidence)}
     </dl>
-    <${CopySummary} markdown=${() => markdownOf(incident, entries, location.origin + location.pathname)} />
+    <${CopySummary} markdown=${() => markdownOf(incident, entries, location.origin + location.pathname)} /></div>
   </section>`;
 }
 
@@ -132,7 +132,7 @@ function Impact({ rows, time }) {
   if (!rows.length) return null;
   const change = (/** @type {string} */ before, /** @type {string} */ now, /** @type {boolean} */ worse) =>
     html`<b class=${worse ? "bad" : ""}>${now}</b><div class="soft small">was ${before}</div>`;
-  return html`<${Card} title="Impact" id="impact"><${Table} label="Impact by service" columns=${["Service", number("Requests"), number("Errors"), number("Mean time")]}
+  return html`<${Card} title="Impact" id="impact"><${Table} label="Impact by service" columns=${[wrapping("Service"), number("Requests"), number("Errors"), number("Mean time")]}
     rows=${rows.slice(0, LIST_MAX).map((row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} query=${time} />`, rate(row.requestsPerSecond),
       change(percent(row.baselineErrorRatio), percent(row.errorRatio), row.errorRatio > row.baselineErrorRatio + 0.01),
       change(duration(row.baselineMeanSeconds), duration(row.meanSeconds), row.baselineMeanSeconds > 0 && row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;

@@ -4,7 +4,7 @@ import { html } from "../ui.js";
 import { Card, Table, number, optional, wrapping } from "../parts.js";
 import { href } from "../route.js";
 import { TimeChart } from "../time-chart.js";
-import { clock, percent } from "../words.js";
+import { clock, percent, span } from "../words.js";
 import { Service, compact, whole } from "./shared.js";
 
 /** @type {Record<string, string>} */
@@ -16,7 +16,7 @@ export function LogVolume({ summary, range }) {
   // An open range reaches into the future, for hosts whose clocks run fast.
   const rows = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(Date.now(), range.end * 1000));
   const line = (/** @type {string} */ label, /** @type {string} */ field, /** @type {string} */ colour) => ({ label, colour, fill: true, value: (/** @type {any} */ row) => Number(row[field]) });
-  return html`<${Card} id="log-volume"><${TimeChart} title=${`${whole(Number(summary.records))} records; per ${step < 60 ? step + " s" : step < 3600 ? step / 60 + " min" : step / 3600 + " h"}`}
+  return html`<${Card} id="log-volume"><${TimeChart} title=${`Records per ${step === 60 ? "minute" : span(step)}; ${whole(Number(summary.records))} in all`}
     range=${range} step=${step} rows=${rows} format=${compact} height=${110}
     lines=${[line("all", "records", "there"), line("warnings", "warnings", "warn"), line("errors", "errors", "bad")]} /><//>`;
 }
