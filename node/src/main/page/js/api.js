@@ -35,6 +35,7 @@ async function call(address, options, seconds) {
     try {
       json = JSON.parse(text);
     } catch {
+      if ([502, 503, 504].includes(reply.status)) throw new Refused("the proxy gets no answer from a node (HTTP " + reply.status + ")", "", reply.status);
       throw new Refused("the response is not JSON (HTTP " + reply.status + ")", "", reply.status);
     }
     if (!reply.ok) {

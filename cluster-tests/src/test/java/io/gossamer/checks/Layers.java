@@ -35,6 +35,7 @@ final class Layers {
     static final Map<String, List<String>> CONFINED_LIBRARIES = Map.of(
             "org.apache.ratis", names("control.raft"),
             "org.rocksdb", names("storage"),
+            "com.nimbusds", names("control.security.oidc"),
             "picocli", names("cli"),
             "ch.qos.logback", names("core.logging daemon cli"));
 

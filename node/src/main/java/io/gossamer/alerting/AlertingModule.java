@@ -6,6 +6,7 @@ import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.security.SecurityConfig;
+import io.gossamer.control.security.SignInConfig;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -122,8 +123,7 @@ public final class AlertingModule implements NodeModule {
     private String webUrl() {
         NodeProfile self = membership.profile();
         String scheme = context.config().section(SecurityConfig.SECTION).authentication() ? "https://" : "http://";
-        return context.config()
-                .section(NotificationConfig.SECTION)
+        return SignInConfig.of(context.config())
                 .externalUrl()
                 .map(url -> url.toString().replaceFirst("/+$", ""))
                 .orElseGet(() -> scheme + new Endpoint(self.host(), self.ports().http()));

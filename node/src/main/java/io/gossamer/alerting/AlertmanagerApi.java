@@ -268,7 +268,7 @@ final class AlertmanagerApi {
                 .map(service::silence);
         AddSilenceRequest.Builder request =
                 AlertmanagerJson.request(body, context.unixMillis().getAsLong()).toBuilder();
-        call.caller().principal().ifPresent(request::setBy);
+        call.caller().person().or(call.caller()::principal).ifPresent(request::setBy);
         return service.addSilence(request.build()).thenCompose(added -> {
             JsonObject reply = object("silenceID", added.getSilence().getId());
             return replaced.isPresent()

@@ -34,6 +34,7 @@ public final class SharedSections {
     private static final Map<ConfigKey<?>, String> SECTIONS = new LinkedHashMap<>();
 
     static {
+        KEYS.put("oidc", List.of("api.oidc"));
         KEYS.put("rule_groups", List.of(RuleFiles.KEY));
         KEYS.put("objectives", List.of(RuleFiles.OBJECTIVES_KEY));
         KEYS.put("scrape_configs", List.of("metrics.global", "metrics.scrape_configs"));

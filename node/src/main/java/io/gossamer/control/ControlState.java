@@ -12,6 +12,7 @@ import io.gossamer.proto.NoteRecord;
 import io.gossamer.proto.RefreshTokenRecord;
 import io.gossamer.proto.RuleSet;
 import io.gossamer.proto.SecurityState;
+import io.gossamer.proto.SignOut;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.proto.StateStamp;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
     private final Tally tally;
     private final List<Consumer<ControlView>> listeners = new ArrayList<>();
     private volatile SecurityState security = SecurityState.getDefaultInstance();
+    private volatile List<SignOut> signOuts = List.of();
     private volatile MeshConfigState meshConfig = MeshConfigState.getDefaultInstance();
     private volatile List<RefreshTokenRecord> refreshTokens = List.of();
     private volatile List<NoteRecord> notes = List.of();
@@ -63,6 +65,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
     /** Tokens and evictions after the last command; never blocks. */
     public SecurityState security() {
         return security;
+    }
+
+    /** The ended sessions of the web UI after the last command; never blocks. */
+    public List<SignOut> signOuts() {
+        return signOuts;
     }
 
     /** The mesh-wide configuration after the last command, with its credentials; never blocks. */
@@ -135,6 +142,8 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case CHANGE_TARGETS -> targets.change(command.getChangeTargets(), now);
             case REMOVE_TARGET -> targets.remove(command.getRemoveTarget().getName());
             case SECURITY -> security = SecurityTable.apply(security, command.getSecurity());
+            case SIGN_OUTS ->
+                signOuts = SignOutTable.merge(signOuts, command.getSignOuts().getSignOutsList(), wallUnixMillis);
             case MESH_CONFIG -> meshConfig = MeshConfigTable.apply(meshConfig, command.getMeshConfig());
             case REFRESH_TOKEN -> refreshTokens = RefreshTokenTable.apply(refreshTokens, command.getRefreshToken());
             case RETIME_MUTES -> operators.retime(command.getRetimeMutes(), stateNanos);
@@ -171,6 +180,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                 .setManyTargets(targets.allowsMany())
                 .addAllRefreshTokens(refreshTokens)
                 .addAllNotes(notes)
+                .addAllSignOuts(signOuts)
                 .addAllTargets(targets.byName().values())
                 .build();
         if (meshConfig.getVersionsCount() > 0) {
@@ -207,6 +217,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
         index = snapshotIndex;
         restores++;
         security = snapshot.getSecurity();
+        signOuts = snapshot.getSignOutsList();
         meshConfig = snapshot.getMeshConfig();
         refreshTokens = snapshot.getRefreshTokensList();
         notes = snapshot.getNotesList();

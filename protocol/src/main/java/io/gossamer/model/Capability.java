@@ -26,6 +26,8 @@ public enum Capability {
     RECIPIENT_STATE(12),
     /** Replicated OAuth2 refresh tokens. */
     REFRESH_TOKENS(13),
+    /** Replicated sign-outs from the web UI. */
+    SIGN_OUTS(10),
     /** Trace queries. */
     TRACE_QUERY(6),
     /** Samples for root-cause analysis. */

@@ -10,17 +10,14 @@ import io.gossamer.config.ConfigValues;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Quantity;
-import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.notify.LogNotifier;
 import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.web.Heartbeat;
-import io.gossamer.text.Url;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -34,7 +31,6 @@ public record NotificationConfig(
         List<ReceiverSettings> receivers,
         List<Route> routes,
         List<Threshold> thresholds,
-        Optional<Url> externalUrl,
         Duration failingAfter,
         List<InhibitRule> inhibitRules) {
     /** An alert holds 64 outbox records: a firing and a resolution for the log and for each receiver and webhook. */
@@ -70,11 +66,6 @@ public record NotificationConfig(
                     "[]",
                     "Alerts that mute others while they fire, in Alertmanager's format.")
             .reloadable();
-    private static final ConfigKey<Url> EXTERNAL_URL = ConfigKey.optional(
-                    "alerting.external_url",
-                    Scalars.of("a URL", Url::http, url -> Scalars.quote(url.toString())),
-                    "Address of the web UI for links in messages. Unset: that of the sending node.")
-            .reloadable();
     private static final ConfigKey<Duration> FAILING_AFTER = ConfigKey.of(
                     "alerting.receiver_failing_after",
                     Quantity.duration("0s", "24h"),
@@ -83,7 +74,7 @@ public record NotificationConfig(
             .reloadable();
 
     public static final ConfigSection<NotificationConfig> SECTION = ConfigSection.of(
-            List.of(RECEIVERS, ROUTE, TIMES, INHIBIT_RULES, THRESHOLDS, EXTERNAL_URL, FAILING_AFTER),
+            List.of(RECEIVERS, ROUTE, TIMES, INHIBIT_RULES, THRESHOLDS, FAILING_AFTER),
             NotificationConfig::bind);
 
     private interface Binding<T, R> {
@@ -109,7 +100,6 @@ public record NotificationConfig(
                 values.get(RECEIVERS),
                 routes,
                 thresholds,
-                values.find(EXTERNAL_URL),
                 values.get(FAILING_AFTER),
                 part(values, INHIBIT_RULES, rules -> InhibitRuleSchema.bind(rules, check)));
     }

@@ -31,6 +31,7 @@ public final class CapabilityGuard {
             new Fields(120, 124, Capability.MESH_CONFIG),
             new Fields(125, 129, Capability.RECIPIENT_STATE),
             new Fields(135, 139, Capability.REFRESH_TOKENS),
+            new Fields(155, 159, Capability.SIGN_OUTS),
             new Fields(160, 169, Capability.RELAY),
             new Fields(190, 194, Capability.INCIDENT_NOTES));
 

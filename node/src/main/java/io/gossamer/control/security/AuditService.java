@@ -116,7 +116,7 @@ final class AuditService {
                 .setOutcome(status < 400 ? "ok" : "http_" + status));
     }
 
-    private static AuditEntry.Builder by(Caller caller) {
+    static AuditEntry.Builder by(Caller caller) {
         String address =
                 caller.remote() instanceof InetSocketAddress socket ? NetUtil.toAddressString(socket.getAddress()) : "";
         String claimed = caller.header("x-forwarded-for")

@@ -9,6 +9,7 @@ import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.tls.IdentityProof;
 import io.gossamer.core.tls.LocalCredential;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.BrowserSession;
 import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import java.util.Base64;
@@ -19,22 +20,22 @@ final class Authenticator {
     static final String TOKEN_PREFIX = "gsm_";
     static final String COOKIE = "__Host-gossamer";
 
-    /** The holder of a valid token. */
+    /** The holder of a valid token or session. */
     record Identity(String principal, Role role) {}
 
     private final NodeContext context;
     private final MembershipModule membership;
     private final NodeSecurity security;
-    final Sessions sessions;
+    private final Sessions sessions;
 
-    Authenticator(NodeContext context, MembershipModule membership, NodeSecurity security) {
+    Authenticator(NodeContext context, MembershipModule membership, NodeSecurity security, Sessions sessions) {
         this.context = context;
         this.membership = membership;
         this.security = security;
-        this.sessions = new Sessions(context.dataDirectory(), context.clock()::wallMillis);
+        this.sessions = sessions;
     }
 
-    /** A bearer token, the password of basic authentication, or the id of a web UI session. Credentials meant for a proxy are ignored. */
+    /** A bearer token, the password of basic authentication, or the cookie of a web UI session. Credentials meant for a proxy are ignored. */
     static Optional<String> token(Caller caller) {
         return caller.header("authorization")
                 .map(Authenticator::fromAuthorization)
@@ -46,7 +47,7 @@ final class Authenticator {
         return caller.header("cookie").flatMap(cookies -> ServerCookieDecoder.LAX.decodeAll(cookies).stream()
                 .filter(cookie -> cookie.name().equals(COOKIE))
                 .map(Cookie::value)
-                .filter(value -> value.startsWith(Sessions.PREFIX))
+                .filter(Sessions::isCookie)
                 .findFirst());
     }
 
@@ -80,8 +81,9 @@ final class Authenticator {
     }
 
     Optional<Identity> verify(String token) {
-        if (token.startsWith(Sessions.PREFIX)) {
-            return sessions.token(token).flatMap(this::verify);
+        if (Sessions.isCookie(token)) {
+            return sessions.find(token)
+                    .flatMap(session -> session.getToken().isEmpty() ? person(session) : verify(session.getToken()));
         }
         if (token.startsWith(LocalCredential.TOKEN_PREFIX)) {
             String proof = token.substring(LocalCredential.TOKEN_PREFIX.length());
@@ -98,6 +100,14 @@ final class Authenticator {
                 .filter(stored -> SecurityTable.isActive(stored, context.clock().wallMillis()))
                 .flatMap(stored ->
                         Role.named(stored.getRole()).map(role -> new Identity("token:" + stored.getName(), role)));
+    }
+
+    /** The role is looked up on every request, so that a change of the settings applies to open sessions. */
+    private Optional<Identity> person(BrowserSession session) {
+        return SignInConfig.of(context.config())
+                .singleSignOn()
+                .flatMap(settings -> settings.role(session.getGroup()))
+                .map(role -> new Identity(Caller.PERSON_PREFIX + session.getPerson(), role));
     }
 
     /** The secret is enough to join gossip, so where peers need an operator's certificate, membership must not grant admin rights. */

@@ -74,6 +74,11 @@ final class Certificates {
         return authorities.stream().map(MeshAuthority::fingerprint).toList();
     }
 
+    /** Of the active secret first. */
+    List<byte[]> sharedKeys(String purpose) {
+        return authorities.stream().map(each -> each.sharedKey(purpose)).toList();
+    }
+
     /** Throws if the files that a new configuration names cannot be used. */
     void validate(SecurityConfig config) throws IOException {
         read(config);

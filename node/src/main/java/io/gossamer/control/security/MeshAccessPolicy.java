@@ -9,6 +9,7 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.tls.NodeTls;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
+import io.gossamer.text.Url;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,6 +35,11 @@ final class MeshAccessPolicy implements AccessPolicy {
     @Override
     public Optional<NodeTls> tls() {
         return transport.tls();
+    }
+
+    @Override
+    public Optional<Url> externalUrl() {
+        return SignInConfig.of(configs.get()).externalUrl();
     }
 
     @Override
@@ -110,7 +116,10 @@ final class MeshAccessPolicy implements AccessPolicy {
                     "plaintext",
                     CallFailure.Kind.UNAUTHENTICATED,
                     "this node requires TLS and a token",
-                    "connect to the same port with TLS");
+                    tlsHint(caller));
+        }
+        if (Authenticator.token(caller).filter(Sessions::isCookie).isPresent()) {
+            return denied("invalid_token", CallFailure.Kind.UNAUTHENTICATED, "the session has ended", "sign in again");
         }
         return Authenticator.token(caller).isEmpty()
                 ? denied(
@@ -123,6 +132,12 @@ final class MeshAccessPolicy implements AccessPolicy {
                         CallFailure.Kind.UNAUTHENTICATED,
                         "the token is unknown, expired or revoked",
                         "`gossamer token ls` lists the tokens");
+    }
+
+    static String tlsHint(Caller caller) {
+        return caller.isForwarded()
+                ? "make the proxy connect to the same port with HTTPS"
+                : "connect to the same port with TLS";
     }
 
     private CallFailure denied(String reason, CallFailure.Kind kind, String text, String hint) {

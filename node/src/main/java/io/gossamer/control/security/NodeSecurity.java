@@ -53,6 +53,11 @@ public final class NodeSecurity {
         return certificates.map(Certificates::fingerprints).orElse(List.of());
     }
 
+    /** One key for each accepted secret, the active one first. */
+    List<byte[]> sharedKeys(String purpose) {
+        return certificates.map(own -> own.sharedKeys(purpose)).orElse(List.of());
+    }
+
     String fingerprint() {
         return fingerprints().stream().findFirst().orElse("");
     }

@@ -15,9 +15,13 @@ public final class Secrets {
     }
 
     static String randomHex(int bytes) {
-        byte[] random = new byte[bytes];
+        return HexFormat.of().formatHex(randomBytes(bytes));
+    }
+
+    static byte[] randomBytes(int count) {
+        byte[] random = new byte[count];
         RANDOM.nextBytes(random);
-        return HexFormat.of().formatHex(random);
+        return random;
     }
 
     /** Returns the secret, or throws IllegalArgumentException if {@code network.secret} could not hold it. */

@@ -45,7 +45,7 @@ public record SecurityConfig(
     /** A certificate chain and its key. */
     public record KeyFiles(Path certificate, Path key) {}
 
-    private static final ConfigKey<Boolean> AUTHENTICATION = ConfigKey.of(
+    static final ConfigKey<Boolean> AUTHENTICATION = ConfigKey.of(
                     "api.authentication",
                     Scalars.toggle(),
                     "false",

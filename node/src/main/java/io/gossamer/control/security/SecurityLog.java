@@ -6,15 +6,22 @@ import io.gossamer.model.RaftView;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.SecurityChange;
 import io.gossamer.proto.SecurityState;
+import io.gossamer.proto.SignOut;
+import io.gossamer.proto.SignOutList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Proposes security changes to Raft and keeps the local replica up to date. */
 final class SecurityLog {
     private final ReplicationModule replication;
     private final SecurityReplica replica;
+    private final SignOuts signOuts;
     private final Runnable onChange;
+    private final AtomicBoolean replicatingSignOuts = new AtomicBoolean();
 
-    SecurityLog(ReplicationModule replication, SecurityReplica replica, Runnable onChange) {
+    SecurityLog(ReplicationModule replication, SecurityReplica replica, SignOuts signOuts, Runnable onChange) {
+        this.signOuts = signOuts;
         this.replication = replication;
         this.replica = replica;
         this.onChange = onChange;
@@ -35,6 +42,23 @@ final class SecurityLog {
                 });
     }
 
+    /** Proposes this node's sign-outs. Without a quorum, or while a voter is too old, they wait for a later call. */
+    void replicateSignOuts() {
+        List<SignOut> waiting = signOuts.unreplicated();
+        if (waiting.isEmpty() || !replicatingSignOuts.compareAndSet(false, true)) {
+            return;
+        }
+        replication
+                .decisions()
+                .decide(stamp -> Command.newBuilder()
+                        .setVersion(ControlState.VERSION)
+                        .setStamp(stamp)
+                        .setSignOuts(SignOutList.newBuilder().addAllSignOuts(waiting))
+                        .build())
+                .thenRun(() -> signOuts.markReplicated(waiting))
+                .whenComplete((done, failure) -> replicatingSignOuts.set(false));
+    }
+
     void sync() {
         ControlState control = replication.control();
         RaftView raft = replication.consensus().view();
@@ -42,6 +66,7 @@ final class SecurityLog {
         synchronized (control) { // The state and its index must belong together.
             changed = replica.offer(control.security(), control.view().index(), raft);
         }
+        changed |= signOuts.learn(control.signOuts());
         if (changed) {
             onChange.run();
         }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Access control, tokens, the switch to TLS, rotation, eviction and the audit log. */
+/** Access control, tokens, sign-in, the switch to TLS, rotation, eviction and the audit log. */
 public final class SecurityModule implements NodeModule {
     private static final Logger LOG = LoggerFactory.getLogger(SecurityModule.class);
     private static final Duration PERIOD = Duration.ofSeconds(2);
@@ -35,7 +35,10 @@ public final class SecurityModule implements NodeModule {
     private final ReplicationModule replication;
     private final Consumer<StampTrust> probes;
     private final String cluster;
+    private final SignOuts signOuts;
     private final Authenticator authenticator;
+    private final SessionService sessions;
+    private final SingleSignOnService singleSignOn;
     private final SecurityLog log;
     private final EvictionService evictions;
     private final AuditService audit;
@@ -56,10 +59,20 @@ public final class SecurityModule implements NodeModule {
         this.replication = replication;
         this.probes = probes;
         this.cluster = context.config().network().cluster();
-        this.authenticator = new Authenticator(context, membership, security);
-        this.log = new SecurityLog(replication, security.replica, this::onReplicaChanged);
+        this.signOuts = new SignOuts(security.store, context.clock()::wallMillis);
+        Seal seal = new Seal(security::sharedKeys);
+        Sessions cookies = new Sessions(
+                seal,
+                () -> SignInConfig.of(context.config()).singleSignOn(),
+                signOuts,
+                new LegacySessions(context.dataDirectory()),
+                context.clock()::wallMillis);
+        this.authenticator = new Authenticator(context, membership, security, cookies);
+        this.log = new SecurityLog(replication, security.replica, signOuts, this::onReplicaChanged);
         this.evictions = new EvictionService(membership, replication, security, log);
         this.audit = new AuditService(context, membership, replication, tally);
+        this.sessions = new SessionService(context, security, authenticator, cookies, this::enforceSoon);
+        this.singleSignOn = new SingleSignOnService(context, seal, cookies, sessions, audit, tally);
         this.status = new SecurityStatus(context, membership, security);
         this.rollout = new TlsRollout(context.clock(), membership, replication, security.transport, security.store);
         installDatagramKeys();
@@ -72,7 +85,8 @@ public final class SecurityModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         RpcRegistry rpcs = registry.rpcs();
-        new SessionService(context, security, authenticator).register(registry);
+        sessions.register(registry);
+        singleSignOn.register(registry.http());
         TokenService tokens = new TokenService(context.clock(), log, security.replica);
         tokens.register(rpcs);
         new OnboardingService(context, membership, security, tokens).register(rpcs);
@@ -134,13 +148,23 @@ public final class SecurityModule implements NodeModule {
         };
     }
 
-    private void onReplicaChanged() {
+    @Override
+    public void close() {
+        singleSignOn.close();
+    }
+
+    private void enforceSoon() {
         context.scheduler().soon("trust check", this::enforce);
+    }
+
+    private void onReplicaChanged() {
+        enforceSoon();
         context.scheduler().after(context.scheduler().files(), Duration.ZERO, "security state save", this::save);
     }
 
     private void enforce() {
         log.sync();
+        log.replicateSignOuts();
         evictions.enforce();
         security.transport.tls().ifPresent(tls -> tls.connections().recheck());
     }
@@ -148,6 +172,7 @@ public final class SecurityModule implements NodeModule {
     private void save() {
         try {
             security.replica.save();
+            signOuts.save();
             if (security.certificates.isPresent()) {
                 rollout.tick();
             }

@@ -1,125 +1,102 @@
 package io.gossamer.control.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gossamer.core.tls.Sha256;
+import io.gossamer.proto.BrowserSession;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
-import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /**
- * The web UI's sessions on this node, saved in {@code security/sessions}. A session holds its token encrypted with the session's id, of
- * which only a hash is stored, so the file alone grants nothing. Thread-safe; changes block on the disk.
+ * The web UI's sessions. A session is a sealed cookie, so every node accepts it without a leader or shared storage; only sign-outs are
+ * replicated. Thread-safe.
  */
-@NullMarked
 final class Sessions {
-    static final String PREFIX = "gss_";
-    static final Duration LIFETIME = Duration.ofDays(7);
+    static final Duration TOKEN_SESSION_LIFETIME = Duration.ofDays(7);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
-    private static final int PER_PRINCIPAL_MAX = 200;
+    private static final String OF_TOKEN = "gst_";
+    private static final String OF_PERSON = "gsp_";
 
-    private record Session(String idHash, long endMillis, String principalHash, String sealedToken) {}
+    /** What to set in the browser. */
+    record Cookie(String value, Duration lifetime) {
+        static final Cookie NONE = new Cookie("", Duration.ZERO);
+    }
 
-    private final Path file;
+    private final Seal seal;
+    private final Supplier<Optional<SingleSignOn>> singleSignOn;
+    private final SignOuts signOuts;
+    private final LegacySessions legacy;
     private final LongSupplier wallMillis;
-    private final Map<String, Session> sessions = new ConcurrentHashMap<>();
 
-    Sessions(Path dataDirectory, LongSupplier wallMillis) {
-        this.file = dataDirectory.resolve("security/sessions");
+    Sessions(
+            Seal seal,
+            Supplier<Optional<SingleSignOn>> singleSignOn,
+            SignOuts signOuts,
+            LegacySessions legacy,
+            LongSupplier wallMillis) {
+        this.seal = seal;
+        this.singleSignOn = singleSignOn;
+        this.signOuts = signOuts;
+        this.legacy = legacy;
         this.wallMillis = wallMillis;
-        try {
-            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-                String[] fields = line.split(" ", -1);
-                sessions.put(fields[0], new Session(fields[0], Long.parseLong(fields[1]), fields[2], fields[3]));
-            }
-        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
-            LOG.warn("Failed to read {}; users of the web UI must sign in again: {}", file, e.toString());
-        }
     }
 
-    /** Returns the id of a new session. It works until the next restart even if it cannot be saved. */
-    synchronized String open(String principal, String token) {
-        String id = PREFIX + Secrets.generate();
+    static boolean isCookie(String text) {
+        return text.startsWith(OF_TOKEN) || text.startsWith(OF_PERSON) || text.startsWith(LegacySessions.PREFIX);
+    }
+
+    /** The session holds the token, so it ends with it, and knowing the mesh secret is not enough to forge one. */
+    Cookie openForToken(String principal, String token) {
+        BrowserSession session =
+                begin(principal, TOKEN_SESSION_LIFETIME).setToken(token).build();
+        return new Cookie(OF_TOKEN + seal.seal(OF_TOKEN, session), TOKEN_SESSION_LIFETIME);
+    }
+
+    Cookie openForPerson(SingleSignOn settings, String subject, String name, String group) {
+        BrowserSession session = begin("subject:" + subject, settings.sessionLifetime())
+                .setPerson(name)
+                .setGroup(group)
+                .build();
+        return new Cookie(OF_PERSON + seal.seal(settings.keyPurpose(OF_PERSON), session), settings.sessionLifetime());
+    }
+
+    private BrowserSession.Builder begin(String owner, Duration lifetime) {
         long now = wallMillis.getAsLong();
-        sessions.values().removeIf(session -> session.endMillis() <= now);
-        sessions.values().stream()
-                .filter(session -> session.principalHash().equals(hash(principal)))
-                .sorted(Comparator.comparingLong(Session::endMillis).reversed())
-                .skip(PER_PRINCIPAL_MAX - 1)
-                .toList()
-                .forEach(oldest -> sessions.remove(oldest.idHash()));
-        try {
-            String sealed = HexFormat.of().formatHex(crypt(Cipher.ENCRYPT_MODE, id, token.getBytes(UTF_8)));
-            sessions.put(hash(id), new Session(hash(id), now + LIFETIME.toMillis(), hash(principal), sealed));
-            save();
-        } catch (IOException e) {
-            LOG.warn("Failed to save a session; it ends with the next restart: {}", e.getMessage());
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("Every JVM has AES-GCM", e);
+        return BrowserSession.newBuilder()
+                .setId(ByteBuffer.wrap(Secrets.randomBytes(Long.BYTES)).getLong() | 1)
+                .setOwner(ByteBuffer.wrap(Sha256.of(owner)).getLong())
+                .setOpenedUnixMillis(now)
+                .setExpiresUnixMillis(now + lifetime.toMillis());
+    }
+
+    /** The cookie's session, unless it has expired or was ended. The caller checks its token or group. Does not block. */
+    Optional<BrowserSession> find(String cookie) {
+        return read(cookie)
+                .filter(session -> wallMillis.getAsLong() < session.getExpiresUnixMillis())
+                .filter(session -> !signOuts.hasEnded(session));
+    }
+
+    private Optional<BrowserSession> read(String cookie) {
+        if (cookie.startsWith(OF_TOKEN)) {
+            return seal.open(OF_TOKEN, cookie.substring(OF_TOKEN.length()), BrowserSession.parser())
+                    .filter(session -> !session.getToken().isEmpty());
         }
-        return id;
-    }
-
-    /** The token with which a live session was opened. Does not block. */
-    Optional<String> token(String id) {
-        Session session = sessions.get(hash(id));
-        if (session == null || session.endMillis() <= wallMillis.getAsLong()) {
-            return Optional.empty();
+        if (cookie.startsWith(OF_PERSON)) {
+            return singleSignOn
+                    .get()
+                    .flatMap(settings -> seal.open(
+                            settings.keyPurpose(OF_PERSON),
+                            cookie.substring(OF_PERSON.length()),
+                            BrowserSession.parser()));
         }
-        try {
-            return Optional.of(
-                    new String(crypt(Cipher.DECRYPT_MODE, id, HexFormat.of().parseHex(session.sealedToken())), UTF_8));
-        } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-            return Optional.empty();
-        }
+        return legacy.find(cookie);
     }
 
-    /** If the file cannot be rewritten it is deleted, so that a restart does not revive the session. */
-    synchronized void close(String id) throws IOException {
-        if (sessions.remove(hash(id)) != null) {
-            try {
-                save();
-            } catch (IOException e) {
-                Files.deleteIfExists(file);
-            }
-        }
-    }
-
-    private void save() throws IOException {
-        PrivateFiles.write(
-                file,
-                sessions.values().stream()
-                        .map(each -> each.idHash() + " " + each.endMillis() + " " + each.principalHash() + " "
-                                + each.sealedToken() + "\n")
-                        .collect(Collectors.joining())
-                        .getBytes(UTF_8));
-    }
-
-    private static String hash(String text) {
-        return HexFormat.of().formatHex(Sha256.of(text));
-    }
-
-    /** Each key encrypts one message, so the nonce can be constant. */
-    private static byte[] crypt(int mode, String id, byte[] input) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, new SecretKeySpec(Sha256.of("key " + id), "AES"), new GCMParameterSpec(128, new byte[12]));
-        return cipher.doFinal(input);
+    /** Blocks on the disk. The session has ended even if this throws. */
+    void close(BrowserSession session) throws IOException {
+        signOuts.end(session);
+        signOuts.save();
     }
 }

@@ -2,6 +2,7 @@ package io.gossamer.core.http;
 
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.HttpReply;
+import io.gossamer.text.Url;
 import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Locale;
@@ -32,22 +33,25 @@ final class HostCheck {
         }
     }
 
-    /** Empty when the request may go on, else the refusal. */
-    Optional<HttpReply> refusal(HttpCall call, boolean anyHost) {
+    /** Empty when the request may go on, else the refusal. The external URL is this node's own, whatever Host a proxy sends. */
+    Optional<HttpReply> refusal(HttpCall call, boolean anyHost, Optional<Url> externalUrl) {
         if (call.host().isEmpty() && !anyHost) {
             return Optional.of(HttpReply.error(400, "the request has no Host header", "RFC 9112 §3.2 requires one"));
         }
         String host = lower(call.host().orElse("").trim());
-        if (!isAllowedHost(hostOf(host)) && !anyHost) {
+        if (!anyHost
+                && !isAllowedHost(hostOf(host))
+                && externalUrl.filter(url -> url.host().equals(hostOf(host))).isEmpty()) {
             return Optional.of(HttpReply.error(
                     403,
                     "unrecognized Host header '" + hostOf(host) + "'",
                     "use the node's address or name, or list the name's origin in api.allowed_origins"));
         }
         if (call.origin().isPresent()
+                && !call.origin().equals(externalUrl.map(Url::origin))
                 && !isAllowedOrigin(lower(call.origin().get().trim()), host)) {
             return Optional.of(HttpReply.error(
-                    403, "origin " + call.origin().get() + " is not allowed", "list it in api.allowed_origins"));
+                    403, "origin " + call.origin().get() + " is not allowed", "set alerting.external_url to it, or list it in api.allowed_origins"));
         }
         return Optional.empty();
     }

@@ -128,7 +128,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void checkHost(HttpCall call, HttpRoute route) {
         // Over TLS the browser checks the name against the certificate, which defeats DNS rebinding.
         Optional<HttpReply> refusal = hosts.refusal(
-                call, route.acceptsAnyHost() || call.caller().tls().isPresent());
+                call, route.acceptsAnyHost() || call.caller().tls().isPresent(), policy.externalUrl());
         if (refusal.isPresent()) {
             tally.count("requests_refused", "host_or_origin");
             throw new BodyAdmission.Rejection(refusal.get());

@@ -1,6 +1,7 @@
 package io.gossamer.core.rpc;
 
 import io.gossamer.core.tls.NodeTls;
+import io.gossamer.text.Url;
 import java.util.Optional;
 
 /** Decides who may call what. Runs before the request body is read, possibly on an event loop, so it must not block. */
@@ -14,6 +15,11 @@ public interface AccessPolicy {
 
     /** The certificates with which the servers offer TLS beside plaintext; empty: plaintext only. */
     default Optional<NodeTls> tls() {
+        return Optional.empty();
+    }
+
+    /** The address at which users reach the nodes through a proxy. */
+    default Optional<Url> externalUrl() {
         return Optional.empty();
     }
 }

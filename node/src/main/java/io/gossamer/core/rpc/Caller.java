@@ -24,6 +24,9 @@ public record Caller(
     /** Holds the authorised caller while a gRPC handler runs. */
     public static final Context.Key<Caller> CURRENT = Context.key("caller");
 
+    /** Starts the principal of a person who used single sign-on. */
+    public static final String PERSON_PREFIX = "user:";
+
     /** An anonymous caller on a plaintext connection that sent no headers. */
     public static Caller of(@Nullable SocketAddress remote, @Nullable SocketAddress local) {
         return new Caller(remote, local, name -> Optional.empty(), Optional.empty(), Optional.empty());
@@ -35,6 +38,11 @@ public record Caller(
 
     public Caller withPrincipal(String name) {
         return new Caller(remote, local, headers, tls, Optional.of(name));
+    }
+
+    /** The caller's name, if an identity provider has vouched for it. */
+    public Optional<String> person() {
+        return principal.filter(name -> name.startsWith(PERSON_PREFIX)).map(name -> name.substring(PERSON_PREFIX.length()));
     }
 
     /** Whether the connection comes from this node's own host. */

@@ -52,8 +52,11 @@ public final class RpcRegistry {
     }
 
     private <Q extends Message, A extends Message> Rpc.Unary<Q, A> observed(Rpc.Unary<Q, A> rpc) {
-        return new Rpc.Unary<>(rpc.method(), rpc.permission(), (request, caller) -> rpc.call(request, caller)
-                .whenComplete((reply, failure) -> changes.onChange(rpc, request, caller, failure)));
+        return new Rpc.Unary<>(rpc.method(), rpc.permission(), (request, caller) -> {
+            Q signed = Authorship.signed(request, caller);
+            return rpc.call(signed, caller)
+                    .whenComplete((reply, failure) -> changes.onChange(rpc, signed, caller, failure));
+        });
     }
 
     /** Registers a handler that streams replies. */

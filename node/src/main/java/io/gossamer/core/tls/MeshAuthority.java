@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -47,6 +49,7 @@ public final class MeshAuthority {
     private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
     private static final Pattern DNS_NAME = Pattern.compile("(\\*\\.)?[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*");
 
+    private final byte[] stretchedSecret;
     private final DerivedKey key;
     private final byte[] keyId;
     private final X509Certificate certificate;
@@ -55,11 +58,10 @@ public final class MeshAuthority {
         try {
             PBEKeySpec stretched = new PBEKeySpec(
                     secret.toCharArray(), ("gossamer ca " + cluster).getBytes(UTF_8), PBKDF2_ITERATIONS, 256);
-            key = new DerivedKey(
-                    SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                            .generateSecret(stretched)
-                            .getEncoded(),
-                    "gossamer ca key");
+            stretchedSecret = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    .generateSecret(stretched)
+                    .getEncoded();
+            key = new DerivedKey(stretchedSecret, "gossamer ca key");
             SubjectPublicKeyInfo publicKey = key.publicKey();
             keyId = Arrays.copyOf(Sha256.of(publicKey.getEncoded()), 20);
             certificate = sign(builder(name(), publicKey, keyId)
@@ -78,6 +80,17 @@ public final class MeshAuthority {
     /** Identifies the secret, and reveals no more about it than the certificate does. */
     public String fingerprint() {
         return HexFormat.of().formatHex(keyId, 0, 8);
+    }
+
+    /** 256 bits that every holder of the secret can derive, and that are unrelated for each purpose. */
+    public byte[] sharedKey(String purpose) {
+        try {
+            Mac hmac = Mac.getInstance("HmacSHA256");
+            hmac.init(new SecretKeySpec(stretchedSecret, "HmacSHA256"));
+            return hmac.doFinal(("gossamer shared key " + purpose).getBytes(UTF_8));
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("this Java runtime has no HMAC-SHA-256", missing);
+        }
     }
 
     /** Issues a certificate bound to the node's identity. Hosts that are neither an IP address nor a DNS name are left out. */

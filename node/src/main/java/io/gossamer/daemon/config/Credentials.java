@@ -7,6 +7,7 @@ import io.gossamer.config.value.RawValue.Mapping;
 import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.RawValue.Sequence;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.control.security.SignInConfig;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the credentials of receivers, webhooks and scrape jobs by masks, and masks by the stored credentials. */
+/** Replaces the credentials of receivers, webhooks, scrape jobs and single sign-on by masks, and masks by the stored credentials. */
 final class Credentials {
 
     static final String MASK = "********";
@@ -25,10 +26,10 @@ final class Credentials {
     private static final String CHANGED = MASK + " (changed)";
     private static final String WEBHOOKS = "alerting.webhooks";
     private static final String JOBS = "metrics.scrape_configs";
-    private static final List<String> LISTS = List.of(HostView.RECEIVERS, WEBHOOKS, JOBS);
+    private static final List<String> LISTS = List.of(HostView.RECEIVERS, WEBHOOKS, JOBS, HostView.OIDC);
     /** The settings that decide who is sent a credential. */
     private static final List<String> ADDRESS =
-            List.of("type", "url", "url_file", "smtp", "starttls", "smpp", "server", "plugin", "oauth2_token_url");
+            List.of("type", "url", "url_file", "smtp", "starttls", "smpp", "server", "plugin", "oauth2_token_url", "issuer");
 
     private static final List<String> JOB_ADDRESS = List.of(
             "scheme", "metrics_path", "params", "static_configs", "file_sd_configs", "relabel_configs", "tls_config");
@@ -53,11 +54,19 @@ final class Credentials {
                 items.add(new Mapping(fields, item.place()));
             }
             if (config.get(key).isPresent()) {
-                masked = masked.put(
-                        key, new Sequence(items, config.get(key).get().place()));
+                masked = masked.put(key, inPlaceOf(key, config.get(key).get(), items));
             }
         }
         return masked;
+    }
+
+    /** The settings of single sign-on are one mapping, which is treated as a list of one. */
+    private static boolean isSingle(String key, @Nullable RawValue value) {
+        return key.equals(HostView.OIDC) && value instanceof Mapping;
+    }
+
+    private static RawValue inPlaceOf(String key, RawValue value, List<RawValue> items) {
+        return isSingle(key, value) ? items.get(0) : new Sequence(items, value.place());
     }
 
     private static RawValue mask(String key, RawValue value, RawValue earlier) {
@@ -80,6 +89,9 @@ final class Credentials {
             return List.of("basic_auth", "authorization", "bearer_token", "oauth2", "http_headers")
                     .contains(field);
         }
+        if (key.equals(HostView.OIDC)) {
+            return !field.endsWith("_file") && !SignInConfig.isPublicField(field);
+        }
         if (key.equals(WEBHOOKS)) {
             return !List.of("name", "timeout", "send_resolved").contains(field);
         }
@@ -97,7 +109,10 @@ final class Credentials {
     static SharedConfig unmasked(SharedConfig config, SharedConfig stored) throws WrongValueException {
         SharedConfig unmasked = config;
         for (String key : LISTS) {
-            if (config.get(key).orElse(null) instanceof Sequence sequence) {
+            if (isSingle(key, config.get(key).orElse(null))) {
+                unmasked = unmasked.put(
+                        key, unmask(key, items(config, key).get(0), items(stored, key).stream().findFirst()));
+            } else if (config.get(key).orElse(null) instanceof Sequence sequence) {
                 List<Mapping> removed = items(stored, key).stream()
                         .filter(old -> find(key, items(config, key), old).isEmpty())
                         .toList();
@@ -137,7 +152,7 @@ final class Credentials {
         Optional<String> moved = (key.equals(JOBS) ? JOB_ADDRESS : ADDRESS)
                 .stream().filter(name -> !isSame(old, fields, name)).findFirst();
         for (String name : kept) {
-            String part = key + "." + text(fields.get(nameField(key))) + "." + name;
+            String part = key + (isSingle(key, item) ? "" : "." + text(fields.get(nameField(key)))) + "." + name;
             if (hasMask(fields.get(name))) {
                 throw new WrongValueException(
                         item.place(), part, "is a mask, but no value is stored for it; give the real value");
@@ -171,7 +186,11 @@ final class Credentials {
     }
 
     private static List<Mapping> items(SharedConfig config, String key) {
-        return config.get(key).orElse(null) instanceof Sequence sequence
+        RawValue value = config.get(key).orElse(null);
+        if (isSingle(key, value) && value instanceof Mapping mapping) {
+            return List.of(mapping);
+        }
+        return value instanceof Sequence sequence
                 ? sequence.items().stream()
                         .filter(Mapping.class::isInstance)
                         .map(Mapping.class::cast)

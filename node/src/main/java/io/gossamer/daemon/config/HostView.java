@@ -26,6 +26,8 @@ import java.util.Map;
 record HostView(GossamerConfig config, List<String> sections, List<String> problems) {
 
     static final String RECEIVERS = "alerting.receivers";
+    static final String OIDC = "api.oidc";
+    static final String OIDC_SECTION = "oidc";
 
     /** For a new version: any fault refuses it. */
     static GossamerConfig validate(SharedConfig shared, GossamerConfig local)
@@ -43,11 +45,36 @@ record HostView(GossamerConfig config, List<String> sections, List<String> probl
     /** For the version in force: a receiver or section that does not work on this host does not take the others with it. */
     static HostView of(SharedConfig shared, GossamerConfig local) {
         SharedConfig wanted = withUsableReceivers(shared, local);
+        List<String> problems = new ArrayList<>();
         try {
-            return new HostView(wanted.over(local), wanted.sections(), List.of());
-        } catch (ConfigException whole) {
-            return bySection(wanted, local);
+            wanted = withOidcFiles(wanted, local);
+        } catch (WrongValueException wrong) {
+            wanted = wanted.without(List.of(OIDC_SECTION));
+            problems.add(notInForce(OIDC_SECTION, wrong.part() + ": " + wrong.getMessage()));
         }
+        try {
+            return new HostView(wanted.over(local), wanted.sections(), problems);
+        } catch (ConfigException whole) {
+            return bySection(wanted, local, problems);
+        }
+    }
+
+    /** With the files of single sign-on looked up in this host's {@code config.files_dir}. */
+    static SharedConfig withOidcFiles(SharedConfig shared, GossamerConfig local) throws WrongValueException {
+        RawValue value = shared.get(OIDC).orElse(null);
+        if (value == null) {
+            return shared;
+        }
+        if (!(value instanceof Mapping oidc)) {
+            // YAML in quotes would be parsed later, when its files and its secret are no longer looked for.
+            throw new WrongValueException(value.place(), OIDC, "expected a mapping");
+        }
+        return shared.put(OIDC, withFiles(oidc, local));
+    }
+
+    private static String notInForce(String section, String cause) {
+        return "The mesh-wide section '" + section
+                + "' is not in force on this node, which uses its own file instead: " + cause;
     }
 
     /** With a stand-in for each receiver that this host cannot set up. */
@@ -60,18 +87,15 @@ record HostView(GossamerConfig config, List<String> sections, List<String> probl
         return shared.put(RECEIVERS, new Sequence(items, receivers.place()));
     }
 
-    private static HostView bySection(SharedConfig wanted, GossamerConfig local) {
+    private static HostView bySection(SharedConfig wanted, GossamerConfig local, List<String> problems) {
         SharedConfig accepted = SharedConfig.EMPTY;
         GossamerConfig config = local;
-        List<String> problems = new ArrayList<>();
         for (String section : wanted.sections()) {
             try {
                 config = accepted.with(wanted.only(section)).over(local);
                 accepted = accepted.with(wanted.only(section));
             } catch (ConfigException wrong) {
-                problems.add("The mesh-wide section '" + section
-                        + "' is not in force on this node, which uses its own file instead: "
-                        + wrong.problems().get(0));
+                problems.add(notInForce(section, wrong.problems().get(0)));
             }
         }
         return new HostView(config, accepted.sections(), problems);

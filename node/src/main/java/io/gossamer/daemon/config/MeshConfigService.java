@@ -256,17 +256,20 @@ final class MeshConfigService {
                     "the comment is longer than " + ControlLimits.SILENCE_COMMENT_MAX + " characters", "");
         }
         GossamerConfig own = local.get();
-        GossamerConfig merged = checked(() -> newReceivers
-                ? HostView.validate(after, own)
-                : HostView.withUsableReceivers(after, own).over(own));
-        merged.warnings().stream()
-                .filter(warning -> !own.warnings().contains(warning))
-                .forEach(warnings::add);
-        exposure(after).ifPresent(warnings::add);
         List<String> changed = SharedSections.names().stream()
                 .filter(section ->
                         !before.only(section).yaml().equals(after.only(section).yaml()))
                 .toList();
+        SharedConfig here = checked(() -> changed.contains(HostView.OIDC_SECTION)
+                ? HostView.withOidcFiles(after, own)
+                : after.without(List.of(HostView.OIDC_SECTION)));
+        GossamerConfig merged = checked(() -> newReceivers
+                ? HostView.validate(here, own)
+                : HostView.withUsableReceivers(here, own).over(own));
+        merged.warnings().stream()
+                .filter(warning -> !own.warnings().contains(warning))
+                .forEach(warnings::add);
+        exposure(after).ifPresent(warnings::add);
         if (changed.contains("inhibit_rules")) {
             warnings.addAll(InhibitRuleCheck.warnings(merged, replication.labelNames()));
         }
