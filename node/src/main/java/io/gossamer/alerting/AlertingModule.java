@@ -124,8 +124,7 @@ public final class AlertingModule implements NodeModule {
         NodeProfile self = membership.profile();
         String scheme = context.config().section(SecurityConfig.SECTION).authentication() ? "https://" : "http://";
         return SignInConfig.of(context.config())
-                .externalUrl()
-                .map(url -> url.toString().replaceFirst("/+$", ""))
+                .linkBase()
                 .orElseGet(() -> scheme + new Endpoint(self.host(), self.ports().http()));
     }
 

@@ -50,7 +50,7 @@ final class Browser implements AutoCloseable {
                 "--disable-sync",
                 "--disable-background-networking",
                 "--disable-component-update",
-                "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1",
+                "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1 , EXCLUDE localhost",
                 "--window-size=1440,960");
         options.setAcceptInsecureCerts(true); // As a user who accepts a node's automatic certificate.
         LoggingPreferences logs = new LoggingPreferences();

@@ -78,6 +78,11 @@ public record SignInConfig(Optional<Url> externalUrl, Optional<SingleSignOn> sin
         return config.section(SECTION);
     }
 
+    /** The external URL without a trailing slash. */
+    public Optional<String> linkBase() {
+        return externalUrl.map(url -> url.toString().replaceFirst("/+$", ""));
+    }
+
     /** Whether this field of {@code api.oidc} is known and holds no credential. */
     public static boolean isPublicField(String name) {
         return FIELDS.stream().anyMatch(field -> field.path().equals(name) && !field.secret());

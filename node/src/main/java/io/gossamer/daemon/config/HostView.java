@@ -61,15 +61,7 @@ record HostView(GossamerConfig config, List<String> sections, List<String> probl
 
     /** With the files of single sign-on looked up in this host's {@code config.files_dir}. */
     static SharedConfig withOidcFiles(SharedConfig shared, GossamerConfig local) throws WrongValueException {
-        RawValue value = shared.get(OIDC).orElse(null);
-        if (value == null) {
-            return shared;
-        }
-        if (!(value instanceof Mapping oidc)) {
-            // YAML in quotes would be parsed later, when its files and its secret are no longer looked for.
-            throw new WrongValueException(value.place(), OIDC, "expected a mapping");
-        }
-        return shared.put(OIDC, withFiles(oidc, local));
+        return shared.get(OIDC).orElse(null) instanceof Mapping oidc ? shared.put(OIDC, withFiles(oidc, local)) : shared;
     }
 
     private static String notInForce(String section, String cause) {

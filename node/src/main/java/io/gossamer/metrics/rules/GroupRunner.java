@@ -227,7 +227,7 @@ final class GroupRunner {
             Evaluation evaluation,
             List<QueryResult.Series> result,
             Set<Long> upstream,
-            Function<String, List<Template.Sample>> queries) {
+            Template.Context queries) {
         if (result.size() > RuleLimits.ALERTS_PER_RULE_MAX) {
             evaluation.fail("it finds more than " + RuleLimits.ALERTS_PER_RULE_MAX + " series; aggregate them");
         }

@@ -43,11 +43,16 @@ interface Nodes {
     /** Runs PromQL over the series of the members with such a name. Blocks, and throws {@link QueryException}. */
     QueryResult query(String text, Steps steps, Duration timeout, Predicate<String> names);
 
+    /** The address of the web UI without a trailing slash, or empty if none is set. */
+    default String externalUrl() {
+        return "";
+    }
+
     /** For templates, which expect {@link IllegalArgumentException}. Runs each query once. */
-    default Function<String, List<Template.Sample>> templateQueries(
+    default Template.Context templateQueries(
             long time, Supplier<Duration> timeout, Predicate<String> names) {
         Map<String, List<Template.Sample>> results = new HashMap<>();
-        return text -> {
+        Function<String, List<Template.Sample>> once = text -> {
             try {
                 if (results.size() >= RuleLimits.TEMPLATE_QUERIES_MAX && !results.containsKey(text)) {
                     throw new IllegalArgumentException("too many different queries");
@@ -58,6 +63,7 @@ interface Nodes {
                 throw new IllegalArgumentException(failed.getMessage(), failed);
             }
         };
+        return new Template.Context(once, externalUrl());
     }
 
     static List<Template.Sample> samples(QueryResult instant) {

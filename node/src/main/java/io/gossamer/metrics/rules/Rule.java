@@ -6,11 +6,9 @@ import io.gossamer.metrics.rules.template.Template;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.text.Durations;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * A recording or alerting rule.
@@ -68,7 +66,7 @@ record Rule(
     }
 
     /** The labels of the alert for a series of the result. */
-    Labels alertLabels(Template.Sample sample, Function<String, List<Template.Sample>> queries) {
+    Labels alertLabels(Template.Sample sample, Template.Context queries) {
         Map<String, String> all = sample.labels().withoutMetadata().toMap();
         all.putAll(expand(labels, sample, queries));
         all.put("alertname", name);
@@ -76,7 +74,7 @@ record Rule(
     }
 
     static Map<String, String> expand(
-            Map<String, Text> texts, Template.Sample sample, Function<String, List<Template.Sample>> queries) {
+            Map<String, Text> texts, Template.Sample sample, Template.Context queries) {
         Map<String, String> expanded = new TreeMap<>();
         texts.forEach((name, text) -> expanded.put(name, text.template().expand(sample, queries)));
         return expanded;

@@ -1,6 +1,7 @@
 package io.gossamer.metrics.rules;
 
 import io.gossamer.control.ControlView;
+import io.gossamer.control.security.SignInConfig;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.RelayedQuery;
@@ -58,6 +59,11 @@ final class RuleNodes implements Nodes {
     @Override
     public String self() {
         return context.config().node().name();
+    }
+
+    @Override
+    public String externalUrl() {
+        return SignInConfig.of(context.config()).linkBase().orElse("");
     }
 
     @Override

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Replays alerting rules over stored data. One test, on one thread. */
@@ -109,7 +108,7 @@ final class RuleTester {
         Map<String, ActiveAlert> alerts = Map.of();
         Map<String, TestRulesReply.Firing.Builder> open = new HashMap<>();
         for (long time = steps.start(); time <= end; time += step) {
-            Function<String, List<Template.Sample>> queries = nodes.templateQueries(time, this::timeLeft, node -> true);
+            Template.Context queries = nodes.templateQueries(time, this::timeLeft, node -> true);
             List<ActiveAlert.Match> found = results.getOrDefault(time, List.of()).stream()
                     .map(sample -> new ActiveAlert.Match(sample, rule.alertLabels(sample, queries), Map.of(), Set.of()))
                     .toList();
@@ -135,7 +134,7 @@ final class RuleTester {
     }
 
     private static TestRulesReply.Firing.Builder firing(
-            Rule rule, ActiveAlert.Match match, long time, Function<String, List<Template.Sample>> queries) {
+            Rule rule, ActiveAlert.Match match, long time, Template.Context queries) {
         Map<String, String> annotations = Rule.expand(rule.annotations(), match.sample(), queries);
         String summary =
                 RuleAlerts.summary(rule, new ActiveAlert.Match(match.sample(), match.labels(), annotations, Set.of()));

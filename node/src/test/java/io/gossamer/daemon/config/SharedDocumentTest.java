@@ -71,6 +71,36 @@ class SharedDocumentTest {
                 .hasMessageContaining("no value is stored");
     }
 
+    private static SharedConfig oidc(String secret) throws ConfigException {
+        return parse("api: {oidc: {issuer: 'https://id.example', client_id: mesh, roles: {admin: [sre]}, " + secret + "}}");
+    }
+
+    @Test
+    void theClientSecretIsMaskedAndFollowsNoNewIssuer() throws Exception {
+        SharedConfig stored = oidc("client_secret: SECRET");
+        SharedConfig masked = Credentials.masked(stored);
+
+        assertThat(masked.yaml() + masked.json()).contains("id.example", "sre").doesNotContain("SECRET");
+        assertThat(Credentials.unmasked(parse(masked.yaml()), stored).yaml()).isEqualTo(stored.yaml());
+        assertThatThrownBy(
+                        () -> Credentials.unmasked(parse(masked.yaml().replace("id.example", "other.example")), stored))
+                .hasMessage("must be given again, because issuer has changed");
+    }
+
+    @Test
+    void singleSignOnReadsOnlySharedFiles() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("shared")).resolve("oidc"), "SECRET");
+        Path outside = Files.writeString(directory.resolve("private"), "SECRET");
+
+        assertThat(HostView.of(oidc("client_secret_file: oidc"), local()).sections()).containsExactly("oidc");
+        HostView refused = HostView.of(oidc("client_secret_file: " + outside), local());
+        assertThat(refused.sections()).isEmpty();
+        assertThat(refused.problems()).singleElement().asString().contains("must be inside config.files_dir");
+        SharedConfig quoted = parse(
+                "api: {oidc: \"{issuer: 'https://id.example', client_id: a, roles: {admin: [a]}, client_secret: b}\"}");
+        assertThatThrownBy(() -> quoted.over(local())).hasMessageContaining("expected a mapping");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

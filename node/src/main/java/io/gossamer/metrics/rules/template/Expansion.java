@@ -21,10 +21,10 @@ final class Expansion {
 
     private int steps;
 
-    Expansion(Template.Sample sample, Labels external, Function<String, List<Template.Sample>> query) {
-        this.query = query;
+    Expansion(Template.Sample sample, Labels external, Template.Context context) {
+        this.query = context.query();
         declare("$externalLabels", external);
-        declare("$externalURL", "");
+        declare("$externalURL", context.externalUrl());
         declare("$", sample);
         declare(".", sample);
         declare("$labels", sample.labels());
@@ -126,7 +126,7 @@ final class Expansion {
             case "Labels" -> sample.labels();
             case "Value" -> sample.value();
             case "ExternalLabels" -> value(new Node.Variable("$externalLabels"));
-            case "ExternalURL" -> "";
+            case "ExternalURL" -> value(new Node.Variable("$externalURL"));
             default -> throw new IllegalArgumentException("a sample has no field " + name);
         };
     }

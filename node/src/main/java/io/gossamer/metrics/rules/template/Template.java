@@ -15,6 +15,13 @@ public final class Template {
     /** A series and its value. */
     public record Sample(Labels labels, double value) {}
 
+    /**
+     * What a template reads besides its sample.
+     *
+     * @param query runs PromQL, or throws {@link IllegalArgumentException}
+     */
+    public record Context(Function<String, List<Sample>> query, String externalUrl) {}
+
     private Template(List<Node> nodes, Labels external) {
         this.external = external;
         this.nodes = nodes;
@@ -25,14 +32,10 @@ public final class Template {
         return new Template(new TemplateParser(text).parse(), externalLabels);
     }
 
-    /**
-     * As in Prometheus, a failure becomes the text, so that the alert still fires.
-     *
-     * @param query runs PromQL, or throws {@link IllegalArgumentException}
-     */
-    public String expand(Sample sample, Function<String, List<Sample>> query) {
+    /** As in Prometheus, a failure becomes the text, so that the alert still fires. */
+    public String expand(Sample sample, Context context) {
         try {
-            return new Expansion(sample, external, query).run(nodes);
+            return new Expansion(sample, external, context).run(nodes);
         } catch (IllegalArgumentException failed) {
             return "<error expanding template: " + failed.getMessage() + ">";
         }

@@ -42,7 +42,7 @@ class TemplateTest {
 
     private static String expand(String text) {
         return Template.parse(text, Labels.of("cluster", "eu"))
-                .expand(SAMPLE, query -> query.equals("m") ? List.of(SAMPLE) : List.of());
+                .expand(SAMPLE, new Template.Context(query -> query.equals("m") ? List.of(SAMPLE) : List.of(), ""));
     }
 
     @Test
@@ -118,5 +118,12 @@ class TemplateTest {
             }
         }
         assertThat(accepted).isGreaterThan(1_000);
+    }
+
+    @Test
+    void linksUseTheExternalUrl() {
+        assertThat(Template.parse("{{ $externalURL }}/#/rules {{ .ExternalURL }}", SAMPLE.labels())
+                        .expand(SAMPLE, new Template.Context(query -> List.of(), "https://mesh.example")))
+                .isEqualTo("https://mesh.example/#/rules https://mesh.example");
     }
 }
