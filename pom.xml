@@ -250,15 +250,15 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>11.39</version>
-        <!-- Annotations, and the mapping of JSON to beans, which Nimbus does not use. -->
+        <!-- Annotations, and the bytecode generator that maps JSON to beans, which Nimbus does not do. -->
         <exclusions>
           <exclusion>
             <groupId>com.github.stephenc.jcip</groupId>
             <artifactId>jcip-annotations</artifactId>
           </exclusion>
           <exclusion>
-            <groupId>net.minidev</groupId>
-            <artifactId>accessors-smart</artifactId>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

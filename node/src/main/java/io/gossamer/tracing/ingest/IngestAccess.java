@@ -5,6 +5,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.tls.NodeTls;
+import io.gossamer.text.Url;
 import java.util.Optional;
 
 /** Records the senders that access control turns away before a receiver sees them, and tells them the fix. */
@@ -34,5 +35,10 @@ public record IngestAccess(AccessPolicy policy, IngestCounters counters) impleme
     @Override
     public Optional<NodeTls> tls() {
         return policy.tls();
+    }
+
+    @Override
+    public Optional<Url> externalUrl() {
+        return policy.externalUrl();
     }
 }

@@ -123,11 +123,11 @@ class SessionsTest {
 
     @Test
     void aSessionOfAnEarlierReleaseWorksUntilItIsClosed() throws Exception {
-        String cookie = "@COOKIE@";
+        String cookie = "gss_c1194a0e526eef320b3019b1775dcd853062956837e4395f896ef43d95bc168f";
         Files.createDirectories(directory.resolve("n1/security"));
         Files.writeString(
                 directory.resolve("n1/security/sessions"),
-                "@LINE@\n");
+                "0742071338d1877251add8560993bf6be713d88de0d30438ec9586d589ea2109 604801000 9b00d8942e7cb5b36f4c58c4e4226d9991fcc9a50dc7511aef80bae141893513 e3d51e08bcf9ec6ce0752d8b19d3f6b0f42a5a85583aa21c9cf5\n");
         Sessions sessions = start("n1");
         BrowserSession session = sessions.find(cookie).orElseThrow();
         assertThat(session.getToken()).isEqualTo("gsm_secret");
