@@ -62,7 +62,7 @@ function SingleSignOn() {
   const { singleSignOn: provider, externalUrl } = session.value;
   const external = new URL(externalUrl);
   return external.origin === location.origin
-    ? html`<button id="single-sign-on" class="main" disabled=${waiting.value} onClick=${() => attempt(visitProvider)}>Sign in with ${provider}</button>`
+    ? html`<button id="single-sign-on" class="main" onClick=${() => attempt(visitProvider)}>Sign in with ${provider}</button>`
     : html`<a id="single-sign-on" class="button main" href=${externalUrl + location.hash}>Sign in at ${external.host}</a>`;
 }
 
@@ -95,7 +95,7 @@ export function Login() {
   return html`<dialog class="login" ref=${dialog} aria-labelledby="login-title" onClose=${() => dialog.current?.showModal()}>
     <h1 id="login-title">Sign in to Gossamer</h1>
     ${waiting.value && html`<p class="soft" role="status">Signing in…</p>`}
-    ${message && html`<p role="alert"><span class="bad">Sign-in failed: ${message}.</span>${hint && html`<br /><span class="soft">${hint}</span>`}</p>`}
+    ${message && html`<p role="alert"><span class="bad">Sign-in failed: ${message}.</span>${hint && ` ${hint[0].toUpperCase()}${hint.slice(1)}.`}</p>`}
     ${offered && html`<${SingleSignOn} />`}
     <${TokenForm} key="token" alone=${!offered} />
   </dialog>`;

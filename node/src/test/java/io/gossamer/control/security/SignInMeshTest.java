@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,7 +44,7 @@ class SignInMeshTest {
     private static TestProvider provider;
     private static EmbeddedNode voter;
     private static EmbeddedNode follower;
-    private static HttpClient http;
+    private static SSLContext tls;
     private static String admin;
 
     @BeforeAll
@@ -53,13 +54,10 @@ class SignInMeshTest {
         Map<String, String> joining = new HashMap<>(SETTINGS);
         joining.put("network.join", "127.0.0.1:" + voter.ports().gossip());
         follower = EmbeddedNode.start(directory, "n2", joining);
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(((JdkSslContext) SslContextBuilder.forClient()
-                                .trustManager(new MeshAuthority("test", SECRET).certificate())
-                                .build())
-                        .context())
-                .build();
+        tls = ((JdkSslContext) SslContextBuilder.forClient()
+                        .trustManager(new MeshAuthority("test", SECRET).certificate())
+                        .build())
+                .context();
         admin = LocalCredential.read(directory.resolve("n1/security/credential")).token();
         applyRoles("operator");
     }
@@ -99,8 +97,9 @@ class SignInMeshTest {
                 .POST(HttpRequest.BodyPublishers.ofString(new Gson().toJson(body)));
     }
 
+    /** On a new connection, because a node closes those that an ended session has used. */
     private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build().send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private static HttpResponse<String> post(EmbeddedNode node, String path, Map<String, ?> body, String cookie)
@@ -136,7 +135,7 @@ class SignInMeshTest {
     }
 
     private static void awaitStatus(EmbeddedNode node, String cookie, int status) {
-        await().ignoreExceptions().until(() -> get(node, "/api/v1/members", cookie).statusCode() == status);
+        await().until(() -> get(node, "/api/v1/members", cookie).statusCode() == status);
     }
 
     @Test
@@ -152,7 +151,8 @@ class SignInMeshTest {
                 ada)));
         assertThat(get(voter, "/api/v1/silences", ada).body()).contains("\"ada\"").doesNotContain("grace");
         await().untilAsserted(() -> assertThat(get(voter, "/api/v1/audit?contains=user:ada", ada).body())
-                .contains("sign-in", "id-1", "add-silence", "by=ada"));
+                .contains("sign-in", "id-1", "add-silence")
+                .doesNotContain("grace"));
         assertThat(ok(get(voter, "/api/v1/mesh-config", ada)).body() + ok(get(voter, "/api/v1/audit", ada)).body())
                 .contains("client_secret")
                 .doesNotContain(TestProvider.CLIENT_SECRET);
@@ -210,10 +210,6 @@ class SignInMeshTest {
         voter.close();
         voter = null;
 
-        http = HttpClient.newBuilder() // The node closes the connections that ended sessions have used.
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(http.sslContext())
-                .build();
         String during = cookie(signIn(follower, follower));
         provider.close();
         HttpResponse<String> down = post(follower, "/auth/oidc/start", Map.of(), "");

@@ -202,7 +202,13 @@ public final class OidcClient {
                 null);
         validator.setMaxClockSkew(CLOCK_SKEW_SECONDS_MAX);
         try {
-            return validator.validate(idToken, new Nonce(attempt.getNonce()));
+            IDTokenClaimsSet claims = validator.validate(idToken, new Nonce(attempt.getNonce()));
+            // Nimbus accepts a token that another client obtained, if this one is among its audiences.
+            String party = claims.getStringClaim(IDTokenClaimsSet.AZP_CLAIM_NAME);
+            if (party != null && !party.equals(settings.clientId())) {
+                throw new BadJOSEException("it was issued to " + party + " (azp)");
+            }
+            return claims;
         } catch (BadJOSEException | JOSEException invalid) {
             String cause = String.valueOf(invalid.getMessage());
             throw refused(
