@@ -153,10 +153,10 @@ alerting:
   # inhibit_rules: []                   # a list, each a mapping of {name, source_matchers, source_match, source_match_re, target_matchers, target_match, target_match_re, equal}
   # Your own rules, such as {name: atlantic, from: eu, to: us, rtt_above: 120ms, for: 2m}.
   # thresholds: []                      # a list, each a mapping of {name, rtt_above, loss_above, from, to, target, severity, for, keep_firing_for, labels}
-  # Address of the web UI for links in messages. Unset: that of the sending node.
-  # external_url:                       # a URL
   # How long a receiver may fail before the other receivers are alerted.
   # receiver_failing_after: 2m          # a duration from 0s to 24h
+  # Address of the web UI, for links in messages and for single sign-on. Unset: that of the sending node.
+  # external_url:                       # a URL
 
 api:
   # With authentication off, accept changes (leave, forget, ack …) from anyone who can reach the port.
@@ -175,6 +175,8 @@ api:
   # trust_proxy: false                  # true or false
   # Write the local CLI's admin credential here, readable by the file's group, instead of in the data directory.
   # credential_file:                    # a path
+  # Single sign-on to the web UI by OpenID Connect; see docs/sign-in.md.
+  # oidc:                               # a mapping of {issuer, client_id, client_secret, roles, groups_claim, name_claim, scopes, label, session_lifetime, ca, ca_file}
 
 log:
   # Default log level.

@@ -77,7 +77,18 @@ final class Keycloak implements AutoCloseable {
 
     private String post(String path, String type, String header, String body) throws IOException {
         return program(
-                "curl", "-sS", "--fail-with-body", "--cacert", certificate.toString(), "-H", type, "-H", header, "-d", body, url + path);
+                "curl",
+                "-sS",
+                "--fail-with-body",
+                "--cacert",
+                certificate.toString(),
+                "-H",
+                type,
+                "-H",
+                header,
+                "-d",
+                body,
+                url + path);
     }
 
     @Override

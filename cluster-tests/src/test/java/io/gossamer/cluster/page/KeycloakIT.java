@@ -99,7 +99,14 @@ class KeycloakIT extends ClusterTest {
         assertThat(browser.script("return document.cookie")).isEqualTo("");
 
         String finish = (String) browser.script("return localStorage.getItem('finish')");
-        assertThat(program("curl", "-sS", "--cacert", certificate.toString(), "--json", finish, site + "/auth/oidc/finish"))
+        assertThat(program(
+                        "curl",
+                        "-sS",
+                        "--cacert",
+                        certificate.toString(),
+                        "--json",
+                        finish,
+                        site + "/auth/oidc/finish"))
                 .contains("invalid_grant");
         serving.start();
         awaitWrite(serving);
@@ -109,7 +116,8 @@ class KeycloakIT extends ClusterTest {
         DaemonProcess leader = node(status().getAsJsonObject("raft").getAsJsonObject("leader"));
         notifications.clear();
         leader.kill();
-        Await.until("a notification of " + leader, WAIT_SECONDS, () -> linkAbout(leader).isPresent());
+        Await.until("a notification of " + leader, WAIT_SECONDS, () -> linkAbout(leader)
+                .isPresent());
         String link = linkAbout(leader).orElseThrow();
         assertThat(link).startsWith(site + "/#/incident/");
 
@@ -175,8 +183,8 @@ class KeycloakIT extends ClusterTest {
 
     /** Of the node to which the proxy sends this host. */
     private JsonObject status() throws IOException {
-        return JsonParser.parseString(
-                        program("curl", "-fsS", "--cacert", certificate.toString(), "-u", ":" + token, site + "/api/v1/status"))
+        return JsonParser.parseString(program(
+                        "curl", "-fsS", "--cacert", certificate.toString(), "-u", ":" + token, site + "/api/v1/status"))
                 .getAsJsonObject();
     }
 
@@ -191,9 +199,10 @@ class KeycloakIT extends ClusterTest {
         Cli.need("nginx");
         certificate = directory.resolve("site.pem");
         key = directory.resolve("site.key");
-        program(("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:localhost,IP:127.0.0.1"
-                        + " -out " + certificate + " -keyout " + key)
-                .split(" "));
+        program(
+                ("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:localhost,IP:127.0.0.1"
+                                + " -out " + certificate + " -keyout " + key)
+                        .split(" "));
         keycloak = new Keycloak(certificate, key, directory.resolve("keycloak.log"));
         startMesh();
         startProxy();
@@ -251,17 +260,19 @@ class KeycloakIT extends ClusterTest {
                        fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
                 %s}
                 """.formatted(server));
-        nginx = Children.ofOurs(new ProcessBuilder("nginx", "-p", directory + "/", "-e", "stderr", "-c", file.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(Path.of("target/sign-in-nginx.log").toFile())
-                .start());
+        nginx = Children.ofOurs(
+                new ProcessBuilder("nginx", "-p", directory + "/", "-e", "stderr", "-c", file.toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(Path.of("target/sign-in-nginx.log").toFile())
+                        .start());
     }
 
     private void startReceiver() throws IOException {
         receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         receiver.createContext("/", call -> {
-            notifications.add(JsonParser.parseString(new String(call.getRequestBody().readAllBytes(), UTF_8))
-                    .getAsJsonObject());
+            notifications.add(
+                    JsonParser.parseString(new String(call.getRequestBody().readAllBytes(), UTF_8))
+                            .getAsJsonObject());
             call.sendResponseHeaders(204, -1);
             call.close();
         });

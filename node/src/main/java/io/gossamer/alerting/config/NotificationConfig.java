@@ -74,8 +74,7 @@ public record NotificationConfig(
             .reloadable();
 
     public static final ConfigSection<NotificationConfig> SECTION = ConfigSection.of(
-            List.of(RECEIVERS, ROUTE, TIMES, INHIBIT_RULES, THRESHOLDS, FAILING_AFTER),
-            NotificationConfig::bind);
+            List.of(RECEIVERS, ROUTE, TIMES, INHIBIT_RULES, THRESHOLDS, FAILING_AFTER), NotificationConfig::bind);
 
     private interface Binding<T, R> {
         R apply(T value) throws WrongValueException;

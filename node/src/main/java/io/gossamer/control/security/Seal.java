@@ -30,8 +30,8 @@ final class Seal {
     String seal(String purpose, Message message) {
         byte[] nonce = Secrets.randomBytes(NONCE_BYTES);
         try {
-            byte[] encrypted =
-                    cipher(Cipher.ENCRYPT_MODE, keys.apply(purpose).get(0), nonce).doFinal(message.toByteArray());
+            byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, keys.apply(purpose).get(0), nonce)
+                    .doFinal(message.toByteArray());
             return Base64.getUrlEncoder()
                     .withoutPadding()
                     .encodeToString(ByteBuffer.allocate(NONCE_BYTES + encrypted.length)
@@ -60,8 +60,8 @@ final class Seal {
 
     private static <T> Optional<T> decrypt(byte[] key, byte[] sealed, Parser<T> parser) {
         try {
-            return Optional.of(parser.parseFrom(
-                    cipher(Cipher.DECRYPT_MODE, key, sealed).doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES)));
+            return Optional.of(parser.parseFrom(cipher(Cipher.DECRYPT_MODE, key, sealed)
+                    .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES)));
         } catch (AEADBadTagException | InvalidProtocolBufferException foreign) {
             return Optional.empty();
         } catch (GeneralSecurityException missing) {

@@ -85,7 +85,8 @@ final class SessionService {
             try {
                 sessions.close(previous.get());
             } catch (IOException e) {
-                // A full disk must keep nobody from signing in or out. SecurityModule retries, and reports it in `status`.
+                // A full disk must keep nobody from signing in or out. SecurityModule retries, and reports it in
+                // `status`.
                 LOG.warn("Failed to save a sign-out; retrying: {}", e.getMessage());
             }
             onSignOut.run();

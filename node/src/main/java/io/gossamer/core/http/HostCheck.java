@@ -51,7 +51,9 @@ final class HostCheck {
                 && !call.origin().equals(externalUrl.map(Url::origin))
                 && !isAllowedOrigin(lower(call.origin().get().trim()), host)) {
             return Optional.of(HttpReply.error(
-                    403, "origin " + call.origin().get() + " is not allowed", "set alerting.external_url to it, or list it in api.allowed_origins"));
+                    403,
+                    "origin " + call.origin().get() + " is not allowed",
+                    "set alerting.external_url to it, or list it in api.allowed_origins"));
         }
         return Optional.empty();
     }

@@ -42,7 +42,9 @@ public record Caller(
 
     /** The caller's name, if an identity provider has vouched for it. */
     public Optional<String> person() {
-        return principal.filter(name -> name.startsWith(PERSON_PREFIX)).map(name -> name.substring(PERSON_PREFIX.length()));
+        return principal
+                .filter(name -> name.startsWith(PERSON_PREFIX))
+                .map(name -> name.substring(PERSON_PREFIX.length()));
     }
 
     /** Whether the connection comes from this node's own host. */

@@ -28,8 +28,8 @@ final class Credentials {
     private static final String JOBS = "metrics.scrape_configs";
     private static final List<String> LISTS = List.of(HostView.RECEIVERS, WEBHOOKS, JOBS, HostView.OIDC);
     /** The settings that decide who is sent a credential. */
-    private static final List<String> ADDRESS =
-            List.of("type", "url", "url_file", "smtp", "starttls", "smpp", "server", "plugin", "oauth2_token_url", "issuer");
+    private static final List<String> ADDRESS = List.of(
+            "type", "url", "url_file", "smtp", "starttls", "smpp", "server", "plugin", "oauth2_token_url", "issuer");
 
     private static final List<String> JOB_ADDRESS = List.of(
             "scheme", "metrics_path", "params", "static_configs", "file_sd_configs", "relabel_configs", "tls_config");
@@ -111,7 +111,11 @@ final class Credentials {
         for (String key : LISTS) {
             if (isSingle(key, config.get(key).orElse(null))) {
                 unmasked = unmasked.put(
-                        key, unmask(key, items(config, key).get(0), items(stored, key).stream().findFirst()));
+                        key,
+                        unmask(
+                                key,
+                                items(config, key).get(0),
+                                items(stored, key).stream().findFirst()));
             } else if (config.get(key).orElse(null) instanceof Sequence sequence) {
                 List<Mapping> removed = items(stored, key).stream()
                         .filter(old -> find(key, items(config, key), old).isEmpty())

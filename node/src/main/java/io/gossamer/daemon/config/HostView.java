@@ -61,12 +61,14 @@ record HostView(GossamerConfig config, List<String> sections, List<String> probl
 
     /** With the files of single sign-on looked up in this host's {@code config.files_dir}. */
     static SharedConfig withOidcFiles(SharedConfig shared, GossamerConfig local) throws WrongValueException {
-        return shared.get(OIDC).orElse(null) instanceof Mapping oidc ? shared.put(OIDC, withFiles(oidc, local)) : shared;
+        return shared.get(OIDC).orElse(null) instanceof Mapping oidc
+                ? shared.put(OIDC, withFiles(oidc, local))
+                : shared;
     }
 
     private static String notInForce(String section, String cause) {
-        return "The mesh-wide section '" + section
-                + "' is not in force on this node, which uses its own file instead: " + cause;
+        return "The mesh-wide section '" + section + "' is not in force on this node, which uses its own file instead: "
+                + cause;
     }
 
     /** With a stand-in for each receiver that this host cannot set up. */

@@ -49,8 +49,7 @@ interface Nodes {
     }
 
     /** For templates, which expect {@link IllegalArgumentException}. Runs each query once. */
-    default Template.Context templateQueries(
-            long time, Supplier<Duration> timeout, Predicate<String> names) {
+    default Template.Context templateQueries(long time, Supplier<Duration> timeout, Predicate<String> names) {
         Map<String, List<Template.Sample>> results = new HashMap<>();
         Function<String, List<Template.Sample>> once = text -> {
             try {

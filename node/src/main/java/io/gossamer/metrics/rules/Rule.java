@@ -73,8 +73,7 @@ record Rule(
         return Labels.of(all);
     }
 
-    static Map<String, String> expand(
-            Map<String, Text> texts, Template.Sample sample, Template.Context queries) {
+    static Map<String, String> expand(Map<String, Text> texts, Template.Sample sample, Template.Context queries) {
         Map<String, String> expanded = new TreeMap<>();
         texts.forEach((name, text) -> expanded.put(name, text.template().expand(sample, queries)));
         return expanded;

@@ -207,7 +207,15 @@ class AccessTableTest {
         assertThat(node.registry().http().only(Permission.PUBLIC).all())
                 .filteredOn(route -> !route.method().equals(HttpMethod.OPTIONS))
                 .extracting(HttpRoute::pattern)
-                .containsOnly("/", "/*", "/livez", "/readyz", "/api/v1/session", "/auth/logout", "/auth/oidc/start", "/auth/oidc/finish");
+                .containsOnly(
+                        "/",
+                        "/*",
+                        "/livez",
+                        "/readyz",
+                        "/api/v1/session",
+                        "/auth/logout",
+                        "/auth/oidc/start",
+                        "/auth/oidc/finish");
         assertThat(node.registry().rpcs().all())
                 .filteredOn(rpc -> rpc.permission() == Permission.PUBLIC)
                 .extracting(Rpc::path)

@@ -58,7 +58,8 @@ class SignInMeshTest {
                         .trustManager(new MeshAuthority("test", SECRET).certificate())
                         .build())
                 .context();
-        admin = LocalCredential.read(directory.resolve("n1/security/credential")).token();
+        admin = LocalCredential.read(directory.resolve("n1/security/credential"))
+                .token();
         applyRoles("operator");
     }
 
@@ -73,22 +74,29 @@ class SignInMeshTest {
 
     private static void applyRoles(String roleOfOnCall) throws Exception {
         Map<String, Object> oidc = Map.of(
-                "issuer", provider.issuer(),
-                "client_id", TestProvider.CLIENT_ID,
-                "client_secret", TestProvider.CLIENT_SECRET,
-                "ca", TestProvider.caPem(),
-                "label", roleOfOnCall,
-                "roles", Map.of(roleOfOnCall, List.of("on-call")));
+                "issuer",
+                provider.issuer(),
+                "client_id",
+                TestProvider.CLIENT_ID,
+                "client_secret",
+                TestProvider.CLIENT_SECRET,
+                "ca",
+                TestProvider.caPem(),
+                "label",
+                roleOfOnCall,
+                "roles",
+                Map.of(roleOfOnCall, List.of("on-call")));
         String document =
                 new Gson().toJson(Map.of("alerting", Map.of("external_url", EXTERNAL), "api", Map.of("oidc", oidc)));
-        await().untilAsserted(() -> ok(send(
-                post(voter, "/api/v1/apply-config", Map.of("document", document))
-                        .header("authorization", "Bearer " + admin))));
-        await().until(() -> field(get(follower, "/api/v1/session", ""), "singleSignOn").equals(roleOfOnCall));
+        await().untilAsserted(() -> ok(send(post(voter, "/api/v1/apply-config", Map.of("document", document))
+                .header("authorization", "Bearer " + admin))));
+        await().until(() ->
+                field(get(follower, "/api/v1/session", ""), "singleSignOn").equals(roleOfOnCall));
     }
 
     private static HttpRequest.Builder request(EmbeddedNode node, String path) {
-        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + node.ports().http() + path));
+        return HttpRequest.newBuilder(
+                URI.create("https://127.0.0.1:" + node.ports().http() + path));
     }
 
     private static HttpRequest.Builder post(EmbeddedNode node, String path, Map<String, ?> body) {
@@ -99,7 +107,11 @@ class SignInMeshTest {
 
     /** On a new connection, because a node closes those that an ended session has used. */
     private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build().send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(tls)
+                .build()
+                .send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private static HttpResponse<String> post(EmbeddedNode node, String path, Map<String, ?> body, String cookie)
@@ -117,7 +129,10 @@ class SignInMeshTest {
     }
 
     private static String field(HttpResponse<String> reply, String name) {
-        return JsonParser.parseString(ok(reply).body()).getAsJsonObject().get(name).getAsString();
+        return JsonParser.parseString(ok(reply).body())
+                .getAsJsonObject()
+                .get(name)
+                .getAsString();
     }
 
     private static String cookie(HttpResponse<String> reply) {
@@ -149,16 +164,22 @@ class SignInMeshTest {
                 "/api/v1/add-silence",
                 Map.of("matchers", Map.of("node", "n1"), "forSeconds", 60, "by", "grace"),
                 ada)));
-        assertThat(get(voter, "/api/v1/silences", ada).body()).contains("\"ada\"").doesNotContain("grace");
-        await().untilAsserted(() -> assertThat(get(voter, "/api/v1/audit?contains=user:ada", ada).body())
+        assertThat(get(voter, "/api/v1/silences", ada).body())
+                .contains("\"ada\"")
+                .doesNotContain("grace");
+        await().untilAsserted(() -> assertThat(
+                        get(voter, "/api/v1/audit?contains=user:ada", ada).body())
                 .contains("sign-in", "id-1", "add-silence")
                 .doesNotContain("grace"));
-        assertThat(ok(get(voter, "/api/v1/mesh-config", ada)).body() + ok(get(voter, "/api/v1/audit", ada)).body())
+        assertThat(ok(get(voter, "/api/v1/mesh-config", ada)).body()
+                        + ok(get(voter, "/api/v1/audit", ada)).body())
                 .contains("client_secret")
                 .doesNotContain(TestProvider.CLIENT_SECRET);
 
         applyRoles("reader");
-        assertThat(post(follower, "/api/v1/drain", Map.of("forSeconds", 60), ada).statusCode()).isEqualTo(403);
+        assertThat(post(follower, "/api/v1/drain", Map.of("forSeconds", 60), ada)
+                        .statusCode())
+                .isEqualTo(403);
     }
 
     @Test
@@ -171,12 +192,15 @@ class SignInMeshTest {
         assertThat(stranger.body()).contains("ada is in no group that has a role", "lists sales");
         assertThat(stranger.headers().firstValue("set-cookie")).isEmpty();
 
-        assertThat(send(post(voter, "/auth/oidc/start", Map.of()).header("origin", "https://other.example")).body())
+        assertThat(send(post(voter, "/auth/oidc/start", Map.of()).header("origin", "https://other.example"))
+                        .body())
                 .contains("is not allowed");
-        assertThat(post(voter, "/auth/oidc/finish", Map.of("attempt", "x".repeat(80), "query", 7), "").body())
+        assertThat(post(voter, "/auth/oidc/finish", Map.of("attempt", "x".repeat(80), "query", 7), "")
+                        .body())
                 .contains("was not begun here");
         assertThat(send(post(voter, "/auth/oidc/start", Map.of())
-                                .uri(URI.create("http://127.0.0.1:" + voter.ports().http() + "/auth/oidc/start"))
+                                .uri(URI.create(
+                                        "http://127.0.0.1:" + voter.ports().http() + "/auth/oidc/start"))
                                 .header("x-forwarded-proto", "https"))
                         .body())
                 .contains("make the proxy connect to the same port with HTTPS");
@@ -192,7 +216,8 @@ class SignInMeshTest {
         awaitStatus(voter, adasPhone, 200);
 
         String local = signInWithToken(voter, admin);
-        String token = field(post(voter, "/api/v1/create-token", Map.of("name", "ann", "role", "reader"), local), "token");
+        String token =
+                field(post(voter, "/api/v1/create-token", Map.of("name", "ann", "role", "reader"), local), "token");
         String ann = signInWithToken(voter, token);
         awaitStatus(follower, ann, 200);
         ok(post(voter, "/api/v1/revoke-token", Map.of("name", "ann"), local));
@@ -215,7 +240,8 @@ class SignInMeshTest {
         HttpResponse<String> down = post(follower, "/auth/oidc/start", Map.of(), "");
         assertThat(down.statusCode()).isEqualTo(503);
         assertThat(down.body()).contains("connection refused", "sign in with a token");
-        String token = LocalCredential.read(directory.resolve("n2/security/credential")).token();
+        String token = LocalCredential.read(directory.resolve("n2/security/credential"))
+                .token();
         awaitStatus(follower, signInWithToken(follower, token), 200);
         awaitStatus(follower, during, 200);
         ok(post(follower, "/auth/logout", Map.of(), before));

@@ -72,7 +72,8 @@ class SharedDocumentTest {
     }
 
     private static SharedConfig oidc(String secret) throws ConfigException {
-        return parse("api: {oidc: {issuer: 'https://id.example', client_id: mesh, roles: {admin: [sre]}, " + secret + "}}");
+        return parse(
+                "api: {oidc: {issuer: 'https://id.example', client_id: mesh, roles: {admin: [sre]}, " + secret + "}}");
     }
 
     @Test
@@ -92,7 +93,8 @@ class SharedDocumentTest {
         Files.writeString(Files.createDirectory(directory.resolve("shared")).resolve("oidc"), "SECRET");
         Path outside = Files.writeString(directory.resolve("private"), "SECRET");
 
-        assertThat(HostView.of(oidc("client_secret_file: oidc"), local()).sections()).containsExactly("oidc");
+        assertThat(HostView.of(oidc("client_secret_file: oidc"), local()).sections())
+                .containsExactly("oidc");
         HostView refused = HostView.of(oidc("client_secret_file: " + outside), local());
         assertThat(refused.sections()).isEmpty();
         assertThat(refused.problems()).singleElement().asString().contains("must be inside config.files_dir");

@@ -98,7 +98,8 @@ public final class OidcClient {
         try {
             OIDCProviderMetadata provider = OIDCProviderMetadata.parse(connection.get(document));
             if (!provider.getIssuer().getValue().equals(issuer)) {
-                throw unavailable("it calls itself " + provider.getIssuer() + ", but api.oidc.issuer is " + issuer, null);
+                throw unavailable(
+                        "it calls itself " + provider.getIssuer() + ", but api.oidc.issuer is " + issuer, null);
             }
             return provider;
         } catch (ParseException malformed) {
@@ -147,7 +148,8 @@ public final class OidcClient {
             throw refused("the answer comes from another provider: " + answer.getIssuer(), "try again", null);
         }
         if (!answer.indicatesSuccess()) {
-            throw refused("the provider refused: " + describe(answer.toErrorResponse().getErrorObject()), "", null);
+            throw refused(
+                    "the provider refused: " + describe(answer.toErrorResponse().getErrorObject()), "", null);
         }
         AuthorizationCode code = answer.toSuccessResponse().getAuthorizationCode();
         if (code == null) {
@@ -173,7 +175,8 @@ public final class OidcClient {
                             : "ask an administrator to check api.oidc.client_id and client_secret",
                     null);
         }
-        if (!(response instanceof OIDCTokenResponse success) || success.getOIDCTokens().getIDToken() == null) {
+        if (!(response instanceof OIDCTokenResponse success)
+                || success.getOIDCTokens().getIDToken() == null) {
             throw unavailable("it sent no ID token", null);
         }
         return success.getOIDCTokens();
@@ -232,7 +235,8 @@ public final class OidcClient {
                             + " application roles with groups_claim: roles",
                     null);
         }
-        boolean complete = groups.isPresent() && token.name(settings.nameClaim()).isPresent();
+        boolean complete =
+                groups.isPresent() && token.name(settings.nameClaim()).isPresent();
         Claims more = new Claims(
                 complete || provider.getUserInfoEndpointURI() == null ? Map.of() : userInfo(subject, access));
         String name = Stream.of(settings.nameClaim(), "email", "name", "sub")
@@ -240,7 +244,9 @@ public final class OidcClient {
                 .findFirst()
                 .orElseThrow(() -> refused("the provider's ID token names nobody", "", null));
         return new Person(
-                subject, name, groups.or(() -> more.groups(settings.groupsClaim())).orElse(List.of()));
+                subject,
+                name,
+                groups.or(() -> more.groups(settings.groupsClaim())).orElse(List.of()));
     }
 
     private Map<String, Object> userInfo(String subject, AccessToken access) throws ParseException {
@@ -248,7 +254,8 @@ public final class OidcClient {
                 new UserInfoRequest(endpoint("userinfo_endpoint", provider.getUserInfoEndpointURI()), access);
         UserInfoResponse response = UserInfoResponse.parse(connection.send(request.toHTTPRequest()));
         if (!response.indicatesSuccess()) {
-            throw unavailable("UserInfo failed: " + describe(response.toErrorResponse().getErrorObject()), null);
+            throw unavailable(
+                    "UserInfo failed: " + describe(response.toErrorResponse().getErrorObject()), null);
         }
         UserInfo info = response.toSuccessResponse().getUserInfo();
         if (info == null) {

@@ -105,9 +105,11 @@ class OidcClientTest {
 
     @Test
     void refusesAnExpiredTokenButAllowsForClockSkew() {
-        assertRefused(() -> signIn(claims -> claims.expirationTime(inSeconds(-180))), "Expired JWT; check that the clocks");
+        assertRefused(
+                () -> signIn(claims -> claims.expirationTime(inSeconds(-180))), "Expired JWT; check that the clocks");
         assertRefused(() -> signIn(claims -> claims.issueTime(inSeconds(600))), "check that the clocks");
-        assertThat(signIn(claims -> claims.expirationTime(inSeconds(-30))).name()).isEqualTo("ada");
+        assertThat(signIn(claims -> claims.expirationTime(inSeconds(-30))).name())
+                .isEqualTo("ada");
         assertThat(signIn(claims -> claims.issueTime(inSeconds(90))).name()).isEqualTo("ada");
     }
 
@@ -230,7 +232,8 @@ class OidcClientTest {
     @Test
     void namesWhatIsWrongWithTheSetUp() {
         secret = "mistyped";
-        assertRefused(this::signIn, "invalid_client; ask an administrator to check api.oidc.client_id and client_secret");
+        assertRefused(
+                this::signIn, "invalid_client; ask an administrator to check api.oidc.client_id and client_secret");
 
         provider.metadata.put("token_endpoint", provider.issuer().replace("https", "http") + "/token_endpoint");
         assertFails(this::signIn, CallFailure.Kind.UNAVAILABLE, "token_endpoint is not an https:// URL");

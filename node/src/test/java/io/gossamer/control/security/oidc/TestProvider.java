@@ -61,10 +61,10 @@ public final class TestProvider implements AutoCloseable {
     public TestProvider() throws IOException {
         CertifiedKey identity = AUTHORITY.issue(NodeKeys.generate(), List.of("127.0.0.1"));
         server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(((JdkSslContext)
-                        SslContextBuilder.forServer(identity.key(), identity.chain())
+        server.setHttpsConfigurator(
+                new HttpsConfigurator(((JdkSslContext) SslContextBuilder.forServer(identity.key(), identity.chain())
                                 .build())
-                .context()));
+                        .context()));
         metadata.put("issuer", issuer());
         metadata.put("subject_types_supported", List.of("public"));
         List.of("authorization_endpoint", "token_endpoint", "userinfo_endpoint", "jwks_uri")
@@ -94,8 +94,7 @@ public final class TestProvider implements AutoCloseable {
 
     private void token(HttpExchange call) throws IOException {
         Map<String, String> form = form(new String(call.getRequestBody().readAllBytes(), UTF_8));
-        String basic =
-                "Basic " + Base64.getEncoder().encodeToString((CLIENT_ID + ":" + CLIENT_SECRET).getBytes(UTF_8));
+        String basic = "Basic " + Base64.getEncoder().encodeToString((CLIENT_ID + ":" + CLIENT_SECRET).getBytes(UTF_8));
         boolean authenticated = metadata.containsKey("token_endpoint_auth_methods_supported")
                 ? CLIENT_SECRET.equals(form.get("client_secret"))
                 : basic.equals(call.getRequestHeaders().getFirst("Authorization"));
@@ -104,8 +103,7 @@ public final class TestProvider implements AutoCloseable {
             return;
         }
         Map<String, String> request = requestsByCode.remove(form.get("code"));
-        String challenge =
-                Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(form.get("code_verifier")));
+        String challenge = Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(form.get("code_verifier")));
         if (request == null
                 || !challenge.equals(request.get("code_challenge"))
                 || !request.get("redirect_uri").equals(form.get("redirect_uri"))) {
