@@ -8,6 +8,7 @@ import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.HttpServer;
 import io.gossamer.core.http.JsonApi;
 import io.gossamer.core.http.StaticRoutes;
+import io.gossamer.core.http.openapi.OpenApiRoute;
 import io.gossamer.core.http.page.PageFiles;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.Registry;
@@ -43,6 +44,7 @@ public final class ApiServers implements AutoCloseable {
         this.context = context;
         this.registry = registry;
         this.policy = policy;
+        OpenApiRoute.add(registry.http());
         JsonApi.addRoutes(registry.rpcs(), registry.http(), context.apiTally());
         StaticRoutes.addRoutes(new PageFiles(), registry.http());
         watchLimits();

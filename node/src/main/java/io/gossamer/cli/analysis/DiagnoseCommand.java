@@ -1,5 +1,8 @@
 package io.gossamer.cli.analysis;
 
+import java.time.Instant;
+import picocli.CommandLine.Mixin;
+import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Timestamp;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
@@ -42,6 +45,7 @@ import picocli.CommandLine.Parameters;
         preprocessor = DiagnoseCommand.TimeOrAddress.class,
         description = {
             "Rank the likely causes of a fault, across services, hosts and the network.",
+            "Covers the last 5 minutes by default.",
             "",
             "Examples:",
             "  gossamer diagnose",
@@ -65,7 +69,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     @Option(
             names = "--time",
             paramLabel = "TIME",
-            description = "A past time: " + Times.EXAMPLES + ". --at TIME means the same.")
+            description = "A past time: " + Times.EXAMPLES + ". --until and --at TIME mean the same.")
     String time = "";
 
     @Option(
@@ -77,14 +81,8 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     @Option(names = "--service", paramLabel = "NAME", description = "Only causes within this service's requests.")
     String service = "";
 
-    @Option(
-            names = "--since",
-            paramLabel = "TIME",
-            description = "Start of the range (default: 5 minutes before its end).")
-    String since = "";
-
-    @Option(names = "--until", paramLabel = "TIME", description = "End of the range, like --time (default: now).")
-    String until = "";
+    @Mixin
+    RangeOptions range = new RangeOptions();
 
     @Option(
             names = "--baseline-since",
@@ -120,25 +118,24 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     protected DiagnoseReply fetch(MeshClient mesh) {
         DiagnoseRequest.Builder request =
                 DiagnoseRequest.newBuilder().setNode(node).setPeer(peer).setLocaliser(localiser);
-        if (!time.isEmpty() && !until.isEmpty()) {
+        if (!time.isEmpty() && range.hasUntil()) {
             throw new CommandException(ExitCode.USAGE, "--time and --until mean the same; give only one");
         }
-        boolean aboutServices = !(service + since + baselineSince + baselineUntil).isEmpty();
+        boolean aboutServices = range.hasSince() || !(service + baselineSince + baselineUntil).isEmpty();
         if (aboutServices && !node.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "NODE selects network findings; it cannot be combined with a service, range or baseline");
         }
         RootCauseRequest.Builder causes = RootCauseRequest.newBuilder().setService(service);
-        parse(since).ifPresent(causes::setStart);
-        parse(time + until).ifPresent(causes::setEnd);
-        parse(baselineSince).ifPresent(causes::setBaselineStart);
-        parse(baselineUntil).ifPresent(causes::setBaselineEnd);
+        Instant now = terminal().now().get();
+        range.apply(terminal(), causes::setStart, causes::setEnd);
+        parse("--time", time, now).ifPresent(causes::setEnd);
+        parse("--baseline-since", baselineSince, now).ifPresent(causes::setBaselineStart);
+        parse("--baseline-until", baselineUntil, now).ifPresent(causes::setBaselineEnd);
         // Imported data may end in the future; probes do not.
         if (causes.hasEnd()
-                && (since.isEmpty()
-                        || Units.instant(causes.getEnd())
-                                .isBefore(terminal().now().get()))) {
+                && (!range.hasSince() || Units.instant(causes.getEnd()).isBefore(now))) {
             request.setAt(causes.getEnd());
         }
         DiagnoseReply.Builder reply =
@@ -160,16 +157,10 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         return reply.build();
     }
 
-    private Optional<Timestamp> parse(String text) {
-        if (text.isEmpty() || text.equalsIgnoreCase("now")) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(
-                    Units.timestamp(Times.parseStart(text, terminal().now().get(), ZoneId.systemDefault())));
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException(ExitCode.USAGE, "invalid time: " + wrong.getMessage(), wrong);
-        }
+    private static Optional<Timestamp> parse(String option, String text, Instant now) {
+        return text.isEmpty() || text.equalsIgnoreCase("now")
+                ? Optional.empty()
+                : Optional.of(RangeOptions.timestamp(option, text, now));
     }
 
     @Override
@@ -182,7 +173,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         RootCauseReply causes = reply.getRootCause();
         boolean withoutTracing =
                 causes.hasStart() && !causes.hasBaselineStart() && causes.getTraces() + causes.getSuspectsCount() == 0;
-        if (reply.hasRootCause() && !(withoutTracing && (service + since).isEmpty())) {
+        if (reply.hasRootCause() && !(withoutTracing && service.isEmpty() && !range.hasSince())) {
             SuspectPrinter.print(causes, page);
         }
         if (!service.isEmpty()) {

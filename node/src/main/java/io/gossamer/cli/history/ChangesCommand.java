@@ -1,5 +1,6 @@
 package io.gossamer.cli.history;
 
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.ReadVerb;
@@ -48,7 +49,7 @@ public final class ChangesCommand extends ReadVerb<ListChangesReply> {
     @Option(names = "--kind", paramLabel = "KIND", description = "Only this kind, such as deploy or reboot.")
     String kind = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "Show at most this many (default: 100).")
+    @Option(names = {"-n", "--limit"}, paramLabel = "N", description = "Show at most this many (default: 100).")
     int limit = 100;
 
     @Override
@@ -58,7 +59,7 @@ public final class ChangesCommand extends ReadVerb<ListChangesReply> {
                 ChangeListGrpc.getChangesMethod(),
                 ListChangesRequest.newBuilder()
                         .setSince(range.since(now))
-                        .setUntil(range.until.isEmpty() ? "" : range.until(now))
+                        .setUntil(range.hasUntil() ? range.until(now) : "")
                         .setService(service)
                         .setHost(host)
                         .setKind(kind)
@@ -158,8 +159,7 @@ public final class ChangesCommand extends ReadVerb<ListChangesReply> {
                     .setTo(to)
                     .putAllLabels(labels);
             if (!at.isEmpty()) {
-                change.setAt(Units.timestamp(Instant.parse(
-                        RangeOptions.resolve("--time", at, terminal().now().get()))));
+                change.setAt(RangeOptions.timestamp("--time", at, terminal().now().get()));
             }
             return mesh.call(ChangeListGrpc.getAddChangeMethod(), change.build());
         }

@@ -1,5 +1,6 @@
 package io.gossamer.cli.history;
 
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.command.ReadVerb;

@@ -1,5 +1,7 @@
 package io.gossamer.cli.read;
 
+import picocli.CommandLine.Mixin;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Parameters;
         name = "history",
         description = {
             "Show the loss and RTT history of one link or target.",
+            "Covers the last hour by default.",
             "",
             "Example: gossamer history n1 n2 --since 7d --step 6h"
         })
@@ -45,7 +48,7 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
     /** After it in Unicode come the blocks that are seven to one eighths wide. */
     private static final char FULL_BLOCK = '█';
 
-    private static final String WHEN = "a time such as 1h (ago), 2026-03-01, 2026-03-01T12:00 or 2026-03-01T12:00:00Z";
+
 
     @Parameters(
             index = "0",
@@ -64,11 +67,8 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
             description = "Show a target instead of TO, as measured by FROM (default: the queried node).")
     String target;
 
-    @Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", description = "Start: " + WHEN + ".")
-    String since;
-
-    @Option(names = "--until", paramLabel = "TIME", description = "End (default: now).")
-    String until;
+    @Mixin
+    RangeOptions range = new RangeOptions();
 
     @Option(
             names = "--step",
@@ -93,30 +93,17 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
                     ExitCode.USAGE,
                     "give two nodes, FROM and TO; or --target NAME, and FROM if another node probed it");
         }
-        Instant now = Instant.now();
         HistoryRequest.Builder request = HistoryRequest.newBuilder()
                 .setFrom(from == null ? "" : from)
                 .setTo(to == null ? "" : to)
                 .setTarget(target)
                 .setLimit(limit)
-                .setStart(Units.timestamp(moment("--since", since, now)));
-        if (until != null) {
-            request.setEnd(Units.timestamp(moment("--until", until, now)));
-        }
+                .setStart(Units.timestamp(range.end(terminal().now().get()).minus(Duration.ofHours(1))));
+        range.apply(terminal(), request::setStart, request::setEnd);
         if (step != null) {
             request.setStepSeconds(step.toMillis() / 1e3);
         }
         return mesh.ask(stub -> stub.history(request.build()));
-    }
-
-    private static Instant moment(String option, String text, Instant now) {
-        try {
-            return (option.equals("--since")
-                    ? Times.parseStart(text, now, ZoneId.systemDefault())
-                    : Times.parse(text, now, ZoneId.systemDefault()));
-        } catch (IllegalArgumentException e) {
-            throw new CommandException(ExitCode.USAGE, option + ": " + e.getMessage(), e);
-        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.gossamer.cli.security;
 
+import picocli.CommandLine.Mixin;
+import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Timestamp;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
@@ -34,11 +36,8 @@ import picocli.CommandLine.Option;
             ""
         })
 public final class AuditCommand extends ReadVerb<AuditReply> {
-    @Option(names = "--since", paramLabel = "TIME", description = "Start of the period: " + Times.EXAMPLES + ".")
-    String since = "";
-
-    @Option(names = "--until", paramLabel = "TIME", description = "End of the period.")
-    String until = "";
+    @Mixin
+    RangeOptions range = new RangeOptions();
 
     @Option(names = "--contains", paramLabel = "TEXT", description = "Only entries that contain this text.")
     String contains = "";
@@ -52,22 +51,8 @@ public final class AuditCommand extends ReadVerb<AuditReply> {
     @Override
     protected AuditReply fetch(MeshClient mesh) {
         AuditRequest.Builder request = AuditRequest.newBuilder().setLimit(limit).setContains(contains);
-        time("--since", since).ifPresent(request::setSince);
-        time("--until", until).ifPresent(request::setUntil);
+        range.apply(terminal(), request::setSince, request::setUntil);
         return mesh.call(SecurityGrpc.getAuditMethod(), request.build(), atLeast(Duration.ofSeconds(35)));
-    }
-
-    private Optional<Timestamp> time(String option, String text) {
-        try {
-            return text.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Units.timestamp(
-                            (option.equals("--since")
-                                    ? Times.parseStart(text, terminal().now().get(), ZoneId.systemDefault())
-                                    : Times.parse(text, terminal().now().get(), ZoneId.systemDefault()))));
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException(ExitCode.USAGE, option + ": " + invalid.getMessage(), invalid);
-        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gossamer.cli.traces;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.Verb;
@@ -46,6 +47,7 @@ import zipkin2.codec.SpanBytesEncoder;
         description = {
             "Export whole traces as OTLP JSON or Zipkin v2 JSON.",
             "Without ids, exports every matching trace in the time range. Exits with 1 if the result is empty or incomplete.",
+            "Covers the last hour by default.",
             "Example: gossamer traces export --service checkout --since all --file incident.json"
         })
 public final class ExportCommand extends Verb {
@@ -90,7 +92,7 @@ public final class ExportCommand extends Verb {
 
     @Override
     protected ExitCode run() {
-        if (!ids.isEmpty() && (errors || !(service + range.since + range.until).isEmpty())) {
+        if (!ids.isEmpty() && (errors || !service.isEmpty() || range.hasSince() || range.hasUntil())) {
             throw new CommandException(ExitCode.USAGE, "Give either trace ids or search options, not both");
         }
         try (MeshClient mesh = connection.connect(terminal())) {
@@ -151,7 +153,7 @@ public final class ExportCommand extends Verb {
                 .setService(service)
                 .setErrors(errors)
                 .setLimit(1_000);
-        range.apply(terminal(), search::setStart, search::setEnd);
+        range.applyToTelemetry(terminal(), search::setStart, search::setEnd);
         do {
             SearchTracesReply page = mesh.call(TraceQueryGrpc.getSearchTracesMethod(), search.build(), TIMEOUT);
             noteMissing(page.getCoverage());

@@ -1,5 +1,6 @@
 package io.gossamer.cli.traces;
 
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.cli.command.TopLevel;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "logs",
         description = {
             "Search application logs on all nodes.",
+            "Covers the last hour by default.",
             "Example: gossamer logs timeout --service checkout --severity warn"
         })
 public final class LogsCommand extends QueryCommand<SearchLogsReply> {
@@ -75,7 +77,7 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
                 .setTraceId(trace)
                 .setLimit(limit)
                 .setPageToken(pageToken);
-        range.apply(terminal(), request::setStart, request::setEnd);
+        range.applyToTelemetry(terminal(), request::setStart, request::setEnd);
         SearchLogsReply reply =
                 query(mesh, TraceQueryGrpc.getSearchLogsMethod(), request.build(), SearchLogsReply::getCoverage);
         if (!request.getAttributes().isBlank() && !reply.hasAttributes()) {

@@ -1,5 +1,6 @@
 package io.gossamer.cli.traces;
 
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List application metrics, or plot one.",
             "Counters are shown per second and histograms as their mean.",
+            "Covers the last hour by default.",
             "Example: gossamer metrics http.server.request.duration --service checkout"
         })
 public final class MetricsCommand extends QueryCommand<AppMetricsReply> {
@@ -50,7 +52,7 @@ public final class MetricsCommand extends QueryCommand<AppMetricsReply> {
     protected AppMetricsReply fetch(MeshClient mesh) {
         AppMetricsRequest.Builder request =
                 AppMetricsRequest.newBuilder().setName(name).setService(service);
-        range.apply(terminal(), request::setStart, request::setEnd);
+        range.applyToTelemetry(terminal(), request::setStart, request::setEnd);
         return query(mesh, TraceQueryGrpc.getAppMetricsMethod(), request.build(), AppMetricsReply::getCoverage);
     }
 

@@ -1,5 +1,8 @@
 package io.gossamer.cli.traces;
 
+import io.gossamer.cli.output.Units;
+import picocli.CommandLine.Mixin;
+import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
@@ -30,24 +33,15 @@ import picocli.CommandLine.Parameters;
         name = "query",
         description = {
             "Run a PromQL query over the metrics of all nodes.",
-            "With --since, show how the result changed over time.",
+            "It is evaluated at --until. With --since, show how the result changed over time.",
             "Example: gossamer query 'sum by (job) (rate(http_requests_total[5m]))'"
         })
 public final class PromQlCommand extends ReadVerb<PromQlReply> {
     @Parameters(paramLabel = "QUERY", description = "A PromQL expression.")
     String query = "";
 
-    @Option(
-            names = "--since",
-            paramLabel = "TIME",
-            description = "Start of a range, such as 15m or '2026-03-01 10:00'.")
-    String since = "";
-
-    @Option(
-            names = "--until",
-            paramLabel = "TIME",
-            description = "Time of the query, or end of the range (default: now).")
-    String until = "";
+    @Mixin
+    RangeOptions range = new RangeOptions();
 
     @Option(
             names = "--step",
@@ -56,13 +50,13 @@ public final class PromQlCommand extends ReadVerb<PromQlReply> {
             description = "Time between the points of a range (default: a 60th of it).")
     Duration step = Duration.ZERO;
 
+    @Option(names = "--points", description = "List every point of a range, not only its extremes.")
+    boolean points;
+
     @Override
     protected PromQlReply fetch(MeshClient mesh) {
         PromQlRequest.Builder request =
                 PromQlRequest.newBuilder().setQuery(query).setStepSeconds(step.toNanos() / 1e9);
-        RangeOptions range = new RangeOptions();
-        range.since = since;
-        range.until = until;
         range.apply(terminal(), request::setStart, request::setEnd);
         PromQlReply reply =
                 mesh.call(PromQlGrpc.getRunPromQlMethod(), request.build(), atLeast(Duration.ofSeconds(35)));
@@ -101,6 +95,15 @@ public final class PromQlCommand extends ReadVerb<PromQlReply> {
             reply.getSeriesList()
                     .forEach(series -> table.row(Cell.of(name(series)), Cell.of(value(series.getPoints(0)))));
             page.table(table);
+        } else if (points) {
+            for (PromQlReply.Series series : reply.getSeriesList()) {
+                Table table = new Table().left("").right("");
+                series.getPointsList()
+                        .forEach(point -> table.row(
+                                Cell.of("  " + Units.time(Units.instant(point.getTime()), page.now())),
+                                Cell.of(value(point))));
+                page.line(name(series)).table(table);
+            }
         } else {
             Table table = new Table().left("SERIES").right("POINTS", "MIN", "MAX", "LAST");
             reply.getSeriesList()

@@ -1,5 +1,6 @@
 package io.gossamer.cli.traces;
 
+import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.TopLevel;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Parameters;
         name = "services",
         description = {
             "Show rate, errors and latency per service, or per operation of one service.",
+            "Covers the last hour by default.",
             "Example: gossamer services checkout --since 15m"
         })
 public final class ServicesCommand extends QueryCommand<Message> {
@@ -83,7 +85,7 @@ public final class ServicesCommand extends QueryCommand<Message> {
             }
             LinkImpactRequest.Builder request =
                     LinkImpactRequest.newBuilder().setFrom(link.get(0)).setTo(link.get(link.size() - 1));
-            range.apply(terminal(), request::setStart, request::setEnd);
+            range.applyToTelemetry(terminal(), request::setStart, request::setEnd);
             LinkImpactReply reply =
                     query(mesh, TraceQueryGrpc.getLinkImpactMethod(), request.build(), LinkImpactReply::getCoverage);
             noteEstimate(reply.getEstimate());
@@ -95,7 +97,7 @@ public final class ServicesCommand extends QueryCommand<Message> {
                 .setNamespace(namespace)
                 .setVersion(version)
                 .setZone(zone);
-        range.apply(terminal(), request::setStart, request::setEnd);
+        range.applyToTelemetry(terminal(), request::setStart, request::setEnd);
         if (dependencies) {
             ServiceDependenciesReply reply = query(
                     mesh,

@@ -1,5 +1,7 @@
 package io.gossamer.cli.traces;
 
+import picocli.CommandLine.Mixin;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.exit.CommandException;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Parameters;
         name = "test",
         description = {
             "Show when alerting rules would have fired in stored data.",
-            "Exit code 1: a rule could not be evaluated.",
+            "Covers the last day by default. Exit code 1: a rule could not be evaluated.",
             "Example: gossamer rules test node-rules.yml --since 7d"
         })
 public final class TestRulesCommand extends ReadVerb<TestRulesReply> {
@@ -43,11 +45,8 @@ public final class TestRulesCommand extends ReadVerb<TestRulesReply> {
     @Option(names = "--rule", paramLabel = "NAME", description = "Only this rule or group. Can be repeated.")
     List<String> names = new ArrayList<>();
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Start of the range (default: a day before its end).")
-    String since = "";
-
-    @Option(names = "--until", paramLabel = "TIME", description = "End of the range (default: now).")
-    String until = "";
+    @Mixin
+    RangeOptions range = new RangeOptions();
 
     @Override
     protected TestRulesReply fetch(MeshClient mesh) {
@@ -61,9 +60,6 @@ public final class TestRulesCommand extends ReadVerb<TestRulesReply> {
         } catch (IOException unreadable) {
             throw new CommandException(ExitCode.USAGE, file + ": " + unreadable.getMessage(), unreadable);
         }
-        RangeOptions range = new RangeOptions();
-        range.since = since;
-        range.until = until;
         range.apply(terminal(), request::setStart, request::setEnd);
         TestRulesReply reply =
                 mesh.call(QueryRulesGrpc.getTestRulesMethod(), request.build(), atLeast(Duration.ofSeconds(75)));

@@ -1,5 +1,6 @@
 package io.gossamer.cli.traces;
 
+import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Search traces on all nodes, or compute metrics from spans.",
             "Give a TraceQL query or filter options. Each option may match a different span. With --service, only that service's spans count.",
+            "Covers the last hour by default.",
             "Example: gossamer traces '{ span.http.response.status_code >= 500 }'",
             "Example: gossamer traces '{ kind = server } | quantile_over_time(duration, 0.99) by(name)'",
             "Example: gossamer traces --service checkout --min-duration 500ms --since 15m"
@@ -152,7 +154,7 @@ public final class TracesCommand extends QueryCommand<Message> {
                 .setPageToken(pageToken)
                 .setStepSeconds(step.toNanos() / 1e9)
                 .setInstant(instant);
-        range.apply(terminal(), request::setStart, request::setEnd);
+        range.applyToTelemetry(terminal(), request::setStart, request::setEnd);
         return query(mesh, TraceQlGrpc.getRunTraceQlMethod(), request.build(), TraceQlReply::getCoverage);
     }
 
@@ -173,7 +175,7 @@ public final class TracesCommand extends QueryCommand<Message> {
                 .setLink(link)
                 .setLimit(limit)
                 .setPageToken(pageToken);
-        range.apply(terminal(), request::setStart, request::setEnd);
+        range.applyToTelemetry(terminal(), request::setStart, request::setEnd);
         return query(mesh, TraceQueryGrpc.getSearchTracesMethod(), request.build(), SearchTracesReply::getCoverage);
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** One method and path of the HTTP server. Its options are set during registration, before the server starts. */
 public final class HttpRoute {
@@ -33,6 +34,7 @@ public final class HttpRoute {
     private boolean anyHost;
     private boolean onEventLoop;
     private boolean offHeap;
+    private @Nullable Operation operation;
 
     HttpRoute(HttpMethod method, String pattern, Permission permission, Handler handler) {
         this.method = method;
@@ -68,6 +70,16 @@ public final class HttpRoute {
     public HttpRoute admit(BodyAdmission other) {
         admission = other;
         return this;
+    }
+
+    /** Describes the route for the OpenAPI document. Every route under {@link JsonApi#PREFIX} needs this. */
+    public HttpRoute serves(Operation described) {
+        operation = described;
+        return this;
+    }
+
+    public Optional<Operation> operation() {
+        return Optional.ofNullable(operation);
     }
 
     public HttpMethod method() {

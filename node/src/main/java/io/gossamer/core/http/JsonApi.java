@@ -34,11 +34,14 @@ public final class JsonApi {
             String path = PREFIX + "/" + rpc.path();
             boolean isRead = rpc.permission() == Permission.READ || rpc.permission() == Permission.PUBLIC;
             if (rpc instanceof Rpc.Unary<?, ?> unary && isRead) {
-                routes.add(HttpMethod.GET, path, rpc.permission(), call -> get(rpcs, unary, call));
+                routes.add(HttpMethod.GET, path, rpc.permission(), call -> get(rpcs, unary, call))
+.serves(Operation.json(rpc.method()));
             } else if (rpc instanceof Rpc.Unary<?, ?> unary && rpc.permission() != Permission.PEER) {
-                routes.addUnobserved(HttpMethod.POST, path, rpc.permission(), call -> post(unary, call));
+                routes.addUnobserved(HttpMethod.POST, path, rpc.permission(), call -> post(unary, call))
+.serves(Operation.json(rpc.method()));
             } else if (rpc instanceof Rpc.Streaming<?, ?> streaming && isRead) {
-                routes.stream(path, rpc.permission(), new ReportClients<>(streaming, tally));
+                routes.stream(path, rpc.permission(), new ReportClients<>(streaming, tally))
+.serves(Operation.events(rpc.method()));
             }
         }
         String index = "{\"read\":[" + paths(routes, HttpMethod.GET) + "],\"change\":[" + paths(routes, HttpMethod.POST)

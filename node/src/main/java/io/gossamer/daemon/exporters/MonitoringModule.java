@@ -6,6 +6,7 @@ import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.JsonApi;
+import io.gossamer.core.http.Operation;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.http.stream.Downloads;
 import io.gossamer.core.membership.MembershipModule;
@@ -69,7 +70,7 @@ public final class MonitoringModule implements NodeModule {
                 JsonApi.PREFIX + "/prometheus-targets",
                 Permission.READ,
                 call -> HttpReply.json(
-                        ServiceDiscovery.targets(membership.directory().view())));
+                        ServiceDiscovery.targets(membership.directory().view()))).serves(Operation.other("The members, for Prometheus' HTTP service discovery.", Operation.Reply.ARRAY));
         http.get(
                 "/.well-known/host-meta",
                 Permission.READ,

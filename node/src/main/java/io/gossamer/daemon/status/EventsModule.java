@@ -3,6 +3,7 @@ package io.gossamer.daemon.status;
 import io.gossamer.core.events.EventFeed;
 import io.gossamer.core.events.EventLog;
 import io.gossamer.core.http.JsonApi;
+import io.gossamer.core.http.Operation;
 import io.gossamer.core.http.stream.EventClients;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
@@ -41,7 +42,7 @@ public final class EventsModule implements NodeModule {
                         ServerCalls.asyncServerStreamingCall(
                                 (request, observer) -> feed.stream(request, observer, executor)));
         registry.http().stream(
-                JsonApi.PREFIX + "/events", Permission.READ, new EventClients(feed, httpClientsMax, HEARTBEAT, tally));
+                JsonApi.PREFIX + "/events", Permission.READ, new EventClients(feed, httpClientsMax, HEARTBEAT, tally)).serves(Operation.events(MeshGrpc.getEventsMethod()));
     }
 
     /** The number of clients that follow the log. */

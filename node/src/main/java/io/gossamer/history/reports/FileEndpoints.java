@@ -1,5 +1,6 @@
 package io.gossamer.history.reports;
 
+import io.gossamer.core.http.HttpRoute;
 import io.gossamer.core.http.JsonApi;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.stream.Downloads;
@@ -66,8 +67,8 @@ final class FileEndpoints {
         }));
     }
 
-    <Q> void addRoute(String path, Function<HttpCall, Q> parser, Generator<Q> generator) {
-        registry.http().stream(JsonApi.PREFIX + path, Permission.READ, new Downloads(WAITING_MAX, tally, call -> {
+    <Q> HttpRoute addRoute(String path, Function<HttpCall, Q> parser, Generator<Q> generator) {
+        return registry.http().stream(JsonApi.PREFIX + path, Permission.READ, new Downloads(WAITING_MAX, tally, call -> {
             Q request = parser.apply(call);
             Map<String, String> headers = new HashMap<>();
             return new Downloads.Download(

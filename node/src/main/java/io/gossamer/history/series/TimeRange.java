@@ -31,7 +31,10 @@ public record TimeRange(long startMillis, long endMillis) {
     /** Parses one time, naming the field in errors. */
     public static long millis(String field, String text, long nowMillis) {
         try {
-            return Times.parse(text, Instant.ofEpochMilli(nowMillis), ZoneOffset.UTC)
+            Instant now = Instant.ofEpochMilli(nowMillis);
+            return (field.endsWith("since")
+                            ? Times.parseStart(text, now, ZoneOffset.UTC)
+                            : Times.parse(text, now, ZoneOffset.UTC))
                     .toEpochMilli();
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new IllegalArgumentException(field + ": " + e.getMessage(), e);

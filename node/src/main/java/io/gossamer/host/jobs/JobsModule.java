@@ -5,6 +5,7 @@ import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.http.JsonApi;
+import io.gossamer.core.http.Operation;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.membership.MembershipModule;
@@ -61,6 +62,7 @@ public final class JobsModule implements NodeModule {
                 JobWatchGrpc.getRemoveJobMethod(), Permission.OPERATE, (request, caller) -> remove(request.getName()));
         registry.http()
                 .add(HttpMethod.POST, JsonApi.PREFIX + "/jobs/{name}/{event}", Permission.INGEST, this::report)
+                .serves(Operation.other("Reports a run of a job. The event is start, success, failure or an exit code.", Operation.Reply.EMPTY).withParametersOf(JobWatchGrpc.getReportJobMethod()).without("exit_code"))
                 .anyHost();
         prepareReload(context.config()).run();
     }

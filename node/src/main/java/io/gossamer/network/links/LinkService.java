@@ -3,6 +3,7 @@ package io.gossamer.network.links;
 import com.google.protobuf.Message;
 import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.JsonApi;
+import io.gossamer.core.http.Operation;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.http.message.QueryParameters;
@@ -74,7 +75,7 @@ public final class LinkService {
         rpcs.async(MeshGrpc.getMatrixMethod(), Permission.READ, (request, caller) -> matrix(request));
         rpcs.unary(MeshGrpc.getNearMethod(), Permission.READ, (request, caller) -> near(request));
         rpcs.estimateReplyBytes(this::replyBytesMin);
-        http.add(HttpMethod.GET, JsonApi.PREFIX + "/matrix-columns", Permission.READ, this::matrixColumns);
+        http.add(HttpMethod.GET, JsonApi.PREFIX + "/matrix-columns", Permission.READ, this::matrixColumns).serves(Operation.other("The matrix with one array per column, for large meshes.", Operation.Reply.OBJECT).withParametersOf(MeshGrpc.getMatrixMethod()));
     }
 
     /** Lets another module add its own fields to the links that this node reports. */

@@ -3,6 +3,7 @@ package io.gossamer.tracing.api;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.gossamer.core.http.JsonApi;
+import io.gossamer.core.http.Operation;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.http.message.QueryParameters;
@@ -67,7 +68,7 @@ final class QueryRoutes {
         registry.http().add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
             Q request = QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
             return pool.submit(() -> memory.with(budget -> json(call, handler.apply(request), budget)));
-        });
+        }).serves(Operation.json(method));
     }
 
     /** Runs a blocking handler on the request's pool and compresses its reply if the client accepts gzip. */

@@ -3,78 +3,155 @@ package io.gossamer.core.http.message;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.protobuf.Timestamp;
-import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.text.Durations;
-import io.gossamer.text.Times;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Reads a request message from the parameters of a URL. Names are those of query.proto, in snake_case or in the
- * lowerCamelCase of the JSON mapping; times are RFC 3339 or Unix seconds; a bool without a value is true; a repeated
- * field is given once per value.
+ * Reads a request message from the parameters of a URL. Names are those of its fields, in snake_case or in the lowerCamelCase of the
+ * JSON mapping; a bool without a value is true; a repeated field is given once per value. A time range has the same
+ * {@link RangeParameters} in every request.
  */
 public final class QueryParameters {
-    private QueryParameters() {}
+    private final Message.Builder request;
+    private final Descriptor type;
+    private final Instant now = Instant.now();
+    /** The name under which each field was given. */
+    private final Map<FieldDescriptor, String> given = new HashMap<>();
+
+    private Instant end = now;
+
+    private QueryParameters(Message empty) {
+        request = empty.newBuilderForType();
+        type = empty.getDescriptorForType();
+    }
 
     /** Throws {@link CallFailure} (INVALID) that names the parameter and, for an unknown one, those that exist. */
     public static <Q extends Message> Q read(Q empty, Map<String, List<String>> parameters) {
-        Message.Builder request = empty.newBuilderForType();
+        QueryParameters reader = new QueryParameters(empty);
         parameters.forEach((name, values) -> {
-            FieldDescriptor field = field(empty.getDescriptorForType(), name);
-            if (field.isRepeated()) {
-                values.forEach(text -> request.addRepeatedField(field, value(field, text)));
-                return;
+            if (!reader.isLookback(name)) {
+                reader.set(name, values);
             }
-            if (values.size() != 1) {
-                throw CallFailure.invalid(
-                        "'" + field.getName() + "' is given " + values.size() + " times", "give it once");
+        });
+        // A lookback counts from the end, so it is read last.
+        parameters.forEach((name, values) -> {
+            if (reader.isLookback(name)) {
+                reader.setLookback(name, once(name, values));
             }
-            request.setField(field, value(field, values.get(0)));
         });
         @SuppressWarnings("unchecked") // built by the builder of the same type
-        Q built = (Q) request.build();
+        Q built = (Q) reader.request.build();
         return built;
     }
 
-    private static FieldDescriptor field(Descriptor type, String name) {
-        for (FieldDescriptor field : type.getFields()) {
-            if ((field.getName().equals(name) || field.getJsonName().equals(name)) && isScalar(field)) {
-                return field;
-            }
-        }
-        String known = type.getFields().stream()
-                .filter(QueryParameters::isScalar)
-                .map(FieldDescriptor::getName)
-                .collect(Collectors.joining(", "));
-        throw CallFailure.invalid(
-                "unknown parameter '" + (name.length() > 64 ? name.substring(0, 64) + "…" : name) + "'",
-                known.isEmpty() ? "this call takes no parameters" : "this call takes: " + known);
+    /** The fields of a request that a URL can set. */
+    public static List<FieldDescriptor> fields(Descriptor type) {
+        return type.getFields().stream()
+                .filter(field ->
+                        field.getJavaType() != FieldDescriptor.JavaType.MESSAGE || RangeParameters.isTimestamp(field))
+                .toList();
     }
 
-    private static boolean isScalar(FieldDescriptor field) {
-        return field.getJavaType() != FieldDescriptor.JavaType.MESSAGE || isTime(field);
+    /** The preferred name of the parameter that sets this field. */
+    public static String name(FieldDescriptor field) {
+        return RangeParameters.name(field).orElse(field.getName());
+    }
+
+    private void set(String name, List<String> values) {
+        FieldDescriptor field = field(name);
+        if (field.isRepeated()) {
+            values.forEach(text -> request.addRepeatedField(field, value(field, name, text)));
+            return;
+        }
+        String text = once(name, values);
+        if (!text.isEmpty() || RangeParameters.name(field).isEmpty()) {
+            claim(field, name);
+            request.setField(field, value(field, name, text));
+        }
+    }
+
+    private static String once(String name, List<String> values) {
+        if (values.size() != 1) {
+            throw CallFailure.invalid("'" + name + "' is given " + values.size() + " times", "give it once");
+        }
+        return values.get(0);
+    }
+
+    private void claim(FieldDescriptor field, String name) {
+        String earlier = given.put(field, name);
+        if (earlier != null) {
+            throw CallFailure.invalid(
+                    "'" + earlier + "' and '" + name + "' set the same value", "give only '" + name(field) + "'");
+        }
+    }
+
+    private boolean isLookback(String name) {
+        return RangeParameters.snakeCase(name).equals(RangeParameters.LOOKBACK)
+                && RangeParameters.field(type, "since").isPresent();
+    }
+
+    private void setLookback(String name, String text) {
+        FieldDescriptor since = RangeParameters.field(type, "since").orElseThrow();
+        FieldDescriptor own = type.findFieldByName(RangeParameters.LOOKBACK);
+        // Queries that were released with both of these let the start win.
+        if (own == null || !"start".equals(given.get(since))) {
+            claim(since, name);
+        }
+        if (own != null) {
+            request.setField(own, value(own, name, text));
+            return;
+        }
+        try {
+            Duration lookback = Durations.parseOrSeconds(text);
+            if (!lookback.isZero()) {
+                Instant start = end.minus(lookback);
+                request.setField(since, RangeParameters.value(since, start.toString(), start));
+            }
+        } catch (IllegalArgumentException malformed) {
+            throw malformed(name, text, "expected seconds, or a duration such as 15m");
+        }
+    }
+
+    private FieldDescriptor field(String name) {
+        List<FieldDescriptor> fields = fields(type);
+        return fields.stream()
+                .filter(field ->
+                        field.getName().equals(name) || field.getJsonName().equals(name))
+                .findFirst()
+                .or(() -> RangeParameters.field(type, name))
+                .orElseThrow(() -> CallFailure.invalid(
+                        "unknown parameter '" + shown(name) + "'",
+                        fields.isEmpty()
+                                ? "this call takes no parameters"
+                                : fields.stream()
+                                        .map(QueryParameters::name)
+                                        .collect(Collectors.joining(", ", "this call takes: ", ""))));
     }
 
     private static boolean isTime(FieldDescriptor field) {
-        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                && field.getMessageType().equals(Timestamp.getDescriptor());
+        return RangeParameters.isTimestamp(field)
+                || (RangeParameters.name(field).isPresent() && !name(field).equals("step"));
     }
 
-    private static Object value(FieldDescriptor field, String text) {
+    private Object value(FieldDescriptor field, String name, String text) {
         try {
+            if (isTime(field)) {
+                Instant time = RangeParameters.time(field, name, text, now);
+                end = name(field).equals("until") ? time : end;
+                return RangeParameters.value(field, text, time);
+            }
             return switch (field.getJavaType()) {
-                case STRING -> text;
+                case STRING -> name(field).equals("step") && text.matches("[\\d.]+") ? text + "s" : text;
                 case BOOLEAN -> bool(text);
                 case INT -> Integer.parseUnsignedInt(text);
                 case LONG -> Long.parseUnsignedLong(text);
                 case DOUBLE -> number(field, text);
-                case MESSAGE -> time(text);
                 case ENUM ->
                     field.getEnumType().getValues().stream()
                             .filter(value -> value.getName().equalsIgnoreCase(text))
@@ -83,11 +160,17 @@ public final class QueryParameters {
                 default -> throw new IllegalArgumentException("it cannot be given in a URL");
             };
         } catch (IllegalArgumentException malformed) {
-            String shown = text.length() > 64 ? text.substring(0, 64) + "…" : text;
             String cause = String.valueOf(malformed.getMessage());
-            String hint = cause.contains("is ambiguous") ? cause : "expected " + kind(field);
-            throw CallFailure.invalid("'" + field.getName() + "' cannot be '" + shown + "'", hint);
+            throw malformed(name, text, cause.contains("is ambiguous") ? cause : "expected " + kind(field));
         }
+    }
+
+    private static CallFailure malformed(String name, String text, String hint) {
+        return CallFailure.invalid("'" + name + "' cannot be '" + shown(text) + "'", hint);
+    }
+
+    private static String shown(String text) {
+        return text.length() > 64 ? text.substring(0, 64) + "…" : text;
     }
 
     private static boolean bool(String text) {
@@ -105,27 +188,19 @@ public final class QueryParameters {
         return value;
     }
 
-    /** A bare number is Unix seconds, unless it also reads as a date. Times without an offset are UTC. */
-    private static Timestamp time(String text) {
-        boolean unix = text.matches("\\d{1,11}") && !text.matches("20\\d\\d[01]\\d[0-3]\\d");
-        // The plus sign of an offset that was not percent-encoded arrives as a space.
-        String written = text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) (?=\\d\\d:?\\d\\d$)", "+");
-        Instant time = Times.parse(unix ? "@" + text : written, Instant.now(), ZoneOffset.UTC);
-        return Timestamps.checkValid(
-                Timestamp.newBuilder().setSeconds(time.getEpochSecond()).setNanos(time.getNano()));
-    }
-
     private static double number(FieldDescriptor field, String text) {
         boolean duration = field.getName().contains("seconds") && !text.matches("[-+.\\deE]+");
         return duration ? Durations.parse(text).toNanos() / 1e9 : finite(Double.parseDouble(text));
     }
 
     private static String kind(FieldDescriptor field) {
+        if (isTime(field)) {
+            return "a time: " + RangeParameters.TIME_FORMS;
+        }
         return switch (field.getJavaType()) {
             case BOOLEAN -> "true or false";
             case INT, LONG -> "a whole number, 0 or more";
             case DOUBLE -> "a number";
-            case MESSAGE -> "a time: RFC 3339 (2030-01-31T23:59:00Z), Unix seconds or an age such as 2h";
             case ENUM -> "one of " + field.getEnumType().getValues();
             default -> "text";
         };
