@@ -12,6 +12,8 @@
   <property name="new" location="${work}/gossamer"/>
   <property name="final" location="${project.build.directory}/gossamer"/>
   <property name="sbom" location="${project.build.directory}/sbom.cdx.json"/>
+  <!-- Only `gossamer mcp` uses these. Every jar on a class path costs time and memory, so no other process has them. -->
+  <property name="mcp.jars" value="mcp-*.jar reactor-core-*.jar reactive-streams-*.jar jackson-databind-*.jar jackson-annotations-*.jar"/>
 
   <!-- A jar of this build without the umask of whoever built it, which Maven writes into each entry. -->
   <macrodef name="settle">
@@ -74,12 +76,19 @@
           <fileset dir="${new}/lib" includes="gossamer-*.jar"/>
         </sort>
         <sort>
-          <fileset dir="${new}/lib" includes="*.jar" excludes="gossamer-*.jar"/>
+          <fileset dir="${new}/lib" includes="*.jar" excludes="gossamer-*.jar ${mcp.jars}"/>
         </sort>
       </path>
       <flattenmapper/>
     </pathconvert>
     <echo file="${new}/lib/agent.path" message="${class.path}${line.separator}"/>
+    <pathconvert property="mcp.path" pathsep="${line.separator}">
+      <sort>
+        <fileset dir="${new}/lib" includes="${mcp.jars}"/>
+      </sort>
+      <flattenmapper/>
+    </pathconvert>
+    <echo file="${new}/lib/mcp.path" message="${mcp.path}${line.separator}"/>
 
     <copy todir="${new}/bin">
       <fileset dir="${module}/src/main/distribution/bin"/>

@@ -6,7 +6,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -16,11 +18,13 @@ import java.util.zip.ZipOutputStream;
 /**
  * Reduces a distribution to one Linux platform. Arguments: its lib directory, then the name of the directory to keep in lib/native.
  *
- * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native.
+ * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native. ICU loses its
+ * locale data and dictionaries, 11 MB that converting host names does not need.
  */
 public final class StripNatives {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
     private static final Pattern OTHER_SYSTEM = Pattern.compile(".*(musl|bsd|sunos|aix|android|dragonfly).*");
+    private static final Pattern ICU_LOCALE_DATA = Pattern.compile("com/ibm/icu/impl/data/.*\\.(res|brk|dict)");
 
     public static void main(String[] args) throws IOException {
         Path lib = Path.of(args[0]);
@@ -43,15 +47,13 @@ public final class StripNatives {
     }
 
     private static void strip(Path jar, Path extracted, Pattern architecture) throws IOException {
-        List<String> unused;
+        Set<String> unused;
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             unused = zip.stream()
                     .map(entry -> entry.getName())
-                    .filter(NATIVE.asMatchPredicate())
-                    .filter(name -> !architecture.matcher(name).matches()
-                            || OTHER_SYSTEM.matcher(name).matches()
-                            || Files.exists(extracted.resolve(Path.of(name).getFileName())))
-                    .toList();
+                    .filter(name -> ICU_LOCALE_DATA.matcher(name).matches()
+                            || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
+                    .collect(Collectors.toSet());
         }
         // The generated classes of the protocol repeat each other, so they gain most from being compressed together.
         if (unused.isEmpty() && !jar.getFileName().toString().startsWith("gossamer-protocol")) {
@@ -74,6 +76,12 @@ public final class StripNatives {
         }
         Files.move(copy, jar, StandardCopyOption.REPLACE_EXISTING);
         Files.setLastModifiedTime(jar, modified);
+    }
+
+    private static boolean isNeeded(String library, Path extracted, Pattern architecture) {
+        return architecture.matcher(library).matches()
+                && !OTHER_SYSTEM.matcher(library).matches()
+                && !Files.exists(extracted.resolve(Path.of(library).getFileName()));
     }
 
     private static List<Path> list(Path directory) throws IOException {

@@ -37,6 +37,10 @@ final class Layers {
             "org.rocksdb", names("storage"),
             "com.nimbusds", names("control.security.oidc"),
             "picocli", names("cli"),
+            "io.modelcontextprotocol", names("cli.mcp"),
+            "reactor", names("cli.mcp"),
+            "com.fasterxml.jackson.databind", names("cli.mcp"),
+            "com.ibm.icu", names("text"),
             "ch.qos.logback", names("core.logging daemon cli"));
 
     private Layers() {}

@@ -39,13 +39,7 @@ public final class SuspectPrinter {
                                     ? ""
                                     : ", on " + String.join(", ", suspect.getNodesList())));
             if (i == 0 || (i < DETAILED_MAX && !weak)) {
-                suspect.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getText()));
-                suspect.getChangesList()
-                        .forEach(change -> page.line("   Change at "
-                                + Units.time(Units.instant(change.getAt()), page.now()) + ": " + change.getSummary()));
-                suspect.getExampleTracesList().stream()
-                        .limit(1)
-                        .forEach(trace -> page.line("   Example: gossamer trace " + trace));
+                printEvidence(suspect, page);
             }
             page.blank();
         }
@@ -64,6 +58,17 @@ public final class SuspectPrinter {
                                     .collect(Collectors.joining(", ")));
         }
         page.blank();
+    }
+
+    /** The evidence, the changes and an example trace of one suspect. */
+    public static void printEvidence(CauseSuspect suspect, Page page) {
+                suspect.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getText()));
+                suspect.getChangesList()
+                        .forEach(change -> page.line("   Change at "
+                                + Units.time(Units.instant(change.getAt()), page.now()) + ": " + change.getSummary()));
+                suspect.getExampleTracesList().stream()
+                        .limit(1)
+                        .forEach(trace -> page.line("   Example: gossamer trace " + trace));
     }
 
     private static String range(Timestamp start, Timestamp end, Page page) {

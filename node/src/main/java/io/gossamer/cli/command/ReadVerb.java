@@ -36,6 +36,16 @@ public abstract class ReadVerb<R extends Message> extends Verb {
 
     protected abstract void page(R reply, Page page);
 
+    /** Runs the query for a caller that presents the reply itself. */
+    public final R read(MeshClient mesh) {
+        return fetch(mesh);
+    }
+
+    /** Formats a reply of {@link #read}, or a part of one. */
+    public final void format(R reply, Page page) {
+        page(reply, page);
+    }
+
     /** What the CSV has a line for; the default is the reply's only repeated field, or the reply itself. */
     protected Csv csv(R reply) {
         return Csv.of(reply);

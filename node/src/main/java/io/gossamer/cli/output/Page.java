@@ -20,6 +20,7 @@ public final class Page {
     private final IntSupplier columns;
     private final boolean wraps;
     private int columnsKnown;
+    private boolean compact;
 
     /**
      * @param columns how wide it may be; asked only by what can make use of the width
@@ -30,6 +31,17 @@ public final class Page {
         this.now = now;
         this.columns = columns;
         this.wraps = wraps;
+    }
+
+    /** A page for a language model: no colour, no padding, and a tab between the cells of a table. */
+    public static Page compact(Instant now) {
+        Page page = new Page(Style.PLAIN, now, () -> Integer.MAX_VALUE, false);
+        page.compact = true;
+        return page;
+    }
+
+    public boolean isCompact() {
+        return compact;
     }
 
     public Instant now() {
@@ -66,7 +78,11 @@ public final class Page {
     }
 
     public Page table(Table table) {
-        table.print(text, style, () -> wraps ? columns() : Integer.MAX_VALUE);
+        if (compact) {
+            table.printCompact(text);
+        } else {
+            table.print(text, style, () -> wraps ? columns() : Integer.MAX_VALUE);
+        }
         return this;
     }
 

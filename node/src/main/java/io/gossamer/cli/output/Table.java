@@ -4,6 +4,8 @@ import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Rows under headings, aligned by what a terminal shows; a column whose every cell is empty is left out. Where the rows are
@@ -57,6 +59,23 @@ public final class Table {
             printRow(out, style, headings, widths);
         }
         rows.forEach(row -> printWrapped(out, style, row, widths));
+    }
+
+    /** Separates cells with tabs, which no cell contains. */
+    void printCompact(StringBuilder out) {
+        int[] widths = widths();
+        List<List<Cell>> lines = new ArrayList<>(rows);
+        if (columns.stream().anyMatch(column -> !column.heading.isEmpty())) {
+            lines.add(0, columns.stream().map(column -> Cell.of(column.heading)).toList());
+        }
+        for (List<Cell> cells : lines) {
+            out.append(IntStream.range(0, widths.length)
+                            .filter(i -> widths[i] > 0)
+                            .mapToObj(i -> cells.get(i).text())
+                            .collect(Collectors.joining("\t"))
+                            .stripTrailing())
+                    .append('\n');
+        }
     }
 
     /** Is there room for all columns, with sentences in lines that can be read? */

@@ -30,15 +30,40 @@ public final class Waterfall {
                 + Units.time(Units.instant(summary.getStart()), page.now()) + ", " + count(summary.getSpans(), "span")
                 + ", " + count(summary.getServicesCount(), "service") + ", " + count(summary.getNodesCount(), "host"));
         page.blank();
-        printSpans(trace, page);
-        page.line(Tone.FAINT, "█ critical path  ░ waiting or off the path  ▒ network  ✗ error");
+        if (page.isCompact()) {
+            printFigures(trace, page);
+        } else {
+            printSpans(trace, page);
+            page.line(Tone.FAINT, "█ critical path  ░ waiting or off the path  ▒ network  ✗ error");
+        }
         printFindings(trace, page);
         if (details) {
             trace.getSpansList().forEach(span -> printDetails(span, page));
+        } else if (page.isCompact()) {
+            trace.getSpansList().stream()
+                    .filter(TraceSpan::getError)
+                    .max(Comparator.comparingInt(TraceSpan::getDepth))
+                    .ifPresent(span -> printDetails(span, page));
         }
         if (trace.getLogsCount() > 0) {
             page.blank().table(LogsCommand.table(trace.getLogsList(), page, false));
         }
+    }
+
+    /** The waterfall with numbers in place of bars. */
+    private static void printFigures(GetTraceReply trace, Page page) {
+        Table table = new Table().left("SPAN (✗ failed)", "HOST").right("START", "DURATION", "OWN TIME ON CRITICAL PATH");
+        for (TraceSpan span : trace.getSpansList()) {
+            table.row(
+                    Cell.of(Escape.truncate(label(span), 200)),
+                    Cell.of(span.getNode()),
+                    Cell.of("+" + Units.delay(span.getOffsetSeconds())),
+                    QueryCommand.delay(span.getDurationSeconds()),
+                    QueryCommand.delay(span.getCriticalPathList().stream()
+                            .mapToDouble(TraceSpan.Interval::getDurationSeconds)
+                            .sum()));
+        }
+        page.table(table);
     }
 
     private static void printSpans(GetTraceReply trace, Page page) {

@@ -53,7 +53,7 @@ final class OpenApiDocument {
                         .add(route.method().name().toLowerCase(Locale.ROOT), operation(route, operation));
             });
         }
-        JsonObject info = object("title", "Gossamer", "version", Version.current(), "description", DESCRIPTION);
+        JsonObject info = object("title", "Gossamer", "version", Version.get(), "description", DESCRIPTION);
         put(info, "license", object("name", "Apache-2.0", "identifier", "Apache-2.0"));
         JsonObject document = object("openapi", "3.1.0", "info", info, "servers", List.of(object("url", "/")));
         put(document, "security", List.of(object("token", List.of()), object("basic", List.of())));
