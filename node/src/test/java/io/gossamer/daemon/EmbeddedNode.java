@@ -55,6 +55,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return node;
     }
 
+    /** Starts a node from a configuration file, without waiting for a leader. */
+    public static EmbeddedNode start(Path config) throws Exception {
+        return new EmbeddedNode(
+                Daemon.start(ConfigLoader.load(Optional.of(config), Map.of(), Map.of())), new TreeMap<>());
+    }
+
     /** Starts another node that joins this one. */
     public EmbeddedNode add(Path directory, String name) throws Exception {
         EmbeddedNode other = start(directory, name, Map.of("network.join", "127.0.0.1:" + ports().gossip()));
