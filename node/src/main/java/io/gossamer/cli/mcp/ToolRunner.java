@@ -58,12 +58,7 @@ final class ToolRunner {
         command.on(new Terminal(err, err, terminal.environment(), false, terminal.now()));
         List<String> all = new ArrayList<>(List.of("--timeout=" + Durations.format(connection.timeout())));
         all.addAll(words);
-        new CommandLine(command)
-                .registerConverter(Duration.class, new DurationConverter())
-                .setExpandAtFiles(false)
-                .setAllowOptionsAsOptionParameters(true)
-                .setAllowSubcommandsAsOptionParameters(true)
-                .parseArgs(all.toArray(String[]::new));
+        parse(command, all);
         R reply;
         try (MeshClient mesh = connect()) {
             reply = command.read(mesh);
@@ -77,6 +72,16 @@ final class ToolRunner {
                         .lines()
                         .map(line -> line.replaceFirst("^gossamer: (warning: )?", "warning: "))
                         .toList());
+    }
+
+    /** Sets the command's options. A value that looks like an option, a subcommand or an {@code @FILE} stays a value. */
+    static CommandLine.ParseResult parse(ReadVerb<?> command, List<String> words) {
+        return new CommandLine(command)
+                .registerConverter(Duration.class, new DurationConverter())
+                .setExpandAtFiles(false)
+                .setAllowOptionsAsOptionParameters(true)
+                .setAllowSubcommandsAsOptionParameters(true)
+                .parseArgs(words.toArray(String[]::new));
     }
 
     private MeshClient connect() {

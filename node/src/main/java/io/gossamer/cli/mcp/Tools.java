@@ -102,6 +102,7 @@ final class Tools {
                             text("operation", "Traces with a span of this name."),
                             flag("errors", "Traces with a failed span."),
                             text("min_duration", "Traces with a span at least this long, such as 500ms."),
+                            flag("instant", "With a query that aggregates: one value for the whole range."),
                             ATTRIBUTE,
                             since("1h"),
                             UNTIL,

@@ -80,6 +80,7 @@ class ApiClientsIT {
         server.add("env", new Gson().toJsonTree(environment));
         client = node("mcp.mjs", server.toString());
         results = client.inputReader(UTF_8);
+        mesh.causeIncident();
         listed = json(results.readLine());
     }
 
@@ -174,6 +175,7 @@ class ApiClientsIT {
                 Map.entry("history", "from=n1&to=n2"),
                 Map.entry("path", "from=n1&to=n2"),
                 Map.entry("outlook", "from=n1&to=n2"),
+                Map.entry("events", "backlog=1"),
                 Map.entry("probe", "to=n2&count=1"));
         for (Map.Entry<String, JsonElement> path : json(text).getAsJsonObject("paths").entrySet()) {
             String name = path.getKey().substring("/api/v1/".length());

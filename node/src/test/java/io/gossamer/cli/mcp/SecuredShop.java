@@ -59,7 +59,10 @@ final class SecuredShop implements AutoCloseable {
                 .build();
         command("status", "--wait", "--at", at());
         adminToken = token("admin");
+    }
 
+    /** Sends a healthy minute, a deploy, and failing requests until they are an incident. */
+    void causeIncident() throws Exception {
         send();
         post("/api/v1/add-change", "{\"service\":\"payments\",\"to\":\"1.1.0\"}");
         shop.lockDatabase();
@@ -76,7 +79,7 @@ final class SecuredShop implements AutoCloseable {
         words.addAll(List.of(more));
         List.of("gossip", "stamp", "raft", "grpc", "http")
                 .forEach(port -> words.add("--set=network.ports." + port + "=" + FreePort.next()));
-        List.of("host.watch=false", "tracing.standard_ports=false", "tracing.alerts.interval=1s", "tracing.alerts.for=2s")
+        List.of("host.watch=false", "tracing.standard_ports=false", "tracing.alerts.interval=1s", "tracing.alerts.for=1s")
                 .forEach(setting -> words.add("--set=" + setting));
         command(words.toArray(String[]::new));
         return config;
@@ -117,7 +120,7 @@ final class SecuredShop implements AutoCloseable {
     }
 
     /** Sends the requests since the last call, 20 a second. */
-    void send() throws Exception {
+    private void send() throws Exception {
         long now = System.currentTimeMillis() * 1_000_000;
         List<Telemetry> records = shop.requests(sentUntilNanos, now, (int) (1 + (now - sentUntilNanos) / 50_000_000));
         sentUntilNanos = now;
