@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,9 @@ final class ReplyWriter {
 
     /** Of silent nodes, and of warnings. */
     private static final int NAMED_MAX = 10;
+
+    /** Unicode's tag characters spell text that a model reads and its user does not see. */
+    private static final Pattern INVISIBLE = Pattern.compile("[\\x{E0000}-\\x{E007F}]");
 
     private static final ItemList UNREACHED = ItemList.first("unreached", "");
 
@@ -45,10 +49,11 @@ final class ReplyWriter {
     /** @param warnings what the command wrote to standard error */
     String write(Message whole, List<String> warnings) {
         List<String> partial = partial(whole, warnings);
-        List<String> shown = warnings.stream()
-                .limit(NAMED_MAX)
-                .map(warning -> Escape.truncate(warning, 300))
-                .toList();
+        List<String> shown = new ArrayList<>();
+        warnings.stream().limit(NAMED_MAX).forEach(warning -> shown.add(Escape.truncate(warning, 300)));
+        if (warnings.size() > NAMED_MAX) {
+            shown.add((warnings.size() - NAMED_MAX) + " more warnings are not shown.");
+        }
         Message reply = UNREACHED.cut(whole, NAMED_MAX);
         int longest = tool.lists().stream()
                 .mapToInt(list -> list.items(reply).size())
@@ -127,7 +132,12 @@ final class ReplyWriter {
         Page page = Page.compact(now);
         warnings.forEach(page::line);
         formatter.accept(kept, page);
-        return page.text().stripTrailing().lines().map(ReplyWriter::shortened).toList();
+        return INVISIBLE
+                .matcher(page.text().stripTrailing())
+                .replaceAll("\uFFFD")
+                .lines()
+                .map(ReplyWriter::shortened)
+                .toList();
     }
 
     private static String shortened(String line) {

@@ -181,7 +181,10 @@ class ApiClientsIT {
             String name = path.getKey().substring("/api/v1/".length());
             if (path.getValue().getAsJsonObject().has("get") && !name.matches("report|export/.*")) {
                 int status = sample(mesh.request(path.getKey() + "?" + queries.getOrDefault(name, ""), mesh.adminToken));
-                assertThat(status).as("%s: %s", name, samples.get(samples.size() - 1)).isIn(200, 404);
+                // A query that is not listed above may need a parameter; its refusal must match the document too.
+                assertThat(status)
+                        .as("%s", samples.get(samples.size() - 1))
+                        .isIn(queries.containsKey(name) ? List.of(200) : List.of(200, 400, 404));
             }
         }
         assertThat(samples).filteredOn(sample -> sample.get("status").equals("200")).hasSizeGreaterThan(50);

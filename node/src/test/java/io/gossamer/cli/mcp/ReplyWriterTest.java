@@ -66,6 +66,11 @@ class ReplyWriterTest {
     }
 
     @Test
+    void invisibleTextIsReplaced() {
+        assertThat(write("logs", logs(List.of("a" + Character.toString(0xE0041) + "b")))).contains("a\uFFFDb");
+    }
+
+    @Test
     void aHugeRecordIsShortenedAndLeavesRoomForOthers() {
         assertThat(write("logs", logs(List.of("x".repeat(1_000_000), "older"))))
                 .contains("more characters]", "older")
