@@ -33,7 +33,10 @@ class TrimmedLibrariesIT {
 
     @Test
     void hostNamesConvertAlikeWithoutIcusLocaleData(@TempDir Path lib) throws Throwable {
-        String jar = jars("agent.path").stream().filter(name -> name.startsWith("icu4j")).findFirst().orElseThrow();
+        String jar = jars("agent.path").stream()
+                .filter(name -> name.startsWith("icu4j"))
+                .findFirst()
+                .orElseThrow();
         Path trimmed = Files.copy(LIB.resolve(jar), lib.resolve(jar));
         Files.createDirectory(lib.resolve("native"));
         Command.Outcome outcome = Command.run(
@@ -42,15 +45,19 @@ class TrimmedLibrariesIT {
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         "-XX:TieredStopAtLevel=1",
-                        TREE.resolve("node/src/main/distribution/tools/StripNatives.java").toString(),
+                        TREE.resolve("node/src/main/distribution/tools/StripNatives.java")
+                                .toString(),
                         lib.toString(),
                         "linux-x86_64"));
         assertThat(outcome.code()).as(outcome.text()).isZero();
         try (ZipFile zip = new ZipFile(trimmed.toFile())) {
-            assertThat(zip.stream().filter(entry -> entry.getName().endsWith(".res"))).isEmpty();
+            assertThat(zip.stream().filter(entry -> entry.getName().endsWith(".res")))
+                    .isEmpty();
         }
 
-        URL[] path = {LIB.resolve("gossamer-node.jar").toUri().toURL(), trimmed.toUri().toURL()};
+        URL[] path = {
+            LIB.resolve("gossamer-node.jar").toUri().toURL(), trimmed.toUri().toURL()
+        };
         try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
             MethodHandle actual = dnsName(loader.loadClass(HostNames.class.getName()));
             MethodHandle expected = dnsName(HostNames.class);
@@ -78,7 +85,8 @@ class TrimmedLibrariesIT {
                         if (code.contains("com/ibm/icu/")) {
                             icu.add(entry.getName().replaceFirst("[$.].*", ""));
                         }
-                        if (code.contains("io/modelcontextprotocol/") || code.contains("com/fasterxml/jackson/databind/")) {
+                        if (code.contains("io/modelcontextprotocol/")
+                                || code.contains("com/fasterxml/jackson/databind/")) {
                             mcp.add(entry.getName().replaceFirst("/[^/]*$", ""));
                         }
                     }
@@ -103,7 +111,8 @@ class TrimmedLibrariesIT {
     }
 
     private static MethodHandle dnsName(Class<?> type) throws ReflectiveOperationException {
-        return MethodHandles.publicLookup().findStatic(type, "dnsName", MethodType.methodType(String.class, String.class));
+        return MethodHandles.publicLookup()
+                .findStatic(type, "dnsName", MethodType.methodType(String.class, String.class));
     }
 
     private static String convert(MethodHandle dnsName, String name) throws Throwable {

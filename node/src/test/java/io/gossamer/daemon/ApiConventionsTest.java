@@ -93,10 +93,13 @@ class ApiConventionsTest {
     void noQueryNamesItsRangeInAnotherWay() {
         for (Message request : queries()) {
             for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
-                boolean isTime = field.getName().matches("(.*_)?(since|until|start|end|begin|range|time|unix|nanos|step)(_.*)?")
+                boolean isTime = field.getName()
+                                .matches("(.*_)?(since|until|start|end|begin|range|time|unix|nanos|step)(_.*)?")
                         || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                                 && field.getMessageType().getFullName().matches(".*(Timestamp|Duration|Range)"));
-                assertThat(!isTime || MOMENTS.contains(field.getName()) || RangeParameters.name(field).isPresent())
+                assertThat(!isTime
+                                || MOMENTS.contains(field.getName())
+                                || RangeParameters.name(field).isPresent())
                         .as("%s: call the fields of a range since, until and step", field.getFullName())
                         .isTrue();
             }
@@ -130,14 +133,16 @@ class ApiConventionsTest {
                     assertThatThrownBy(() -> read(empty, given, "soon")).hasMessage("'" + given + "' cannot be 'soon'");
                 }
             }
-            assertThat(time(read(empty, "start", "all"), "since")).isBefore(Instant.now().minus(Duration.ofDays(3649)));
+            assertThat(time(read(empty, "start", "all"), "since"))
+                    .isBefore(Instant.now().minus(Duration.ofDays(3649)));
         }
     }
 
     @Test
     void everyQueryRefusesConflictingNames() {
         for (Message empty : ranged()) {
-            for (String[] names : new String[][] {{"since", "start"}, {"end", "until"}, {"since", "lookback_seconds"}}) {
+            for (String[] names :
+                    new String[][] {{"since", "start"}, {"end", "until"}, {"since", "lookback_seconds"}}) {
                 assertThatThrownBy(() -> read(empty, names[0], "1h", names[1], "2h"))
                         .isInstanceOf(CallFailure.class)
                         .hasMessage("'" + names[0] + "' and '" + names[1] + "' set the same value");
@@ -148,7 +153,14 @@ class ApiConventionsTest {
     @Test
     void everyHandlerAcceptsWhatTheUrlDoes() throws Exception {
         Map<String, String> required = Map.of(
-                "/run-prom-ql", "query=1", "/traceql", "q=%7B%7D", "/traceql-values", "field=name", "/history", "from=n1&to=n1");
+                "/run-prom-ql",
+                "query=1",
+                "/traceql",
+                "q=%7B%7D",
+                "/traceql-values",
+                "field=name",
+                "/history",
+                "from=n1&to=n1");
         SoftAssertions softly = new SoftAssertions();
         for (HttpRoute route : node.registry().http().all()) {
             boolean hasRange = route.operation()
@@ -160,7 +172,8 @@ class ApiConventionsTest {
             }
             String path = route.pattern().replace("{file}", "links.csv");
             String others = required.getOrDefault(path.substring(JsonApi.PREFIX.length()), "");
-            for (String range : List.of("since=10m&until=1m", "start=10m&end=1m", "lookback_seconds=600", "since=all")) {
+            for (String range :
+                    List.of("since=10m&until=1m", "start=10m&end=1m", "lookback_seconds=600", "since=all")) {
                 HttpResponse<String> response = get(path + "?" + range + "&" + others);
                 softly.assertThat(response.statusCode())
                         .as("%s?%s: %s", path, range, response.body())
@@ -173,21 +186,32 @@ class ApiConventionsTest {
     @Test
     void stepsAndLookbacksAreConverted() {
         HostHistoryRequest host = read(
-                HostHistoryRequest.getDefaultInstance(), "lookbackSeconds", "1h", "end", TIME.toString(), "stepSeconds", "60");
+                HostHistoryRequest.getDefaultInstance(),
+                "lookbackSeconds",
+                "1h",
+                "end",
+                TIME.toString(),
+                "stepSeconds",
+                "60");
         assertThat(host.getSince()).isEqualTo("2026-03-01T08:00:00Z");
         assertThat(host.getStep()).isEqualTo("60s");
-        assertThat(read(PromQlRequest.getDefaultInstance(), "step", "1m").getStepSeconds()).isEqualTo(60);
+        assertThat(read(PromQlRequest.getDefaultInstance(), "step", "1m").getStepSeconds())
+                .isEqualTo(60);
     }
 
     @Test
     void releasedRequestsKeepTheirMeaning() {
         SearchLogsRequest logs = SearchLogsRequest.getDefaultInstance();
         HostHistoryRequest host = HostHistoryRequest.getDefaultInstance();
-        assertThat(read(logs, "start", "300", "lookback_seconds", "60").getStart().getSeconds()).isEqualTo(300);
+        assertThat(read(logs, "start", "300", "lookback_seconds", "60")
+                        .getStart()
+                        .getSeconds())
+                .isEqualTo(300);
         assertThat(read(host, "since", "300").getSince()).isEqualTo("300");
         for (Runnable other : List.<Runnable>of(() -> read(logs, "since", "300"), () -> read(host, "start", "300"))) {
             assertThatThrownBy(other::run)
-                    .isInstanceOfSatisfying(CallFailure.class, failure -> assertThat(failure.hint()).contains("300s", "@300"));
+                    .isInstanceOfSatisfying(CallFailure.class, failure -> assertThat(failure.hint())
+                            .contains("300s", "@300"));
         }
     }
 
@@ -196,7 +220,8 @@ class ApiConventionsTest {
         CommandLine root = Main.whole(new Terminal(System.out, System.err, Map.of(), false, Instant::now));
         assertThat(withSubcommands(root)
                         .map(CommandLine::getCommandSpec)
-                        .filter(command -> command.findOption("--since") != null || command.findOption("--until") != null))
+                        .filter(command ->
+                                command.findOption("--since") != null || command.findOption("--until") != null))
                 .hasSizeGreaterThan(15)
                 .allSatisfy(command -> assertThat(command.mixins().values())
                         .as(command.qualifiedName())
@@ -205,7 +230,8 @@ class ApiConventionsTest {
 
     @Test
     void theDocumentHasEveryRoute() throws Exception {
-        JsonObject document = JsonParser.parseString(get("/api/v1/openapi.json").body()).getAsJsonObject();
+        JsonObject document =
+                JsonParser.parseString(get("/api/v1/openapi.json").body()).getAsJsonObject();
         JsonObject paths = document.getAsJsonObject("paths");
         assertThat(paths.keySet())
                 .as("describe a route with HttpRoute.serves")
@@ -222,7 +248,8 @@ class ApiConventionsTest {
 
     private static Stream<CommandLine> withSubcommands(CommandLine command) {
         return Stream.concat(
-                Stream.of(command), command.getSubcommands().values().stream().flatMap(ApiConventionsTest::withSubcommands));
+                Stream.of(command),
+                command.getSubcommands().values().stream().flatMap(ApiConventionsTest::withSubcommands));
     }
 
     private static <Q extends Message> Q read(Q empty, String... namesAndValues) {

@@ -1,10 +1,8 @@
 package io.gossamer.cli.analysis;
 
-import java.time.Instant;
-import picocli.CommandLine.Mixin;
-import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Timestamp;
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
@@ -26,13 +24,14 @@ import io.gossamer.proto.RootCauseReply;
 import io.gossamer.proto.RootCauseRequest;
 import io.gossamer.text.Times;
 import java.time.Duration;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -62,13 +62,13 @@ public final class SuspectPrinter {
 
     /** The evidence, the changes and an example trace of one suspect. */
     public static void printEvidence(CauseSuspect suspect, Page page) {
-                suspect.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getText()));
-                suspect.getChangesList()
-                        .forEach(change -> page.line("   Change at "
-                                + Units.time(Units.instant(change.getAt()), page.now()) + ": " + change.getSummary()));
-                suspect.getExampleTracesList().stream()
-                        .limit(1)
-                        .forEach(trace -> page.line("   Example: gossamer trace " + trace));
+        suspect.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getText()));
+        suspect.getChangesList()
+                .forEach(change -> page.line("   Change at " + Units.time(Units.instant(change.getAt()), page.now())
+                        + ": " + change.getSummary()));
+        suspect.getExampleTracesList().stream()
+                .limit(1)
+                .forEach(trace -> page.line("   Example: gossamer trace " + trace));
     }
 
     private static String range(Timestamp start, Timestamp end, Page page) {

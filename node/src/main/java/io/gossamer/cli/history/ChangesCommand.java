@@ -1,8 +1,8 @@
 package io.gossamer.cli.history;
 
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
@@ -49,7 +49,10 @@ public final class ChangesCommand extends ReadVerb<ListChangesReply> {
     @Option(names = "--kind", paramLabel = "KIND", description = "Only this kind, such as deploy or reboot.")
     String kind = "";
 
-    @Option(names = {"-n", "--limit"}, paramLabel = "N", description = "Show at most this many (default: 100).")
+    @Option(
+            names = {"-n", "--limit"},
+            paramLabel = "N",
+            description = "Show at most this many (default: 100).")
     int limit = 100;
 
     @Override
@@ -159,7 +162,8 @@ public final class ChangesCommand extends ReadVerb<ListChangesReply> {
                     .setTo(to)
                     .putAllLabels(labels);
             if (!at.isEmpty()) {
-                change.setAt(RangeOptions.timestamp("--time", at, terminal().now().get()));
+                change.setAt(
+                        RangeOptions.timestamp("--time", at, terminal().now().get()));
             }
             return mesh.call(ChangeListGrpc.getAddChangeMethod(), change.build());
         }

@@ -1,7 +1,7 @@
 package io.gossamer.cli.history;
 
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;

@@ -1,8 +1,8 @@
 package io.gossamer.cli.history;
 
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.OptionRange;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;

@@ -45,7 +45,10 @@ public final class McpCommand extends Verb {
         TimeZone.setDefault(TimeZone.getTimeZone(ZoneOffset.UTC));
         // Nothing that a library prints may reach the client.
         System.setOut(terminal().err());
-        ToolServer.serve(new ToolRunner(connection, terminal(), replyLimit), System.in, terminal().out());
+        ToolServer.serve(
+                new ToolRunner(connection, terminal(), replyLimit),
+                System.in,
+                terminal().out());
         return ExitCode.OK;
     }
 }

@@ -65,7 +65,10 @@ final class ToolRunner {
         }
         @SuppressWarnings("unchecked") // a cut reply has the type of the whole
         ReplyWriter writer = new ReplyWriter(
-                tool, (part, page) -> command.format((R) part, page), terminal.now().get(), replyLengthMax);
+                tool,
+                (part, page) -> command.format((R) part, page),
+                terminal.now().get(),
+                replyLengthMax);
         return writer.write(
                 reply,
                 warnings.toString(UTF_8)

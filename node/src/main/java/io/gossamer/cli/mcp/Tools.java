@@ -56,7 +56,9 @@ final class Tools {
                             UNTIL,
                             text("baseline_since", "Start of the healthy time. Default: just before the range."),
                             text("baseline_until", "End of the healthy time."),
-                            parameter("node", "Only network findings about this host or target. Combines only with until.")),
+                            parameter(
+                                    "node",
+                                    "Only network findings about this host or target. Combines only with until.")),
                     List.of(ItemList.first("causes", "the first"), ItemList.first("alerts", "the first")),
                     "Name a service or a node."),
             new Tool(
@@ -85,9 +87,18 @@ final class Tools {
                             since("1h"),
                             UNTIL),
                     List.of(
-                            ItemList.heaviest("services", "those with most errors", RequestStats.class, RequestStats::getErrors),
-                            ItemList.heaviest("operations", "those with most errors", RequestStats.class, RequestStats::getErrors),
-                            ItemList.heaviest("dependencies", "those with most errors", ServiceDependency.class, ServiceDependency::getErrors)),
+                            ItemList.heaviest(
+                                    "services", "those with most errors", RequestStats.class, RequestStats::getErrors),
+                            ItemList.heaviest(
+                                    "operations",
+                                    "those with most errors",
+                                    RequestStats.class,
+                                    RequestStats::getErrors),
+                            ItemList.heaviest(
+                                    "dependencies",
+                                    "those with most errors",
+                                    ServiceDependency.class,
+                                    ServiceDependency::getErrors)),
                     "Give a service or an environment."),
             new Tool(
                     "traces",
@@ -146,7 +157,9 @@ final class Tools {
                             + " names, query `group by (__name__) ({__name__=~\".*memory.*\"})`.",
                     List.of(
                             required("query", "A PromQL expression."),
-                            text("since", "Start of a range, such as 30m, for each series' minimum, maximum and last value. Default: one instant."),
+                            text(
+                                    "since",
+                                    "Start of a range, such as 30m, for each series' minimum, maximum and last value. Default: one instant."),
                             text("until", "The instant, or the end of the range. Default: now."),
                             text("step", "Time between the points of a range, such as 1m. Default: a 60th of it."),
                             flag("points", "List every point of the range, to see when a value changed.")),
@@ -200,7 +213,8 @@ final class Tools {
     private static Argument since(String usual) {
         return text(
                 "since",
-                "Start of the range: an age such as 15m or 2d, or a time such as 2030-01-31T23:59:00Z. Default: " + usual + ".");
+                "Start of the range: an age such as 15m or 2d, or a time such as 2030-01-31T23:59:00Z. Default: "
+                        + usual + ".");
     }
 
     private static Argument limit(int usual) {

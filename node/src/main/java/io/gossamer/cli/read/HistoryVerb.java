@@ -1,10 +1,9 @@
 package io.gossamer.cli.read;
 
-import picocli.CommandLine.Mixin;
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
@@ -21,13 +20,11 @@ import io.gossamer.proto.HistoryReply;
 import io.gossamer.proto.HistoryRequest;
 import io.gossamer.proto.LinkDetail;
 import io.gossamer.proto.LinkMeasures;
-import io.gossamer.text.Times;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,8 +44,6 @@ public final class HistoryVerb extends ReadVerb<HistoryReply> {
     private static final int LIMIT_MAX = 20_000;
     /** After it in Unicode come the blocks that are seven to one eighths wide. */
     private static final char FULL_BLOCK = '█';
-
-
 
     @Parameters(
             index = "0",

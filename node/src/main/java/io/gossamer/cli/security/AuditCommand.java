@@ -1,13 +1,9 @@
 package io.gossamer.cli.security;
 
-import picocli.CommandLine.Mixin;
-import io.gossamer.cli.command.RangeOptions;
-import com.google.protobuf.Timestamp;
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
-import io.gossamer.cli.exit.CommandException;
-import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Style.Tone;
@@ -17,11 +13,9 @@ import io.gossamer.proto.AuditEntry;
 import io.gossamer.proto.AuditReply;
 import io.gossamer.proto.AuditRequest;
 import io.gossamer.proto.SecurityGrpc;
-import io.gossamer.text.Times;
 import java.time.Duration;
-import java.time.ZoneId;
-import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code audit}: the changes made through any node. */

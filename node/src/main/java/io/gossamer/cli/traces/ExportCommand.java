@@ -3,9 +3,9 @@ package io.gossamer.cli.traces;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;

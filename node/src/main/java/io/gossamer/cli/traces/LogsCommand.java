@@ -1,8 +1,8 @@
 package io.gossamer.cli.traces;
 
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.OptionRange;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;

@@ -1,17 +1,16 @@
 package io.gossamer.cli.traces;
 
-import io.gossamer.cli.output.Units;
-import picocli.CommandLine.Mixin;
-import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
+import io.gossamer.cli.output.Units;
 import io.gossamer.metrics.model.Formats;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.proto.PromQlGrpc;
@@ -24,6 +23,7 @@ import java.util.OptionalDouble;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,8 +1,7 @@
 package io.gossamer.cli.traces;
 
-import picocli.CommandLine.Mixin;
-import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
@@ -24,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,10 +1,10 @@
 package io.gossamer.cli.traces;
 
-import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;

@@ -52,7 +52,8 @@ public final class Waterfall {
 
     /** The waterfall with numbers in place of bars. */
     private static void printFigures(GetTraceReply trace, Page page) {
-        Table table = new Table().left("SPAN (✗ failed)", "HOST").right("START", "DURATION", "OWN TIME ON CRITICAL PATH");
+        Table table =
+                new Table().left("SPAN (✗ failed)", "HOST").right("START", "DURATION", "OWN TIME ON CRITICAL PATH");
         for (TraceSpan span : trace.getSpansList()) {
             table.row(
                     Cell.of(Escape.truncate(label(span), 200)),

@@ -35,13 +35,13 @@ public final class JsonApi {
             boolean isRead = rpc.permission() == Permission.READ || rpc.permission() == Permission.PUBLIC;
             if (rpc instanceof Rpc.Unary<?, ?> unary && isRead) {
                 routes.add(HttpMethod.GET, path, rpc.permission(), call -> get(rpcs, unary, call))
-.serves(Operation.json(rpc.method()));
+                        .serves(Operation.json(rpc.method()));
             } else if (rpc instanceof Rpc.Unary<?, ?> unary && rpc.permission() != Permission.PEER) {
                 routes.addUnobserved(HttpMethod.POST, path, rpc.permission(), call -> post(unary, call))
-.serves(Operation.json(rpc.method()));
+                        .serves(Operation.json(rpc.method()));
             } else if (rpc instanceof Rpc.Streaming<?, ?> streaming && isRead) {
                 routes.stream(path, rpc.permission(), new ReportClients<>(streaming, tally))
-.serves(Operation.events(rpc.method()));
+                        .serves(Operation.events(rpc.method()));
             }
         }
         String index = "{\"read\":[" + paths(routes, HttpMethod.GET) + "],\"change\":[" + paths(routes, HttpMethod.POST)

@@ -67,10 +67,11 @@ public final class MonitoringModule implements NodeModule {
 
         HttpRoutes http = registry.http();
         http.get(
-                JsonApi.PREFIX + "/prometheus-targets",
-                Permission.READ,
-                call -> HttpReply.json(
-                        ServiceDiscovery.targets(membership.directory().view()))).serves(Operation.other("The members, for Prometheus' HTTP service discovery.", Operation.Reply.ARRAY));
+                        JsonApi.PREFIX + "/prometheus-targets",
+                        Permission.READ,
+                        call -> HttpReply.json(
+                                ServiceDiscovery.targets(membership.directory().view())))
+                .serves(Operation.other("The members, for Prometheus' HTTP service discovery.", Operation.Reply.ARRAY));
         http.get(
                 "/.well-known/host-meta",
                 Permission.READ,

@@ -42,7 +42,10 @@ public final class EventsModule implements NodeModule {
                         ServerCalls.asyncServerStreamingCall(
                                 (request, observer) -> feed.stream(request, observer, executor)));
         registry.http().stream(
-                JsonApi.PREFIX + "/events", Permission.READ, new EventClients(feed, httpClientsMax, HEARTBEAT, tally)).serves(Operation.events(MeshGrpc.getEventsMethod()));
+                        JsonApi.PREFIX + "/events",
+                        Permission.READ,
+                        new EventClients(feed, httpClientsMax, HEARTBEAT, tally))
+                .serves(Operation.events(MeshGrpc.getEventsMethod()));
     }
 
     /** The number of clients that follow the log. */

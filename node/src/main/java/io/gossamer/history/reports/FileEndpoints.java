@@ -68,23 +68,24 @@ final class FileEndpoints {
     }
 
     <Q> HttpRoute addRoute(String path, Function<HttpCall, Q> parser, Generator<Q> generator) {
-        return registry.http().stream(JsonApi.PREFIX + path, Permission.READ, new Downloads(WAITING_MAX, tally, call -> {
-            Q request = parser.apply(call);
-            Map<String, String> headers = new HashMap<>();
-            return new Downloads.Download(
-                    "application/octet-stream",
-                    headers,
-                    out -> generate(generator, request, (fileName, contentType, unreached) -> {
-                        headers.put("content-type", contentType);
-                        headers.put(
-                                "content-disposition",
-                                (fileName.endsWith(".html") ? "inline" : "attachment") + "; filename=\"" + fileName
-                                        + "\"");
-                        headers.put("content-security-policy", POLICY);
-                        headers.put("gossamer-unreached-nodes", String.valueOf(unreached.size()));
-                        return out;
-                    }));
-        }));
+        return registry.http().stream(
+                JsonApi.PREFIX + path, Permission.READ, new Downloads(WAITING_MAX, tally, call -> {
+                    Q request = parser.apply(call);
+                    Map<String, String> headers = new HashMap<>();
+                    return new Downloads.Download(
+                            "application/octet-stream",
+                            headers,
+                            out -> generate(generator, request, (fileName, contentType, unreached) -> {
+                                headers.put("content-type", contentType);
+                                headers.put(
+                                        "content-disposition",
+                                        (fileName.endsWith(".html") ? "inline" : "attachment") + "; filename=\""
+                                                + fileName + "\"");
+                                headers.put("content-security-policy", POLICY);
+                                headers.put("gossamer-unreached-nodes", String.valueOf(unreached.size()));
+                                return out;
+                            }));
+                }));
     }
 
     private <Q> void generate(Generator<Q> generator, Q request, FileSink sink) throws IOException {

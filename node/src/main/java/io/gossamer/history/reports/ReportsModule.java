@@ -1,8 +1,8 @@
 package io.gossamer.history.reports;
 
 import io.gossamer.control.service.ReplicationModule;
-import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.Operation;
+import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.QueryParameters;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -74,11 +74,15 @@ public final class ReportsModule implements NodeModule {
         files.addRpc(ReportsGrpc.getReportMethod(), this::writeReport);
         files.addRpc(ReportsGrpc.getExportTableMethod(), this::writeExport);
         files.addRoute(
-                "/report",
-                call -> QueryParameters.read(ReportRequest.getDefaultInstance(), call.parameters()),
-                this::writeReport).serves(Operation.file(ReportsGrpc.getReportMethod(), "A report on availability and latency."));
+                        "/report",
+                        call -> QueryParameters.read(ReportRequest.getDefaultInstance(), call.parameters()),
+                        this::writeReport)
+                .serves(Operation.file(ReportsGrpc.getReportMethod(), "A report on availability and latency."));
         files.addRoute("/export/{file}", ReportsModule::exportRequest, this::writeExport)
-                .serves(Operation.file(ReportsGrpc.getExportTableMethod(), "One table of history. The file's name is the table and the format, such as links.csv.").without("table"));
+                .serves(Operation.file(
+                                ReportsGrpc.getExportTableMethod(),
+                                "One table of history. The file's name is the table and the format, such as links.csv.")
+                        .without("table"));
         history.nodes().serve(registry.rpcs(), ReportsGrpc.getScanSpansMethod(), Permission.PEER, traces::spans);
         history.nodes().serveSums(registry.rpcs(), HistorySumsGrpc.getSumPeriodMethod(), ReportBuilder::fold);
         registry.addProblems(() -> mailer.problems(config()));

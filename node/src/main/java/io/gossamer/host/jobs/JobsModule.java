@@ -62,7 +62,11 @@ public final class JobsModule implements NodeModule {
                 JobWatchGrpc.getRemoveJobMethod(), Permission.OPERATE, (request, caller) -> remove(request.getName()));
         registry.http()
                 .add(HttpMethod.POST, JsonApi.PREFIX + "/jobs/{name}/{event}", Permission.INGEST, this::report)
-                .serves(Operation.other("Reports a run of a job. The event is start, success, failure or an exit code.", Operation.Reply.EMPTY).withParametersOf(JobWatchGrpc.getReportJobMethod()).without("exit_code"))
+                .serves(Operation.other(
+                                "Reports a run of a job. The event is start, success, failure or an exit code.",
+                                Operation.Reply.EMPTY)
+                        .withParametersOf(JobWatchGrpc.getReportJobMethod())
+                        .without("exit_code"))
                 .anyHost();
         prepareReload(context.config()).run();
     }

@@ -75,7 +75,10 @@ public final class LinkService {
         rpcs.async(MeshGrpc.getMatrixMethod(), Permission.READ, (request, caller) -> matrix(request));
         rpcs.unary(MeshGrpc.getNearMethod(), Permission.READ, (request, caller) -> near(request));
         rpcs.estimateReplyBytes(this::replyBytesMin);
-        http.add(HttpMethod.GET, JsonApi.PREFIX + "/matrix-columns", Permission.READ, this::matrixColumns).serves(Operation.other("The matrix with one array per column, for large meshes.", Operation.Reply.OBJECT).withParametersOf(MeshGrpc.getMatrixMethod()));
+        http.add(HttpMethod.GET, JsonApi.PREFIX + "/matrix-columns", Permission.READ, this::matrixColumns)
+                .serves(Operation.other(
+                                "The matrix with one array per column, for large meshes.", Operation.Reply.OBJECT)
+                        .withParametersOf(MeshGrpc.getMatrixMethod()));
     }
 
     /** Lets another module add its own fields to the links that this node reports. */

@@ -65,10 +65,13 @@ final class QueryRoutes {
                                     send.run();
                                     return true;
                                 })));
-        registry.http().add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
-            Q request = QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
-            return pool.submit(() -> memory.with(budget -> json(call, handler.apply(request), budget)));
-        }).serves(Operation.json(method));
+        registry.http()
+                .add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
+                    Q request =
+                            QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
+                    return pool.submit(() -> memory.with(budget -> json(call, handler.apply(request), budget)));
+                })
+                .serves(Operation.json(method));
     }
 
     /** Runs a blocking handler on the request's pool and compresses its reply if the client accepts gzip. */

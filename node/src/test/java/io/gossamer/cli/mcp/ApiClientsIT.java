@@ -69,14 +69,19 @@ class ApiClientsIT {
         Files.writeString(directory.resolve("assistant.token"), mesh.token("reader") + "\n");
 
         String manual = find("(?s)```json(.*?)```", Files.readString(Path.of("../docs/assistants.md")));
-        JsonObject server = json(manual.replace("/home/ana", directory.toString()).replace("web-1", mesh.at()))
+        JsonObject server = json(manual.replace("/home/ana", directory.toString())
+                        .replace("web-1", mesh.at()))
                 .getAsJsonObject("mcpServers")
                 .getAsJsonObject("gossamer");
         Map<String, String> environment = Map.of(
-                "PATH", Path.of("target/gossamer/bin").toAbsolutePath() + ":" + System.getenv("PATH"),
-                "JAVA_HOME", System.getProperty("java.home"),
-                "TZ", "Asia/Tokyo",
-                "GOSSAMER_CDS", "off");
+                "PATH",
+                Path.of("target/gossamer/bin").toAbsolutePath() + ":" + System.getenv("PATH"),
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "TZ",
+                "Asia/Tokyo",
+                "GOSSAMER_CDS",
+                "off");
         server.add("env", new Gson().toJsonTree(environment));
         client = node("mcp.mjs", server.toString());
         results = client.inputReader(UTF_8);
@@ -99,8 +104,11 @@ class ApiClientsIT {
     @Order(1)
     void theClientCallsEveryTool() throws Exception {
         String incidents = call("incidents", "{}");
-        assertThat(incidents).contains("Lock wait timeout exceeded", "Cause: mysql db1").doesNotContain("PARTIAL");
-        assertThat(call("incidents", "{id: '" + find("Incident (\\w+)", incidents) + "'}")).contains("mysql db1");
+        assertThat(incidents)
+                .contains("Lock wait timeout exceeded", "Cause: mysql db1")
+                .doesNotContain("PARTIAL");
+        assertThat(call("incidents", "{id: '" + find("Incident (\\w+)", incidents) + "'}"))
+                .contains("mysql db1");
         assertThat(call("alerts", "{all: true}")).contains("root_cause");
         assertThat(call("diagnose", "{service: 'checkout'}")).contains("mysql db1");
         assertThat(call("changes", "{service: 'payments', since: '1h'}")).contains("deploy\t", "1.1.0");
@@ -129,7 +137,8 @@ class ApiClientsIT {
         assertThat(listed.getAsJsonArray("tools")).hasSameSizeAs(called).allSatisfy(element -> {
             JsonObject tool = element.getAsJsonObject();
             assertThat(called).contains(tool.get("name").getAsString());
-            assertThat(tool.getAsJsonObject("annotations").get("readOnlyHint").getAsBoolean()).isTrue();
+            assertThat(tool.getAsJsonObject("annotations").get("readOnlyHint").getAsBoolean())
+                    .isTrue();
         });
     }
 
@@ -177,26 +186,34 @@ class ApiClientsIT {
                 Map.entry("outlook", "from=n1&to=n2"),
                 Map.entry("events", "backlog=1"),
                 Map.entry("probe", "to=n2&count=1"));
-        for (Map.Entry<String, JsonElement> path : json(text).getAsJsonObject("paths").entrySet()) {
+        for (Map.Entry<String, JsonElement> path :
+                json(text).getAsJsonObject("paths").entrySet()) {
             String name = path.getKey().substring("/api/v1/".length());
             if (path.getValue().getAsJsonObject().has("get") && !name.matches("report|export/.*")) {
-                int status = sample(mesh.request(path.getKey() + "?" + queries.getOrDefault(name, ""), mesh.adminToken));
+                int status =
+                        sample(mesh.request(path.getKey() + "?" + queries.getOrDefault(name, ""), mesh.adminToken));
                 // A query that is not listed above may need a parameter; its refusal must match the document too.
                 assertThat(status)
                         .as("%s", samples.get(samples.size() - 1))
                         .isIn(queries.containsKey(name) ? List.of(200) : List.of(200, 400, 404));
             }
         }
-        assertThat(samples).filteredOn(sample -> sample.get("status").equals("200")).hasSizeGreaterThan(50);
+        assertThat(samples)
+                .filteredOn(sample -> sample.get("status").equals("200"))
+                .hasSizeGreaterThan(50);
 
-        assertThat(post("acknowledge", "{\"alertId\":\"none\"}", mesh.adminToken)).isEqualTo(404);
-        assertThat(post("add-change", "{\"kind\":\"flag\",\"summary\":\"On\"}", mesh.adminToken)).isEqualTo(200);
-        assertThat(post("create-token", "{\"name\":\"t\",\"role\":\"reader\",\"ttlSeconds\":600}", mesh.adminToken)).isEqualTo(200);
+        assertThat(post("acknowledge", "{\"alertId\":\"none\"}", mesh.adminToken))
+                .isEqualTo(404);
+        assertThat(post("add-change", "{\"kind\":\"flag\",\"summary\":\"On\"}", mesh.adminToken))
+                .isEqualTo(200);
+        assertThat(post("create-token", "{\"name\":\"t\",\"role\":\"reader\",\"ttlSeconds\":600}", mesh.adminToken))
+                .isEqualTo(200);
         assertThat(post("list-tokens", "{}", mesh.adminToken)).isEqualTo(200);
         assertThat(post("list-tokens", "{}", mesh.token("reader"))).isEqualTo(403);
         assertThat(sample(mesh.request("/api/v1/openapi.json", ""))).isEqualTo(401);
         assertThat(sample(mesh.request("/api/v1/session", ""))).isEqualTo(200);
-        assertThat(sample(mesh.request("/api/v1/logs?since=1h&start=2h", mesh.adminToken))).isEqualTo(400);
+        assertThat(sample(mesh.request("/api/v1/logs?since=1h&start=2h", mesh.adminToken)))
+                .isEqualTo(400);
         mesh.n1.registry().http().all().forEach(this::sampleWithEveryField);
 
         // These show that the validation can fail.
@@ -205,7 +222,8 @@ class ApiClientsIT {
         Process validator = node(
                 "openapi.mjs",
                 Files.writeString(directory.resolve("openapi.json"), text).toString(),
-                Files.writeString(directory.resolve("samples.json"), new Gson().toJson(samples)).toString());
+                Files.writeString(directory.resolve("samples.json"), new Gson().toJson(samples))
+                        .toString());
         assertThat(validator.inputReader(UTF_8).lines())
                 .containsExactly(
                         "/api/v1/members 200: data must NOT have additional properties",
@@ -241,12 +259,18 @@ class ApiClientsIT {
     private int sample(HttpRequest.Builder builder) throws Exception {
         HttpRequest request = builder.build();
         HttpResponse<Stream<String>> response = mesh.http().send(request, HttpResponse.BodyHandlers.ofLines());
-        String type = response.headers().firstValue("content-type").orElseThrow().split(";")[0];
+        String type =
+                response.headers().firstValue("content-type").orElseThrow().split(";")[0];
         try (Stream<String> lines = response.body()) {
             String body = lines.filter(line -> !type.equals("text/event-stream") || line.startsWith("data: "))
                     .findFirst()
                     .orElseThrow();
-            add(request.method(), request.uri().getPath(), "" + response.statusCode(), type, body.replaceFirst("^data: ", ""));
+            add(
+                    request.method(),
+                    request.uri().getPath(),
+                    "" + response.statusCode(),
+                    type,
+                    body.replaceFirst("^data: ", ""));
         }
         return response.statusCode();
     }
@@ -286,8 +310,16 @@ class ApiClientsIT {
         new PrintStream(client.getOutputStream(), true, UTF_8)
                 .println(json("{name: '" + tool + "', arguments: " + arguments + "}"));
         JsonObject result = json(results.readLine());
-        String text = result.getAsJsonArray("content").get(0).getAsJsonObject().get("text").getAsString();
-        Files.writeString(Path.of("/tmp/mcpw/transcript"), "\n### " + tool + arguments + "\n" + text, java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND); // TEMP
+        String text = result.getAsJsonArray("content")
+                .get(0)
+                .getAsJsonObject()
+                .get("text")
+                .getAsString();
+        Files.writeString(
+                Path.of("/tmp/mcpw/transcript"),
+                "\n### " + tool + arguments + "\n" + text,
+                java.nio.file.StandardOpenOption.CREATE,
+                java.nio.file.StandardOpenOption.APPEND); // TEMP
         assertThat(result.get("isError").getAsBoolean()).as(text).isEqualTo(isError);
         assertThat(text.length()).isLessThanOrEqualTo(20_000);
         return text;

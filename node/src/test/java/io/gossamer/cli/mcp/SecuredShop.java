@@ -1,8 +1,8 @@
 package io.gossamer.cli.mcp;
 
+import static io.gossamer.waiting.Eventually.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static io.gossamer.waiting.Eventually.await;
 
 import io.gossamer.cli.Main;
 import io.gossamer.cli.command.Terminal;
@@ -50,8 +50,10 @@ final class SecuredShop implements AutoCloseable {
         this.directory = directory;
         Path secret = Files.writeString(directory.resolve("secret"), Secrets.generate());
         n1 = EmbeddedNode.start(init("n1", "--secret-file=" + secret));
-        n2 = EmbeddedNode.start(
-                init("n2", "--secret-file=" + secret, "--join=127.0.0.1:" + n1.ports().gossip()));
+        n2 = EmbeddedNode.start(init(
+                "n2",
+                "--secret-file=" + secret,
+                "--join=127.0.0.1:" + n1.ports().gossip()));
         Files.copy(directory.resolve("n1/security/ca.pem"), directory.resolve("ca.pem"));
         http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
@@ -79,7 +81,11 @@ final class SecuredShop implements AutoCloseable {
         words.addAll(List.of(more));
         List.of("gossip", "stamp", "raft", "grpc", "http")
                 .forEach(port -> words.add("--set=network.ports." + port + "=" + FreePort.next()));
-        List.of("host.watch=false", "tracing.standard_ports=false", "tracing.alerts.interval=1s", "tracing.alerts.for=1s")
+        List.of(
+                        "host.watch=false",
+                        "tracing.standard_ports=false",
+                        "tracing.alerts.interval=1s",
+                        "tracing.alerts.for=1s")
                 .forEach(setting -> words.add("--set=" + setting));
         command(words.toArray(String[]::new));
         return config;
@@ -89,7 +95,8 @@ final class SecuredShop implements AutoCloseable {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         try (InputStream in = Files.newInputStream(ca)) {
-            store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            store.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(store);
@@ -155,8 +162,9 @@ final class SecuredShop implements AutoCloseable {
     }
 
     private String post(String path, String type, byte[] body) throws Exception {
-        return accepted(
-                request(path, adminToken).header("content-type", type).POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+        return accepted(request(path, adminToken)
+                .header("content-type", type)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
     }
 
     private String accepted(HttpRequest.Builder request) throws Exception {

@@ -32,18 +32,21 @@ class ToolServerTest {
                 new ByteArrayInputStream((OPENING + input).getBytes(UTF_8)),
                 new PrintStream(out, false, UTF_8));
         List<String> lines = out.toString(UTF_8).lines().toList();
-        assertThat(lines).allMatch(line -> JsonParser.parseString(line).getAsJsonObject().has("jsonrpc"));
+        assertThat(lines)
+                .allMatch(line -> JsonParser.parseString(line).getAsJsonObject().has("jsonrpc"));
         assertThat(lines.get(0)).contains("\"protocolVersion\":\"2025-06-18\"", "start with `incidents`");
         return lines.subList(1, lines.size());
     }
 
     private static String call(int id, String tool) {
-        return "{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"tools/call\",\"params\":{\"name\":\"" + tool + "\"}}\n";
+        return "{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"tools/call\",\"params\":{\"name\":\"" + tool
+                + "\"}}\n";
     }
 
     @Test
     void answersEveryCallBeforeItEnds() throws Exception {
-        String calls = String.join("", IntStream.range(0, 100).mapToObj(id -> call(id, "hosts")).toList());
+        String calls = String.join(
+                "", IntStream.range(0, 100).mapToObj(id -> call(id, "hosts")).toList());
         assertThat(replies(calls)).hasSize(100).doesNotHaveDuplicates().allSatisfy(reply -> assertThat(reply)
                 .contains("\"isError\":true", "no daemon answers at 127.0.0.1", "Next step: "));
     }

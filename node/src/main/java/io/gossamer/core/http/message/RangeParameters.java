@@ -89,7 +89,8 @@ public final class RangeParameters {
                     : Times.parseStart(text, now, ZoneOffset.UTC);
         }
         if (text.matches("\\d{1,9}|\\d{11}") && !text.matches("20\\d\\d[01]\\d[0-3]\\d")) {
-            // Released queries disagree on such a number. It keeps its meaning only under the name that it was released with.
+            // Released queries disagree on such a number. It keeps its meaning only under the name that it was released
+            // with.
             if (!snakeCase(parameter).equals(field.getName())) {
                 throw new IllegalArgumentException(
                         "it is ambiguous: write " + text + "s for an age, or @" + text + " for a Unix time");

@@ -68,8 +68,13 @@ final class OpenApiDocument {
                 "Error", object("type", "object", "properties", properties, "required", List.of("error", "hint")));
         JsonObject responses = object(
                 "Unauthenticated", response("No valid token, or no TLS.", "application/json", error),
-                "Forbidden", response("The token's role, or the Host or Origin, is refused.", "application/json", error),
-                "Failure", response("400: invalid request. 404: not found. 409: not possible in this state. 503: busy, or no leader. 504: timeout.", "application/json", error));
+                "Forbidden",
+                        response("The token's role, or the Host or Origin, is refused.", "application/json", error),
+                "Failure",
+                        response(
+                                "400: invalid request. 404: not found. 409: not possible in this state. 503: busy, or no leader. 504: timeout.",
+                                "application/json",
+                                error));
         JsonObject security = object(
                 "token", object("type", "http", "scheme", "bearer", "description", "From `gossamer token create`."),
                 "basic", object("type", "http", "scheme", "basic", "description", "The token as the password."));

@@ -82,8 +82,10 @@ final class Schemas {
     JsonObject field(FieldDescriptor field) {
         if (field.isMapField()) {
             return object(
-                    "type", "object",
-                    "additionalProperties", single(field.getMessageType().findFieldByName("value")));
+                    "type",
+                    "object",
+                    "additionalProperties",
+                    single(field.getMessageType().findFieldByName("value")));
         }
         return field.isRepeated() ? object("type", "array", "items", single(field)) : single(field);
     }
