@@ -83,7 +83,7 @@ class TrimmedLibrariesIT {
                     if (entry.getName().endsWith(".class") && !jar.startsWith("icu4j")) {
                         String code = new String(zip.getInputStream(entry).readAllBytes(), ISO_8859_1);
                         if (code.contains("com/ibm/icu/")) {
-                            icu.add(entry.getName().replaceFirst("[$.].*", ""));
+                            icu.add(entry.getName().replaceAll("^META-INF/versions/\\d+/|[$.].*", ""));
                         }
                         if (code.contains("io/modelcontextprotocol/")
                                 || code.contains("com/fasterxml/jackson/databind/")) {
@@ -93,7 +93,8 @@ class TrimmedLibrariesIT {
                 }
             }
         }
-        assertThat(icu).containsExactly("io/gossamer/text/HostNames");
+        // TextField is a field of a PDF form, and reports have no forms.
+        assertThat(icu).containsExactly("com/lowagie/text/pdf/TextField", "io/gossamer/text/HostNames");
         assertThat(mcp).containsExactly("io/gossamer/cli/mcp");
     }
 

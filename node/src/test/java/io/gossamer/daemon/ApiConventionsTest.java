@@ -56,15 +56,18 @@ class ApiConventionsTest {
     static Path directory;
 
     private static EmbeddedNode node;
+    private static EmbeddedNode peer;
     private final HttpClient http = HttpClient.newHttpClient();
 
     @BeforeAll
     static void start() throws Exception {
         node = EmbeddedNode.start(directory, "n1", Map.of());
+        peer = node.add(directory, "n2");
     }
 
     @AfterAll
     static void stop() {
+        peer.close();
         node.close();
     }
 
@@ -160,7 +163,7 @@ class ApiConventionsTest {
                 "/traceql-values",
                 "field=name",
                 "/history",
-                "from=n1&to=n1");
+                "from=n1&to=n2");
         SoftAssertions softly = new SoftAssertions();
         for (HttpRoute route : node.registry().http().all()) {
             boolean hasRange = route.operation()

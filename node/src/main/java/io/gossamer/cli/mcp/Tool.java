@@ -24,6 +24,9 @@ record Tool(
         List<ItemList> lists,
         String narrowing) {
 
+    /** In place of {@code --}, which picocli would refuse as the value of an option. */
+    static final String END_OF_OPTIONS = "\0--";
+
     Map<String, Object> inputSchema() {
         Map<String, Object> properties = new LinkedHashMap<>();
         arguments.forEach(argument -> properties.put(argument.name(), argument.schema()));
@@ -46,7 +49,7 @@ record Tool(
             }
         }
         List<String> options = new ArrayList<>();
-        List<String> parameters = new ArrayList<>(List.of("--"));
+        List<String> parameters = new ArrayList<>(List.of(END_OF_OPTIONS));
         for (Argument argument : arguments) {
             Object value = given.get(argument.name());
             List<String> words = value == null ? List.of() : argument.words(value);

@@ -43,9 +43,9 @@ final class ToolRunner {
         try {
             return new Result(run(tool, tool.command().get(), tool.words(arguments)), false);
         } catch (CommandException failed) {
-            return error(failed.getMessage(), nextStep(tool, failed));
+            return error(String.valueOf(failed.getMessage()), nextStep(tool, failed));
         } catch (CommandLine.ParameterException wrong) {
-            return error(wrong.getMessage(), "Correct the arguments and call again.");
+            return error(String.valueOf(wrong.getMessage()), "Correct the arguments and call again.");
         } catch (RuntimeException bug) {
             LoggerFactory.getLogger(ToolRunner.class).error("The tool {} failed", tool.name(), bug);
             return error(bug.toString(), "This is a bug in gossamer mcp. Use another tool, and tell the user.");
@@ -81,6 +81,7 @@ final class ToolRunner {
     static CommandLine.ParseResult parse(ReadVerb<?> command, List<String> words) {
         return new CommandLine(command)
                 .registerConverter(Duration.class, new DurationConverter())
+                .setEndOfOptionsDelimiter(Tool.END_OF_OPTIONS)
                 .setExpandAtFiles(false)
                 .setAllowOptionsAsOptionParameters(true)
                 .setAllowSubcommandsAsOptionParameters(true)

@@ -90,7 +90,8 @@ class ApiClientsIT {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws Exception {
+        Files.deleteIfExists(directory.resolve("node_modules"));
         if (client != null) {
             client.descendants().forEach(ProcessHandle::destroyForcibly);
             client.destroyForcibly();
@@ -315,11 +316,6 @@ class ApiClientsIT {
                 .getAsJsonObject()
                 .get("text")
                 .getAsString();
-        Files.writeString(
-                Path.of("/tmp/mcpw/transcript"),
-                "\n### " + tool + arguments + "\n" + text,
-                java.nio.file.StandardOpenOption.CREATE,
-                java.nio.file.StandardOpenOption.APPEND); // TEMP
         assertThat(result.get("isError").getAsBoolean()).as(text).isEqualTo(isError);
         assertThat(text.length()).isLessThanOrEqualTo(20_000);
         return text;

@@ -54,7 +54,7 @@ class ToolTest {
     void emptyValuesAreNotGiven() {
         Map<String, Object> given = new HashMap<>(Map.of("query", "", "errors", false, "attribute", List.of()));
         given.put("limit", null);
-        assertThat(tool("traces").words(given)).containsExactly("--");
+        assertThat(tool("traces").words(given)).containsExactly(Tool.END_OF_OPTIONS);
     }
 
     @Test
