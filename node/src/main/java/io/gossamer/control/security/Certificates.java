@@ -63,6 +63,12 @@ final class Certificates {
         this.ownNames = HostName.with(context.config().node().name());
         this.supplied = read(SecurityConfig.of(context.config()));
         this.tls = new NodeTls(issue("localhost"), evicted);
+        try {
+            // Before any port opens, or a command that waits for the first start is refused.
+            export(SecurityConfig.of(context.config()));
+        } catch (IOException unwritable) {
+            LOG.debug("Failed to save the local CLI credential; the first refresh tries again", unwritable);
+        }
     }
 
     NodeTls tls() {
