@@ -97,6 +97,9 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
                     + (alert.getSilenced() ? ", silenced" : "")
                     + (leads ? "" : ": " + alert.getSummary()));
             alert.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getStatement()));
+            alert.getNotesList()
+                    .forEach(note -> page.line("   Note by " + note.getBy() + ", "
+                            + Units.time(Units.instant(note.getAt()), page.now()) + ": " + note.getText()));
         }
         if (shown < alerts.size()) {
             page.line("   " + (alerts.size() - shown) + " more alerts belong to it"
