@@ -363,7 +363,8 @@ public final class TraceStore implements MetricSource, AutoCloseable {
             visitor.accept(entry);
             return false;
         };
-        call(() -> new LogSearch(filter, keepNone, from, to, 1).run(newestFirst(recent.segments(List.of()), List.of())));
+        call(() ->
+                new LogSearch(filter, keepNone, from, to, 1).run(newestFirst(recent.segments(List.of()), List.of())));
     }
 
     private static List<SegmentRef> newestFirst(List<SegmentRef> some, List<SegmentRef> others) {
