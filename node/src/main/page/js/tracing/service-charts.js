@@ -26,7 +26,7 @@ function withIdleSteps({ series, stepSeconds, coverage }, end) {
 /** @param {{service: string, range: Range, marks?: object[]}} props */
 export function ServiceCharts({ service, range, marks }) {
   const result = useRanged("services", { service }, range);
-  return html`<${Refusal} failure=${result.failure} />${result.data ? html`<${SeriesCharts} result=${result} range=${range} marks=${marks} />` : !result.failure && html`<div class="chart-space"></div>`}`;
+  return html`<${Refusal} failure=${result.failure} />${result.data ? html`<${SeriesCharts} result=${result} range=${range} marks=${marks} />` : !result.failure && html`<p class="chart-space soft">Loading…</p>`}`;
 }
 
 /** @param {{result: {data: any, earlier: any}, range: Range, marks?: object[]}} props */

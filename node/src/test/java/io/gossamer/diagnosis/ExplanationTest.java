@@ -294,6 +294,19 @@ class ExplanationTest {
         assertThat(ranked.stream().filter(Cause::isConfident)).containsExactly(ranked.get(0));
     }
 
+    @Test
+    void failuresWhoseOtherSpansHaveNotArrivedCountTowardsTheLoss() throws Exception {
+        shop.databaseError = "read-only";
+        long settled = start + 3 * MINUTE / 4;
+        store(shop.requests(start + MINUTE / 2, start + MINUTE, 300).stream()
+                .filter(record -> record.origin().service().equals("frontend")
+                        || (record instanceof SpanRecord span && span.startNanos() < settled))
+                .toList());
+        Sample sample = new Sampler(NODES, List.of())
+                .draw(Period.of(new TimeRange(start, start + MINUTE)), Sampler.Size.RANGE, settled - MINUTE / 60);
+        assertThat(explain(sample, baseline, "").get(0).suspect().getLoss()).startsWith("100% of ");
+    }
+
     /** Learns a baseline of the shop as it is now, and ranks a minute with the fault. */
     private List<Cause> confidentAfter(Runnable fault) throws Exception {
         store(shop.requests(start, start + MINUTE / 2, 200));
@@ -405,6 +418,17 @@ class ExplanationTest {
         assertThat(cause.getSummary())
                 .startsWith("payments version 2.0: GET /payments fails with \"no column 'currency'\"");
         assertThat(cause.getAttributesMap()).containsEntry("service.version", "2.0");
+    }
+
+    @Test
+    void theChainOfAVersionWithABadQueryStartsAtItsService() throws Exception {
+        List.of("payments-0", "payments-1", "payments-2").forEach(instance -> shop.versions.put(instance, "2.0"));
+        shop.databaseError = "no column 'currency'";
+        CauseSuspect cause = cause();
+        assertThat(cause.getSubject()).isEqualTo("payments version 2.0");
+        assertThat(cause.getChainList())
+                .map(step -> step.getFrom() + " > " + step.getTo())
+                .containsExactly("payments > checkout", "checkout > frontend");
     }
 
     @Test

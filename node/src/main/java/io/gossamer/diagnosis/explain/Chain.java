@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The calls by which trouble spreads from where it is seen to the services that it affects. */
 final class Chain {
@@ -17,21 +18,15 @@ final class Chain {
     private Chain() {}
 
     /**
-     * Returns the calls between the places that lie on a shortest path from the origin to an affected service, nearest first.
+     * Returns the calls between the places that lie on a shortest path from the origin to an affected service, nearest first. Paths through
+     * services whose requests are hurt come before others.
      *
      * @param trigger the name of what set the trouble off, if that is not the origin itself; otherwise empty
      */
     static List<Step> of(String trigger, Place origin, List<Place> affected, Entities entities) {
         Map<Place, Place> reachedFrom = new LinkedHashMap<>(Map.of(origin, origin));
-        Deque<Place> open = new ArrayDeque<>(List.of(origin));
-        while (!open.isEmpty()) {
-            Place callee = open.remove();
-            for (Place caller : entities.callersOf(callee)) {
-                if (reachedFrom.putIfAbsent(caller, callee) == null) {
-                    open.add(caller);
-                }
-            }
-        }
+        addCallers(reachedFrom, affected::contains, entities);
+        addCallers(reachedFrom, caller -> true, entities);
         Set<Place> shown = new LinkedHashSet<>();
         for (Place service : affected) {
             Place place = reachedFrom.containsKey(service) ? service : null;
@@ -55,6 +50,18 @@ final class Chain {
                 .distinct()
                 .limit(STEPS_MAX)
                 .toList();
+    }
+
+    private static void addCallers(Map<Place, Place> reachedFrom, Predicate<Place> wanted, Entities entities) {
+        Deque<Place> open = new ArrayDeque<>(reachedFrom.keySet());
+        while (!open.isEmpty()) {
+            Place callee = open.remove();
+            for (Place caller : entities.callersOf(callee)) {
+                if (wanted.test(caller) && reachedFrom.putIfAbsent(caller, callee) == null) {
+                    open.add(caller);
+                }
+            }
+        }
     }
 
     private static Step step(String from, String to) {

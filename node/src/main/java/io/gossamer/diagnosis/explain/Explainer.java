@@ -246,8 +246,18 @@ public final class Explainer {
                             .limit(SERVICES_MAX)
                             .toList());
         }
-        Place origin = lead.place.isService() || lead.place.kind() == Place.Kind.DEPENDENCY ? lead.place : named;
-        suspect.addAllChain(Chain.of(guilty.equals(origin) ? "" : trigger.subject(), origin, affected, entities));
+        // Calls that a guilty caller gets wrong fail at the callee, but do not spread from there to its other callers.
+        boolean ownCalls = guilty.isService()
+                && !trigger.kind().equals(Cause.LOAD)
+                && !lead.isWaiting()
+                && entities.reaches(guilty, lead.place);
+        Place origin = ownCalls
+                ? guilty
+                : lead.place.isService() || lead.place.kind() == Place.Kind.DEPENDENCY ? lead.place : named;
+        List<Place> hurt = guilty.isService()
+                ? Stream.concat(Stream.of(guilty), affected.stream()).toList()
+                : affected;
+        suspect.addAllChain(Chain.of(guilty.equals(origin) ? "" : trigger.subject(), origin, hurt, entities));
         addEvidence(suspect, lead, trouble);
         return new Cause(
                 suspect.build(),

@@ -4,6 +4,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.tracing.alerts.ServiceRule;
 import io.gossamer.tracing.alerts.Symptom;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,13 @@ final class Harm {
         Set<SampledSpan> lost = spans(own, each -> each.failed() || each.stalled());
         Set<SampledSpan> failed = spans(own, BadRequest::failed);
         Set<SampledSpan> slow = spans(own, BadRequest::slow);
+        if (failing) {
+            // The newest failures are charged to nobody until their other spans arrive, but they are no successes.
+            requests.stream().filter(span -> span.error && !all.isBad(span)).forEach(span -> {
+                lost.add(span);
+                failed.add(span);
+            });
+        }
         boolean fails = failing && 2 * failed.size() >= lost.size() && 10 * failed.size() >= slow.size();
         Set<SampledSpan> shown = fails ? failed : slow;
         String verb = fails ? " fail" : " are slow";
@@ -159,7 +167,7 @@ final class Harm {
     }
 
     private static Set<SampledSpan> spans(List<BadRequest> requests, Predicate<BadRequest> condition) {
-        return requests.stream().filter(condition).map(BadRequest::span).collect(Collectors.toSet());
+        return requests.stream().filter(condition).map(BadRequest::span).collect(Collectors.toCollection(HashSet::new));
     }
 
     private static double share(List<SampledSpan> requests, Set<SampledSpan> some) {
@@ -177,10 +185,12 @@ final class Harm {
         if (requests.isEmpty()) {
             return Optional.empty();
         }
+        Set<SampledSpan> failed = spans(all.bad.getOrDefault(service, List.of()), BadRequest::failed);
+        requests.stream().filter(span -> span.error).forEach(failed::add);
         return Optional.of(CauseSuspect.Impact.newBuilder()
                 .setService(service.service().name())
                 .setRequestsPerSecond(all.profile.rate(service, requests))
-                .setErrorRatio(share(requests, spans(all.bad.getOrDefault(service, List.of()), BadRequest::failed)))
+                .setErrorRatio(share(requests, failed))
                 .setBaselineErrorRatio(usual.failedShare())
                 .setMeanSeconds(requests.stream()
                                 .mapToDouble(span -> span.weight * span.millis())

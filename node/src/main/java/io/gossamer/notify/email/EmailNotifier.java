@@ -89,6 +89,7 @@ public final class EmailNotifier extends AddressedNotifier {
             <p>{{state}} ({{severity}}). Since {{onset}}{{#resolved}}, ended {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}</p>
             {{#escalatedFrom}}<p><b>Escalated,</b> because {{escalatedFrom}} did not acknowledge.</p>{{/escalatedFrom}}
             {{#description}}<p>{{description}}</p>{{/description}}
+            {{#firstStep}}<p><b>First step:</b> {{firstStep}}</p>{{/firstStep}}
             {{#affected}}<p><b>Affected:</b> {{affected}}</p>{{/affected}}
             {{#changes}}<div><b>Change:</b> {{.}}</div>{{/changes}}
             <ul style="padding-left:20px">{{#findings}}<li>{{.}}</li>{{/findings}}</ul>

@@ -39,6 +39,7 @@ public final class MessageModel {
             "onset",
             "lasted",
             "escalatedFrom",
+            "firstStep",
             "resolveReason",
             "link",
             "alerts",
@@ -165,6 +166,8 @@ public final class MessageModel {
         variables.put("onset", format(DATE_TIME, IncidentModel.onset(alert)));
         variables.put("lasted", lasted(alert));
         variables.put("escalatedFrom", String.join(", ", alert.getEscalatedFromList()));
+        variables.put(
+                "firstStep", Message.isFiring(alert) && message.kind() != Message.Kind.TEST ? FirstStep.of(alert) : "");
         variables.put("resolveReason", alert.getResolveReason());
         variables.put("link", link(webUrl, alert.getAlertId()));
         return variables;

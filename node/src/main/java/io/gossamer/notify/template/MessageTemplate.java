@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 
 /** A compiled Mustache template whose variables are escaped for one channel. Thread-safe. */
 public final class MessageTemplate {
-    /** Impact and cause first; then the time, the changes, the evidence and links. */
+    /** Impact and cause first; then what to do, the time, the changes, the evidence and links. */
     public static final String DEFAULT_TEXT = """
             {{#alerts}}
             {{state}} ({{severity}}) {{headline}}
@@ -28,6 +28,9 @@ public final class MessageTemplate {
             {{#description}}
             {{description}}
             {{/description}}
+            {{#firstStep}}
+            First step: {{firstStep}}
+            {{/firstStep}}
             Since {{onset}}{{#resolved}}, ended {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}
             {{#affected}}
             Affected: {{affected}}
@@ -49,7 +52,7 @@ public final class MessageTemplate {
             {{#stillFiring}}
             Still firing: {{stillFiring}}
             {{/stillFiring}}
-            Cluster {{cluster}}: {{{link}}}
+            Open in Gossamer (cluster {{cluster}}): {{{link}}}
             """;
 
     /** The configuration type of a template, which rejects syntax errors and unknown variables. */

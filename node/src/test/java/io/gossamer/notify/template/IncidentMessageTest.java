@@ -13,6 +13,7 @@ class IncidentMessageTest {
             status: "firing" cluster: "shop" alert_id: "a1" rule: "root_cause" severity: "critical" subject: "checkout version 1.1.0"
             starts_at: "1970-01-01T13:14:35Z"
             cause {
+              kind: "version" subject: "checkout version 1.1.0"
               headline: "83% of POST /orders requests fail since checkout 1.1.0"
               description: 'checkout version 1.1.0: INSERT INTO orders fails with "no column gift_wrap"'
               onset { seconds: 47661 } affected_services: "storefront" example_traces: "789f9b59cbc5a23c04ecd7e1fdc4f865"
@@ -40,13 +41,14 @@ class IncidentMessageTest {
         assertThat(text(incident())).isEqualTo("""
                 FIRING (critical) 83% of POST /orders requests fail since checkout 1.1.0
                 checkout version 1.1.0: INSERT INTO orders fails with "no column gift_wrap".
+                First step: Roll back checkout version 1.1.0.
                 Since 1970-01-01 13:14:21 UTC
                 Affected: storefront
                 Change: checkout 1.1.0 was deployed at 13:14:20 UTC
                 - In 10 sampled traces, the failure begins at calls to postgresql.
                 Example trace: https://mesh/#/trace/789f9b59cbc5a23c04ecd7e1fdc4f865
 
-                Cluster shop: https://mesh/#/incident/a1""");
+                Open in Gossamer (cluster shop): https://mesh/#/incident/a1""");
     }
 
     @Test
@@ -61,7 +63,20 @@ class IncidentMessageTest {
                         .setStatus("resolved")
                         .setEndsAt("1970-01-01T13:39:00Z")
                         .setResolveReason("it no longer affects any service")))
-                .contains("ended 1970-01-01 13:39:00 UTC after 24m: it no longer affects any service");
+                .contains("ended 1970-01-01 13:39:00 UTC after 24m: it no longer affects any service")
+                .doesNotContain("First step");
+    }
+
+    @Test
+    void theFirstStepFollowsTheCause() throws Exception {
+        AlertNotification.Builder alert = incident();
+        alert.getCauseBuilder().setKind("service").setService("catalog").putAttributes("flag live-prices", "on");
+        assertThat(text(alert)).contains("First step: Switch the flag live-prices back in catalog.\n");
+        alert.getCauseBuilder().setKind("unknown");
+        assertThat(text(alert)).contains("First step: Open the incident");
+        assertThat(text(alert.clearCause().setRule("node_unreachable").setSubject("h2")))
+                .contains("First step: Check the power and the network of h2");
+        assertThat(text(alert.setRule("my_rule"))).doesNotContain("First step");
     }
 
     @Test

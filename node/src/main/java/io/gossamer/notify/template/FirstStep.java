@@ -1,0 +1,68 @@
+package io.gossamer.notify.template;
+
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.proto.CauseSuspect;
+import java.util.Optional;
+
+/** Suggests what to do first about a firing alert. The text holds no command, because names in it come from telemetry. */
+final class FirstStep {
+    /** Begins the key of a suspect's attribute that is a feature flag. */
+    private static final String FLAG = "flag ";
+
+    private FirstStep() {}
+
+    /** One sentence, or empty if the alert's own text says all that is known. */
+    static String of(AlertNotification alert) {
+        return IncidentModel.isIncident(alert) ? ofCause(alert.getCause()) : ofRule(alert);
+    }
+
+    private static String ofCause(CauseSuspect cause) {
+        String subject = cause.getSubject();
+        boolean slow = cause.getSymptom().equals("latency");
+        return switch (cause.getKind()) {
+            case "version" -> "Roll back " + subject + ".";
+            case "instance" -> "Take " + subject + " out of rotation, or restart it.";
+            case "dependency" ->
+                slow
+                        ? "Check the load and the locks of " + subject + "."
+                        : "Check that " + subject + " is running and accepts these calls.";
+            case "load" ->
+                cause.getAttributesCount() > 0
+                        ? "Limit that client, or add capacity."
+                        : "Add capacity, or limit the " + subject + ".";
+            case "host" -> "Check the host " + subject + ", or move its services to another.";
+            case "network" -> "Check the network on " + subject + ", or route around it.";
+            case "service" -> flag(cause).orElseGet(() -> ofService(cause));
+            default -> "Open the incident, and compare its example traces with healthy ones.";
+        };
+    }
+
+    private static Optional<String> flag(CauseSuspect cause) {
+        return cause.getAttributesMap().keySet().stream()
+                .filter(key -> key.startsWith(FLAG))
+                .findFirst()
+                .map(flag -> "Switch the " + flag + " back in " + cause.getService() + ".");
+    }
+
+    private static String ofService(CauseSuspect cause) {
+        return switch (cause.getSymptom()) {
+            case "absence" -> "Check that " + cause.getSubject() + " is running and that work reaches it.";
+            case "errors" -> "Check that " + cause.getSubject() + " is running, and read its logs.";
+            default -> "Open an example trace to see where " + cause.getSubject() + " spends its time.";
+        };
+    }
+
+    private static String ofRule(AlertNotification alert) {
+        String subject = alert.getSubject();
+        return switch (alert.getRule()) {
+            case "node_unreachable" ->
+                "Check the power and the network of " + subject + ", and then its Gossamer daemon.";
+            case "link_down", "shared_down", "partition" -> "Check the firewalls and routes between these hosts.";
+            case "link_loss", "shared_loss", "link_rtt", "shared_rtt" ->
+                "Check the interfaces and queues on this path for errors and congestion.";
+            case "program_down", "program_crash_loop" -> "Read the log of " + subject + " to see why it ended.";
+            case "host_disk_full" -> "Free space on " + subject + ".";
+            default -> "";
+        };
+    }
+}
