@@ -2,12 +2,15 @@
 // An incident as Markdown, for a post-mortem. Times are in UTC, because its readers may be anywhere.
 import { duration, percent } from "../words.js";
 import { servicesOf } from "./changes.js";
-import { lasted, titleOf } from "./summary.js";
+import { lasted, splitAtLinks, titleOf } from "./summary.js";
 
 /** @typedef {import("./timeline.js").Entry} Entry */
 
 /** Keeps text from being read as markup, HTML or a table's border. @param {string} text */
-const escaped = (text) => text.replace(/\s+/g, " ").replace(/[\\`*[\]<>|~&$]|(?<![a-z0-9])_|_(?![a-z0-9])|^[-+#=]/gi, "\\$&").replace(/^(\d+)([.)] )/, "$1\\$2");
+const plain = (text) => text.replace(/[\\`*[\]<>|~&$]|(?<![a-z0-9])_|_(?![a-z0-9])|^[-+#=]/gi, "\\$&").replace(/^(\d+)([.)] )/, "$1\\$2");
+
+/** Web addresses become links, in which nothing is escaped. @param {string} text */
+const escaped = (text) => splitAtLinks(text.replace(/\s+/g, " ")).map((part, index) => (index % 2 ? `<${part}>` : plain(part))).join("");
 
 /** @param {string} time */
 const utc = (time) => new Date(time).toISOString().slice(0, 19).replace("T", " ");

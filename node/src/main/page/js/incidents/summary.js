@@ -32,6 +32,9 @@ export function titleOf({ cause, alerts: [lead] }) {
 /** A node's sentence in the reader's time zone, without the trace ids that the UI links to. @param {string} text @param {string} written */
 export const readable = (text, written) => inLocalTime(text, written).replace(/; example traces?:? [0-9a-f]{16,32}(,? [0-9a-f]{16,32})*/, "");
 
+/** Every second part is a web address. @param {string} text */
+export const splitAtLinks = (text) => text.split(/\b(https?:\/\/[^\s<>"'`|\\]*[\w/=])/);
+
 /** @param {{summary: string, firingAt?: string, pendingAt?: string}} alert */
 export const summaryOf = (alert) => readable(alert.summary, alert.firingAt ?? alert.pendingAt);
 

@@ -8,7 +8,7 @@ import { sinceUntil } from "../time-range.js";
 import { clock, count } from "../words.js";
 import { AddNote } from "./actions.js";
 import { hostsOf } from "./changes.js";
-import { alertTitle, levelOf } from "./summary.js";
+import { alertTitle, levelOf, splitAtLinks } from "./summary.js";
 
 /** @typedef {{at?: string, level: string, text: string, note?: boolean}} Entry */
 
@@ -62,10 +62,13 @@ export function useTimeline(incident, range, changes) {
   return [...new Map(entries.map((entry) => [Math.floor(time(entry) / 1000) + entry.text, entry])).values()].sort((a, b) => time(a) - time(b));
 }
 
+/** @param {string} text */
+const withLinks = (text) => splitAtLinks(text).map((part, index) => (index % 2 ? html`<a href=${part} target="_blank" rel="noopener noreferrer">${part}</a>` : part));
+
 /** @param {{incident: any, entries: Entry[], onChange: () => void}} props */
 export function Timeline({ incident: { id, alerts, archived }, entries, onChange }) {
   return html`<${Card} title="Timeline" id="incident-timeline" aside=${!archived && html`<${AddNote} alertId=${id} onChange=${onChange} />`}>
     <div>${entries.map(({ at, level, text, note }) => html`<div class=${note ? "event note" : "event"}>
-      <time datetime=${at}>${at ? clock(at) : "now"}</time><span class=${level} aria-hidden="true">${note ? "✎" : SHAPES[level]}</span><span>${text}</span></div>`)}</div>
+      <time datetime=${at}>${at ? clock(at) : "now"}</time><span class=${level} aria-hidden="true">${note ? "✎" : SHAPES[level]}</span><span>${note ? withLinks(text) : text}</span></div>`)}</div>
     ${alerts.length > ALERTS_MAX && html`<p class="soft small">The first ${ALERTS_MAX} of ${alerts.length} alerts.</p>`}<//>`;
 }

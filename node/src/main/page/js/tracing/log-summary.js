@@ -14,7 +14,10 @@ const LEVELS = { WARN: "warn", ERROR: "bad", FATAL: "bad" };
 export function LogVolume({ summary, range }) {
   const step = summary.stepSeconds;
   // An open range reaches into the future, for hosts whose clocks run fast.
-  const rows = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(Date.now(), range.end * 1000));
+  const begun = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(Date.now(), range.end * 1000));
+  // The unfinished step would look like a drop, so it is drawn only once it has caught up.
+  const [before, last] = begun.slice(-2);
+  const rows = last && Date.parse(last.start) + step * 1000 > Date.now() && Number(last.records) < Number(before.records) ? begun.slice(0, -1) : begun;
   const line = (/** @type {string} */ label, /** @type {string} */ field, /** @type {string} */ colour) => ({ label, colour, fill: true, value: (/** @type {any} */ row) => Number(row[field]) });
   return html`<${Card} id="log-volume"><${TimeChart} title=${`Records per ${step === 60 ? "minute" : span(step)}; ${whole(Number(summary.records))} in all`}
     range=${range} step=${step} rows=${rows} format=${compact} height=${110}

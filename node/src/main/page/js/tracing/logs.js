@@ -40,7 +40,7 @@ export default function Logs({ query }) {
     ${(result.items.length > 0 || query.pattern) && html`<div class="row"><div class="metrics" role="group" aria-label="Grouping">
         <button aria-pressed=${String(!grouped)} onClick=${() => setQuery({ group: "" })}>Lines</button>
         <button id="by-pattern" aria-pressed=${String(grouped)} onClick=${() => setQuery({ group: "pattern" })}>Patterns</button></div>
-      ${query.pattern && html`<span class="soft">Only one pattern is shown.</span><button id="all-patterns" onClick=${() => setQuery({ pattern: "" })}>Show all</button>`}</div>`}
+      ${query.pattern && html`<span class="soft">Only this pattern: <code class="wrap">${summary.data?.patterns[0]?.text}</code></span><button id="all-patterns" onClick=${() => setQuery({ pattern: "" })}>Show all</button>`}</div>`}
     ${result.items.length > 0 ? (grouped ? summary.data && html`<${LogPatterns} summary=${summary.data} query=${query} />` : html`<section class="card"><${LogLines} logs=${result.items} /></section>`)
       : result.data && (unavailable(result.data.coverage) ?? html`<${Empty} title="No matching logs">Applications send logs to the same address as their traces. <a href=${href("connect")}>Connect an application</a>.<//>`)}
     ${!grouped && result.more}

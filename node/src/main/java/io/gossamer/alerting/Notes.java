@@ -31,9 +31,9 @@ final class Notes {
 
     CompletableFuture<ChangeReply> add(AddNoteRequest request) {
         String text = request.getText().strip();
-        if (text.isEmpty() || text.length() > NoteTable.TEXT_MAX) {
-            throw CallFailure.invalid(
-                    "the note has " + text.length() + " characters", "use 1 to " + NoteTable.TEXT_MAX);
+        int length = text.codePointCount(0, text.length());
+        if (length == 0 || length > NoteTable.TEXT_MAX) {
+            throw CallFailure.invalid("the note has " + length + " characters", "use 1 to " + NoteTable.TEXT_MAX);
         }
         if (control.view().alert(request.getAlertId()).isEmpty()) {
             throw unknown(request);
@@ -53,7 +53,10 @@ final class Notes {
                 throw unknown(request);
             }
             throw notes.size() >= NoteTable.PER_ALERT_MAX
-                    ? Decisions.full("the alert has " + notes.size() + " notes", "link to a document instead")
+                    ? new CallFailure(
+                            CallFailure.Kind.CONFLICT,
+                            "the alert has " + notes.size() + " notes, which is the limit",
+                            "link to a document instead")
                     : Decisions.full("the notes of recent alerts take 2 MiB", "room is made as old alerts expire");
         });
     }

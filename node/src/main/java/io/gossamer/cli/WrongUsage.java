@@ -45,7 +45,10 @@ final class WrongUsage implements IParameterExceptionHandler {
         String word = unknown.get(0);
         if (word.startsWith("-")) {
             String name = word.replaceFirst("=.*", "");
-            return "unknown option '" + name + "'" + Nearest.hint(name, options(command));
+            return "unknown option '" + name + "'"
+                    + (name.contains(" ")
+                            ? "; put -- before text that starts with a dash"
+                            : Nearest.hint(name, options(command)));
         }
         return command.getSubcommands().isEmpty()
                 ? "unexpected argument '" + word + "'"

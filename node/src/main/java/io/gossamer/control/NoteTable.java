@@ -27,7 +27,7 @@ public final class NoteTable {
     static List<NoteRecord> add(List<NoteRecord> notes, NoteRecord note, StateMoment now) {
         List<NoteRecord> siblings = of(notes, note.getAlertId());
         long bytes = notes.stream().mapToLong(NoteRecord::getSerializedSize).sum();
-        boolean refused = note.getSerializedSize() > ControlLimits.WORD_BYTES_MAX
+        boolean refused = note.getSerializedSize() > 4 * TEXT_MAX + ControlLimits.WORD_BYTES_MAX
                 || bytes + note.getSerializedSize() > BYTES_MAX
                 || siblings.size() >= PER_ALERT_MAX
                 || siblings.stream().anyMatch(other -> other.getId().equals(note.getId()));

@@ -184,11 +184,11 @@ class DecisionsTest {
         assertThatThrownBy(() -> note("a1", " ")).hasMessage("the note has 0 characters");
         assertThatThrownBy(() -> note("a1", "x".repeat(2_001))).hasMessage("the note has 2001 characters");
         for (int i = 0; i < NoteTable.PER_ALERT_MAX; i++) {
-            note("a1", "語".repeat(2_000)).join();
+            note("a1", "😀".repeat(2_000)).join();
         }
         assertRefused(
                 note("a1", "one more"),
-                CallFailure.Kind.BUSY,
+                CallFailure.Kind.CONFLICT,
                 "the alert has 100 notes, which is the limit; link to a document instead");
     }
 

@@ -142,6 +142,14 @@ class ApiConventionsTest {
     }
 
     @Test
+    void everyQueryRefusesAReversedRange() {
+        for (Message empty : ranged()) {
+            assertThatThrownBy(() -> read(empty, "since", "1m", "until", "1h"))
+                    .hasMessage("the time range ends before it starts");
+        }
+    }
+
+    @Test
     void everyQueryRefusesConflictingNames() {
         for (Message empty : ranged()) {
             for (String[] names :

@@ -297,6 +297,7 @@ class ExplanationTest {
     @Test
     void failuresWhoseOtherSpansHaveNotArrivedCountTowardsTheLoss() throws Exception {
         shop.databaseError = "read-only";
+        shop.checkoutShare = 1;
         long settled = start + 3 * MINUTE / 4;
         store(shop.requests(start + MINUTE / 2, start + MINUTE, 300).stream()
                 .filter(record -> record.origin().service().equals("frontend")
@@ -304,7 +305,8 @@ class ExplanationTest {
                 .toList());
         Sample sample = new Sampler(NODES, List.of())
                 .draw(Period.of(new TimeRange(start, start + MINUTE)), Sampler.Size.RANGE, settled - MINUTE / 60);
-        assertThat(explain(sample, baseline, "").get(0).suspect().getLoss()).startsWith("100% of ");
+        assertThat(explain(sample, baseline, "").get(0).suspect().getLoss())
+                .isEqualTo("100% of requests to frontend fail");
     }
 
     /** Learns a baseline of the shop as it is now, and ranks a minute with the fault. */

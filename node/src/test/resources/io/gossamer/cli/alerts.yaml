@@ -44,6 +44,7 @@ alerts:
     error: "connection refused"
   acknowledgeComment: ""
   causeId: ""
+  notes: []
 - id: "b001"
   rule: "link_loss"
   state: "PENDING"
@@ -89,6 +90,7 @@ alerts:
     error: "connection refused"
   acknowledgeComment: ""
   causeId: ""
+  notes: []
 - id: "c9"
   rule: "node_unreachable"
   state: "RESOLVED"
@@ -135,6 +137,7 @@ alerts:
     error: "connection refused"
   acknowledgeComment: ""
   causeId: ""
+  notes: []
 source: "n1"
 ageSeconds: 11
 unreached: []

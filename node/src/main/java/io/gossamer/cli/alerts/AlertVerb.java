@@ -65,6 +65,12 @@ public final class AlertVerb extends ReadVerb<AlertsReply> {
         }
         row(facts, "note", AlertsList.note(alert));
         row(facts, "comment", alert.getAcknowledgeComment());
+        alert.getNotesList()
+                .forEach(note -> row(
+                        facts,
+                        "note",
+                        Units.time(Units.instant(note.getAt()), page.now()) + " " + note.getBy() + ": "
+                                + note.getText()));
         new TreeMap<>(alert.getLabelsMap())
                 .forEach((key, value) -> row(facts, "label", value.isEmpty() ? "" : key + "=" + value));
         page.table(facts);

@@ -8,13 +8,13 @@ import io.gossamer.proto.AlertsRequest;
 import java.util.List;
 
 /** An alert's id may be shortened, as a node's may: nobody types sixteen digits from a pager. */
-final class ShortAlertId {
+public final class ShortAlertId {
     static final int WHOLE_LENGTH = 16;
     private static final int LENGTH_MIN = 4;
 
     private ShortAlertId() {}
 
-    static String whole(MeshClient mesh, String given) {
+    public static String whole(MeshClient mesh, String given) {
         if (given.length() < LENGTH_MIN || given.length() >= WHOLE_LENGTH) {
             return given;
         }

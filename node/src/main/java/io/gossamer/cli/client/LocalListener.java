@@ -24,6 +24,10 @@ final class LocalListener {
 
     /** The one address at which this port is open; empty when that is loopback or any, when there are several, and when there is none. */
     static Optional<String> host(int port) {
+        return only(hosts(port));
+    }
+
+    static Set<String> hosts(int port) {
         Set<String> hosts = new TreeSet<>();
         for (Path table : TABLES) {
             try (BufferedReader lines = Files.newBufferedReader(table, StandardCharsets.US_ASCII)) {
@@ -32,7 +36,7 @@ final class LocalListener {
                 // not Linux, or a protocol that this kernel does not have
             }
         }
-        return only(hosts);
+        return hosts;
     }
 
     static Optional<String> only(Set<String> hosts) {

@@ -30,6 +30,11 @@ public final class Loopback {
         return LocalListener.host(port).orElse(onlyIpv6 ? "::1" : "127.0.0.1");
     }
 
+    /** False also where the operating system does not tell. */
+    public static boolean isOpen(int port) {
+        return !LocalListener.hosts(port).isEmpty();
+    }
+
     static boolean is(String host) {
         return host.equals("127.0.0.1") || host.equals("::1");
     }

@@ -5,10 +5,14 @@ import io.gossamer.cli.client.Loopback;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.ConfigLoader;
 import io.gossamer.model.Endpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Which daemon a command talks to, and for how long it waits. */
@@ -29,7 +33,7 @@ public final class ConnectionOptions {
             names = "--at",
             paramLabel = "HOST[:PORT]",
             description = "The daemon to connect to (default: $" + AT_VARIABLE + ", else this host, port "
-                    + PORT_DEFAULT + ").")
+                    + PORT_DEFAULT + " or the configured one).")
     String at;
 
     @Option(
@@ -59,13 +63,29 @@ public final class ConnectionOptions {
     public Endpoint endpoint(Terminal terminal) {
         String text = at != null ? at : terminal.environment().getOrDefault(AT_VARIABLE, "");
         if (text.isBlank()) {
-            return new Endpoint(Loopback.host(PORT_DEFAULT), PORT_DEFAULT);
+            int port = localPort(terminal);
+            return new Endpoint(Loopback.host(port), port);
         }
         try {
             return Endpoint.parse(text, PORT_DEFAULT);
         } catch (IllegalArgumentException wrong) {
             throw new CommandException(
                     ExitCode.USAGE, (at != null ? "--at: " : "$" + AT_VARIABLE + ": ") + wrong.getMessage(), wrong);
+        }
+    }
+
+    /** The port in this host's configuration, unless the default one is open. Loading the file would slow every command. */
+    private static int localPort(Terminal terminal) {
+        Optional<Path> file = ConfigLoader.find(terminal.environment());
+        try {
+            return file.isEmpty() || Loopback.isOpen(PORT_DEFAULT)
+                    ? PORT_DEFAULT
+                    : ConfigLoader.load(file, terminal.environment(), Map.of())
+                            .network()
+                            .ports()
+                            .grpc();
+        } catch (ConfigException unusable) {
+            return PORT_DEFAULT;
         }
     }
 

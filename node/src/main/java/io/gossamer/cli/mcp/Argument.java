@@ -1,7 +1,10 @@
 package io.gossamer.cli.mcp;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -62,7 +65,8 @@ record Argument(String name, Type type, Role role, String description) {
     }
 
     /** The words of the command line for this value. Empty text and false mean that the argument is not given. */
-    List<String> words(Object value) {
+    List<String> words(Object given) {
+        Object value = coerced(given);
         String option = "--" + name.replace('_', '-');
         if (type == Type.FLAG && value instanceof Boolean set) {
             return set ? List.of(option) : List.of();
@@ -82,6 +86,31 @@ record Argument(String name, Type type, Role role, String description) {
         }
         throw new CommandException(
                 ExitCode.USAGE, "'" + name + "' must be " + type.expected + (type == Type.COUNT ? ", 1 or more" : ""));
+    }
+
+    /** Some clients send every value as text, and models write a number where text is wanted. */
+    private Object coerced(Object value) {
+        if (!(value instanceof String text)) {
+            return type == Type.TEXT && (value instanceof Integer || value instanceof Long) ? value.toString() : value;
+        }
+        return switch (type) {
+            case TEXT -> text;
+            case TEXTS -> texts(text);
+            case FLAG -> text.matches("(?i)true|false|") ? Boolean.valueOf(text) : text;
+            case COUNT -> text.matches("\\d{1,9}") ? Integer.valueOf(text) : text;
+        };
+    }
+
+    /** One text, or a JSON array of them. */
+    private static Object texts(String text) {
+        if (!text.startsWith("[")) {
+            return text.isEmpty() ? List.of() : List.of(text);
+        }
+        try {
+            return Arrays.asList(new Gson().fromJson(text, String[].class));
+        } catch (JsonParseException malformed) {
+            return text;
+        }
     }
 
     private String bounded(String text) {

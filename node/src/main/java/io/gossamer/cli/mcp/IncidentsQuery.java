@@ -1,5 +1,7 @@
 package io.gossamer.cli.mcp;
 
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.cli.alerts.ShortAlertId;
 import io.gossamer.cli.analysis.SuspectPrinter;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
@@ -15,7 +17,9 @@ import io.gossamer.proto.GetIncidentRequest;
 import io.gossamer.proto.Incident;
 import io.gossamer.proto.ListIncidentsReply;
 import io.gossamer.proto.ListIncidentsRequest;
+import io.gossamer.proto.Note;
 import io.gossamer.text.Escape;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,6 +28,9 @@ import picocli.CommandLine.Parameters;
 final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
     private static final int ALERTS_LISTED = 3;
     private static final int ALERTS_OF_ONE = 50;
+    private static final int NOTE_CHARACTERS_LISTED = 1_000;
+    private static final int NOTE_CHARACTERS_OF_ONE = 6_000;
+    private static final int NOTE_PREFIX_LENGTH = 40;
     private static final double STALE_SECONDS = 5;
 
     @Parameters(arity = "0..1")
@@ -44,7 +51,9 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
         return ListIncidentsReply.newBuilder()
                 .addIncidents(mesh.call(
                         DiagnosisGrpc.getGetIncidentMethod(),
-                        GetIncidentRequest.newBuilder().setId(id).build()))
+                        GetIncidentRequest.newBuilder()
+                                .setId(ShortAlertId.whole(mesh, id))
+                                .build()))
                 .build();
     }
 
@@ -81,9 +90,29 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
                         + " confidence)");
                 SuspectPrinter.printEvidence(cause, page);
             }
+            printNotes(incident.getAlertsList(), page);
             printAlerts(incident.getAlertsList(), page);
             page.blank();
         }
+    }
+
+    /** The newest notes that fit, in order of time. */
+    private void printNotes(List<Alert> alerts, Page page) {
+        List<Note> notes = alerts.stream()
+                .flatMap(alert -> alert.getNotesList().stream())
+                .sorted(Comparator.comparing(Note::getAt, Timestamps.comparator()))
+                .toList();
+        int first = notes.size();
+        int room = id.isEmpty() ? NOTE_CHARACTERS_LISTED : NOTE_CHARACTERS_OF_ONE;
+        while (first > 0 && room > 0) {
+            room -= NOTE_PREFIX_LENGTH + notes.get(--first).getText().length();
+        }
+        if (first > 0) {
+            page.line("   " + first + " older notes are left out; the web UI shows all.");
+        }
+        notes.subList(first, notes.size())
+                .forEach(note -> page.line("   Note by " + (note.getBy().isEmpty() ? "someone" : note.getBy()) + ", "
+                        + Units.time(Units.instant(note.getAt()), page.now()) + ": " + note.getText()));
     }
 
     private void printAlerts(List<Alert> alerts, Page page) {
@@ -97,9 +126,6 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
                     + (alert.getSilenced() ? ", silenced" : "")
                     + (leads ? "" : ": " + alert.getSummary()));
             alert.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getStatement()));
-            alert.getNotesList()
-                    .forEach(note -> page.line("   Note by " + note.getBy() + ", "
-                            + Units.time(Units.instant(note.getAt()), page.now()) + ": " + note.getText()));
         }
         if (shown < alerts.size()) {
             page.line("   " + (alerts.size() - shown) + " more alerts belong to it"

@@ -132,19 +132,25 @@ final class ReplyWriter {
         Page page = Page.compact(now);
         warnings.forEach(page::line);
         formatter.accept(kept, page);
-        return INVISIBLE
+        List<String> lines = INVISIBLE
                 .matcher(page.text().stripTrailing())
                 .replaceAll("\uFFFD")
                 .lines()
-                .map(ReplyWriter::shortened)
                 .toList();
+        // The lines of a short reply share half of its room.
+        int lineLengthMax = Math.max(LINE_LENGTH_MAX, lengthMax / 2 / Math.max(1, lines.size()));
+        return lines.stream().map(line -> shortened(line, lineLengthMax)).toList();
     }
 
-    private static String shortened(String line) {
-        return line.length() <= LINE_LENGTH_MAX
-                ? line
-                : Escape.truncate(line, LINE_LENGTH_MAX) + " [" + (line.length() - LINE_LENGTH_MAX + 1)
-                        + " more characters]";
+    /** Keeps both ends of a line, because a stack trace ends with its cause. */
+    private static String shortened(String line, int lengthMax) {
+        if (line.length() <= lengthMax) {
+            return line;
+        }
+        int tail = line.length() - lengthMax / 2;
+        tail += Character.isLowSurrogate(line.charAt(tail)) ? 1 : 0;
+        return Escape.truncate(line, lengthMax / 2) + " [" + (line.length() - lengthMax + 1) + " more characters] …"
+                + line.substring(tail);
     }
 
     /** Drops lines from the end if even one item is too long. */

@@ -95,7 +95,7 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
         print(
                 page,
                 table(oldestFirst, page, trace.isEmpty()),
-                nothing("No matching logs in this time range. Use --since to look further back."),
+                nothing("No matching logs in this time range. Check the names, or use --since to look further back."),
                 reply.getNextPageToken());
     }
 

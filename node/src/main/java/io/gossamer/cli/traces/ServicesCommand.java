@@ -145,7 +145,12 @@ public final class ServicesCommand extends QueryCommand<Message> {
         Table table = reply instanceof ServiceStatsReply stats
                 ? table(stats)
                 : reply instanceof LinkImpactReply impact ? table(impact) : table((ServiceDependenciesReply) reply);
-        print(page, table, nothing("No matching requests in this time range. Use --since to look further back."), "");
+        print(
+                page,
+                table,
+                nothing(
+                        "No matching requests in this time range. Check the names, or use --since to look further back."),
+                "");
         if (reply instanceof ServiceStatsReply stats) {
             stats.getUnavailableList().forEach(node -> page.line(Tone.BAD, Escape.line(describe(node))));
             suggest(table, stats.getFilterValues(), page);
@@ -227,7 +232,8 @@ public final class ServicesCommand extends QueryCommand<Message> {
             Cell callee = names.getOrDefault(edge.getCallee(), Cell.of(edge.getCallee()));
             if (edge.getLastKnown() || edge.hasConnections()) {
                 Cell unknown = Cell.of("-", Tone.FAINT);
-                table.row(caller, callee, unknown, unknown, unknown, unknown);
+                Cell calls = edge.hasConnections() ? Cell.of("sockets only", Tone.FAINT) : unknown;
+                table.row(caller, callee, calls, unknown, unknown, unknown);
                 continue;
             }
             table.row(

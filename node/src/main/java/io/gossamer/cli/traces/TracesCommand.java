@@ -51,7 +51,8 @@ import picocli.CommandLine.Parameters;
             "Example: gossamer traces --service checkout --min-duration 500ms --since 15m"
         })
 public final class TracesCommand extends QueryCommand<Message> {
-    static final String NO_TRACES = "No matching traces in this time range. Use --since to look further back.";
+    static final String NO_TRACES =
+            "No matching traces in this time range. Check the names, or use --since to look further back.";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "QUERY", description = "A TraceQL query, in single quotes.")
     String traceQl = "";

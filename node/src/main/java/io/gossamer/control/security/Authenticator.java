@@ -98,8 +98,8 @@ final class Authenticator {
         return security.replica
                 .token(token)
                 .filter(stored -> SecurityTable.isActive(stored, context.clock().wallMillis()))
-                .flatMap(stored ->
-                        Role.named(stored.getRole()).map(role -> new Identity("token:" + stored.getName(), role)));
+                .flatMap(stored -> Role.named(stored.getRole())
+                        .map(role -> new Identity(Caller.TOKEN_PREFIX + stored.getName(), role)));
     }
 
     /** The role is looked up on every request, so that a change of the settings applies to open sessions. */

@@ -217,7 +217,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return HttpReply.error(
                     414,
                     "the request's first line is longer than " + HttpServer.LINE_BYTES_MAX + " bytes",
-                    "send a long PromQL query with POST");
+                    "shorten the query; PromQL can also be sent with POST");
         }
         if (cause instanceof TooLongHttpHeaderException) {
             tally.count("requests_refused", "header_too_large");

@@ -7,7 +7,7 @@ import com.google.protobuf.Message;
 final class Authorship {
     private Authorship() {}
 
-    /** Other callers keep the name that they sent: one token may serve a whole team. */
+    /** A token may serve a whole team, so its caller keeps the name that it sent, and gets the token's only if it sent none. */
     @SuppressWarnings("unchecked") // built by the builder of the same type
     static <Q extends Message> Q signed(Q request, Caller caller) {
         FieldDescriptor by = request.getDescriptorForType().findFieldByName("by");
@@ -15,6 +15,7 @@ final class Authorship {
             return request;
         }
         return caller.person()
+                .or(() -> caller.tokenName().filter(name -> request.getField(by).equals("")))
                 .map(name -> (Q) request.toBuilder().setField(by, name).build())
                 .orElse(request);
     }

@@ -27,6 +27,8 @@ public record Caller(
     /** Starts the principal of a person who used single sign-on. */
     public static final String PERSON_PREFIX = "user:";
 
+    public static final String TOKEN_PREFIX = "token:";
+
     /** An anonymous caller on a plaintext connection that sent no headers. */
     public static Caller of(@Nullable SocketAddress remote, @Nullable SocketAddress local) {
         return new Caller(remote, local, name -> Optional.empty(), Optional.empty(), Optional.empty());
@@ -42,9 +44,16 @@ public record Caller(
 
     /** The caller's name, if an identity provider has vouched for it. */
     public Optional<String> person() {
-        return principal
-                .filter(name -> name.startsWith(PERSON_PREFIX))
-                .map(name -> name.substring(PERSON_PREFIX.length()));
+        return nameAfter(PERSON_PREFIX);
+    }
+
+    /** The name of the caller's API token. */
+    public Optional<String> tokenName() {
+        return nameAfter(TOKEN_PREFIX);
+    }
+
+    private Optional<String> nameAfter(String prefix) {
+        return principal.filter(name -> name.startsWith(prefix)).map(name -> name.substring(prefix.length()));
     }
 
     /** Whether the connection comes from this node's own host. */

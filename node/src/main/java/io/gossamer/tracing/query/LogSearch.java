@@ -141,7 +141,8 @@ final class LogSearch {
         List<AttributeFilter> attributes = AttributeFilter.parse(request.getAttributes());
         String pattern = request.getPattern();
         return entry -> attributes.stream().allMatch(filter -> filter.matches(entry))
-                && (pattern.isEmpty() || pattern.equals(Templates.ofLog(entry.severity(), body(entry.log()))));
+                && (pattern.isEmpty()
+                        || pattern.equals(Templates.idOf(Templates.ofLog(entry.severity(), body(entry.log())))));
     }
 
     static String body(LogRecord log) {

@@ -125,7 +125,7 @@ final class LogSummary {
                 severity >= Templates.WARNING && severity < Templates.ERROR ? 1 : 0,
                 severity >= Templates.ERROR ? 1 : 0);
         String body = LogSearch.body(entry.log());
-        Key key = new Key(entry.service(), Templates.ofLog(severity, body));
+        Key key = new Key(entry.service(), Templates.idOf(Templates.ofLog(severity, body)));
         if (patterns.size() < PATTERNS_MAX || patterns.containsKey(key)) {
             patterns.computeIfAbsent(key, first -> new Tally())
                     .add(1, nanos, nanos, LogSearch.severity(entry.log()), Escape.truncate(body, 2 * TEXT_MAX));

@@ -1,10 +1,13 @@
 package io.gossamer.tracing.query;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gossamer.text.Escape;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,7 +56,16 @@ public final class Templates {
     private static final Pattern LINE_NUMBER = Pattern.compile("[#:](\\d{1,5})\\b");
     private static final Pattern LITERAL = Pattern.compile("'[^']*'?|(?<![\\w$])\\d[\\w.]*");
     private static final Pattern COLUMNS = Pattern.compile("(?i)^(select ).{25,}? (from )");
-    private static final Pattern VARIABLE = Pattern.compile("(?U)(?<==)[\\w.-]++|(?<![\\w.-])(?=[\\w.-]*\\d)[\\w.-]++");
+
+    /** The keys of a structured line whose value is the message itself. */
+    private static final List<String> MESSAGE_KEYS = List.of("msg=", "message=", "event=");
+
+    /** Scripts from here on, such as Chinese and Japanese, put no spaces around a number. */
+    private static final char FIRST_UNSPACED = 0x2E80;
+
+    private static final Pattern VARIABLE = Pattern.compile("(?U)(?<==)(?<!%2$s)%1$s++|(?<!%1$s)(?=%1$s*\\d)%1$s++"
+            .formatted("[\\w.\\-&&[\\x00-\\u2E7F]]", String.join("|", MESSAGE_KEYS)));
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]{0,20}m");
     private static final String PLACE = "@";
 
     private Templates() {}
@@ -62,7 +74,8 @@ public final class Templates {
      * The severity and the first words of a line, without those that contain a digit or follow an equals sign. If the line names its
      * place in the source code, as in {@code Cart.java:42}, the template ends with that line number.
      */
-    public static String ofLog(int severity, String line) {
+    public static String ofLog(int severity, String text) {
+        String line = withoutColours(text);
         StringBuilder template = new StringBuilder().append(severity).append(':');
         int end = Math.min(line.length(), CHARACTERS_MAX);
         int words = 0;
@@ -70,8 +83,9 @@ public final class Templates {
         String place = "";
         while (i < end && words < WORDS_MAX) {
             int start = i;
-            boolean variable = start > 0 && line.charAt(start - 1) == '=';
-            for (; i < end && isWordPart(line.charAt(i)); i++) {
+            boolean variable = start > 0 && line.charAt(start - 1) == '=' && !isMessage(line, start);
+            boolean unspaced = line.charAt(start) >= FIRST_UNSPACED;
+            for (; i < end && isWordPart(line.charAt(i)) && (line.charAt(i) >= FIRST_UNSPACED) == unspaced; i++) {
                 variable |= Character.isDigit(line.charAt(i));
             }
             if (i == start) {
@@ -89,6 +103,21 @@ public final class Templates {
             }
         }
         return template.append(place).toString();
+    }
+
+    private static boolean isMessage(String line, int valueStart) {
+        return MESSAGE_KEYS.stream().anyMatch(key -> line.startsWith(key, valueStart - key.length()));
+    }
+
+    private static String withoutColours(String line) {
+        return line.indexOf(0x1B) < 0
+                ? line
+                : COLOUR.matcher(Escape.truncate(line, 2 * CHARACTERS_MAX)).replaceAll("");
+    }
+
+    /** A short name for a template, which fits in a URL. */
+    static String idOf(String template) {
+        return UUID.nameUUIDFromBytes(template.getBytes(UTF_8)).toString().substring(0, 18);
     }
 
     public static String withoutPlace(String template) {
@@ -111,7 +140,7 @@ public final class Templates {
 
     /** The message of a formatted log line, for people to read. */
     public static String withoutHeader(String line) {
-        String start = Escape.truncate(line, CHARACTERS_MAX);
+        String start = Escape.truncate(withoutColours(line), CHARACTERS_MAX);
         String message = HEADER.matcher(start).replaceFirst("");
         return message.isBlank() ? start : message;
     }

@@ -80,6 +80,13 @@ class ReplyWriterTest {
     }
 
     @Test
+    void aLongRecordKeepsItsEnd() {
+        assertThat(write("logs", logs(List.of("at a.B.c ".repeat(10_000) + "Caused by: quota"))))
+                .contains("more characters]", "Caused by: quota");
+        assertThat(write("logs", logs(List.of("at a.B.c ".repeat(300))))).doesNotContain("more characters]");
+    }
+
+    @Test
     void keepsBadLinksAndCountsEverySilentNode() {
         LinksReply.Builder reply = LinksReply.newBuilder();
         for (int i = 0; i < 2_000; i++) {

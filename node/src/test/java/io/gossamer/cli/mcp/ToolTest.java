@@ -51,6 +51,15 @@ class ToolTest {
     }
 
     @Test
+    void valuesOfANeighbouringTypeAreAccepted() {
+        Tool tool = tool("traces");
+        assertThat(tool.words(Map.of("limit", "2", "errors", "true", "attribute", "a=b", "service", 500)))
+                .containsExactly("--service=500", "--errors", "--attribute=a=b", "--limit=2", Tool.END_OF_OPTIONS);
+        assertThat(tool.words(Map.of("attribute", "[\"a=b\", \"c\"]", "errors", "false")))
+                .containsExactly("--attribute=a=b", "--attribute=c", Tool.END_OF_OPTIONS);
+    }
+
+    @Test
     void emptyValuesAreNotGiven() {
         Map<String, Object> given = new HashMap<>(Map.of("query", "", "errors", false, "attribute", List.of()));
         given.put("limit", null);

@@ -24,7 +24,7 @@ public final class QueryParameters {
     /** The name under which each field was given. */
     private final Map<FieldDescriptor, String> given = new HashMap<>();
 
-    private Instant end = now;
+    private final Map<String, Instant> times = new HashMap<>();
 
     private QueryParameters(Message empty) {
         request = empty.newBuilderForType();
@@ -39,6 +39,8 @@ public final class QueryParameters {
                 reader.set(name, values);
             }
         });
+        reader.checkOrder("since", "until");
+        reader.checkOrder("baseline_since", "baseline_until");
         // A lookback counts from the end, so it is read last.
         parameters.forEach((name, values) -> {
             if (reader.isLookback(name)) {
@@ -76,6 +78,12 @@ public final class QueryParameters {
         }
     }
 
+    private void checkOrder(String start, String end) {
+        if (times.getOrDefault(start, Instant.MIN).isAfter(times.getOrDefault(end, Instant.MAX))) {
+            throw CallFailure.invalid("the time range ends before it starts", "give a start that is before the end");
+        }
+    }
+
     private static String once(String name, List<String> values) {
         if (values.size() != 1) {
             throw CallFailure.invalid("'" + name + "' is given " + values.size() + " times", "give it once");
@@ -110,7 +118,7 @@ public final class QueryParameters {
         try {
             Duration lookback = Durations.parseOrSeconds(text);
             if (!lookback.isZero()) {
-                Instant start = end.minus(lookback);
+                Instant start = times.getOrDefault("until", now).minus(lookback);
                 request.setField(since, RangeParameters.value(since, start.toString(), start));
             }
         } catch (IllegalArgumentException malformed) {
@@ -143,7 +151,7 @@ public final class QueryParameters {
         try {
             if (isTime(field)) {
                 Instant time = RangeParameters.time(field, name, text, now);
-                end = name(field).equals("until") ? time : end;
+                times.put(name(field), time);
                 return RangeParameters.value(field, text, time);
             }
             return switch (field.getJavaType()) {

@@ -154,7 +154,9 @@ final class OpenApiDocument {
                 : field.getJavaType() == FieldDescriptor.JavaType.DOUBLE
                         ? object("type", "number")
                         : schemas.field(field);
-        return object("name", name, "in", "query", "description", description.strip(), "schema", schema);
+        JsonObject parameter =
+                object("name", name, "in", "query", "description", description.strip(), "schema", schema);
+        return description.startsWith("required") ? put(parameter, "required", true) : parameter;
     }
 
     private JsonObject success(Operation operation, Optional<MethodDescriptor> rpc) {
