@@ -40,8 +40,9 @@ function signInWithToken(event) {
   });
 }
 
-async function visitProvider() {
-  const reply = await post(AUTH + "oidc/start", {}, PROVIDER_SECONDS);
+/** @param {boolean} askAgain whether the provider should ask who is there, even if it has a session */
+async function visitProvider(askAgain) {
+  const reply = await post(AUTH + "oidc/start", askAgain ? { prompt: "login" } : {}, PROVIDER_SECONDS);
   sessionStorage.setItem(ATTEMPT_KEY, JSON.stringify({ attempt: reply.attempt, hash: location.hash }));
   location.assign(reply.location);
 }
@@ -61,8 +62,10 @@ async function returnFromProvider() {
 function SingleSignOn() {
   const { singleSignOn: provider, externalUrl } = session.value;
   const external = new URL(externalUrl);
+  // A person who was refused may have another account.
+  const refused = failure.value?.status === 403;
   return external.origin === location.origin
-    ? html`<button id="single-sign-on" class="main" onClick=${() => attempt(visitProvider)}>Sign in with ${provider}</button>`
+    ? html`<button id="single-sign-on" class="main" onClick=${() => attempt(() => visitProvider(refused))}>Sign in with ${provider}</button>`
     : html`<a id="single-sign-on" class="button main" href=${externalUrl + location.hash}>Sign in at ${external.host}</a>`;
 }
 
@@ -96,7 +99,7 @@ export function Login() {
     <h1 id="login-title">Sign in to Gossamer</h1>
     ${waiting.value && html`<p class="soft" role="status">Signing in…</p>`}
     ${message && html`<p role="alert"><span class="bad">Sign-in failed: ${message}.</span>${hint && ` ${hint[0].toUpperCase()}${hint.slice(1)}.`}</p>`}
-    ${offered && html`<${SingleSignOn} />`}
+    ${offered && html`<${SingleSignOn} key=${message} />`}
     <${TokenForm} key="token" alone=${!offered} />
   </dialog>`;
 }

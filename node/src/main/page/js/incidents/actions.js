@@ -53,10 +53,14 @@ const Signature = () => html`<${Name} /><${Input} label="Comment (optional)" nam
 
 /** @param {{alertId: string, onChange: () => void}} props */
 export function AddNote({ alertId, onChange }) {
-  const send = (/** @type {Fields} */ fields) => post("add-note", { alertId, by: signature(fields).by, text: fields.text }).then(onChange);
+  // Signing in again reloads the page.
+  const draft = "gossamer.note." + alertId;
+  const send = (/** @type {Fields} */ fields) => post("add-note", { alertId, by: signature(fields).by, text: fields.text })
+    .then(() => sessionStorage.removeItem(draft)).then(onChange);
   return html`<${DialogButton} role="operator" id="add-note" label="Add a note" dialog=${(/** @type {() => void} */ close) => html`
     <${FormDialog} title="Add a note to the timeline" action="Add" send=${send} close=${close}>
-      <${Name} /><${Input} label="Note" name="text" multiline required maxlength="2000" /><//>`} />`;
+      <${Name} /><${Input} label="Note" name="text" multiline required maxlength="2000" value=${sessionStorage.getItem(draft) ?? ""}
+        onInput=${(/** @type {any} */ event) => sessionStorage.setItem(draft, event.target.value)} /><//>`} />`;
 }
 
 /** @param {{alerts: any[], close: () => void}} props */

@@ -77,7 +77,11 @@ final class MeshAccessPolicy implements AccessPolicy {
                     CallFailure.Kind.FORBIDDEN,
                     "the role " + identity.map(known -> known.role().label()).orElse("member")
                             + " does not allow this request",
-                    "use a token with the role " + roles);
+                    (identity.filter(known -> known.principal().startsWith(Caller.PERSON_PREFIX))
+                                            .isPresent()
+                                    ? "ask an administrator for the role "
+                                    : "use a token with the role ")
+                            + roles);
         }
         throw unauthenticated(caller);
     }

@@ -19,6 +19,7 @@ import io.gossamer.wire.stamp.StampTrust;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ public final class SecurityModule implements NodeModule {
     private final Consumer<StampTrust> probes;
     private final String cluster;
     private final SignOuts signOuts;
+    private final Sessions cookies;
     private final Authenticator authenticator;
     private final SessionService sessions;
     private final SingleSignOnService singleSignOn;
@@ -61,7 +63,7 @@ public final class SecurityModule implements NodeModule {
         this.cluster = context.config().network().cluster();
         this.signOuts = new SignOuts(security.store, context.clock()::wallMillis);
         Seal seal = new Seal(security::sharedKeys);
-        Sessions cookies = new Sessions(
+        this.cookies = new Sessions(
                 seal,
                 () -> SignInConfig.of(context.config()).singleSignOn(),
                 signOuts,
@@ -137,7 +139,11 @@ public final class SecurityModule implements NodeModule {
             throw new IllegalArgumentException(wanted.keyNeedingSecret().get().path()
                     + " needs a restart, because this node was started without network.secret");
         }
+        Optional<SingleSignOn> before = SignInConfig.of(context.config()).singleSignOn();
+        Optional<SingleSignOn> after = SignInConfig.of(config).singleSignOn();
         return () -> {
+            before.ifPresent(settings -> cookies.endUnadmitted(settings, after));
+            enforceSoon();
             installDatagramKeys();
             refreshCertificates();
             // Also covers SIGHUP, which no RPC announces.

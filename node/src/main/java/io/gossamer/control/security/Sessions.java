@@ -16,6 +16,11 @@ import java.util.function.Supplier;
 final class Sessions {
     static final Duration TOKEN_SESSION_LIFETIME = Duration.ofDays(7);
 
+    static final Duration PERSON_SESSION_LIFETIME_MAX = Duration.ofDays(30);
+
+    /** With a group's name, the owner of all sessions that got their role from it. */
+    private static final String OF_GROUP = "group:";
+
     private static final String OF_TOKEN = "gst_";
     private static final String OF_PERSON = "gsp_";
 
@@ -66,16 +71,40 @@ final class Sessions {
         long now = wallMillis.getAsLong();
         return BrowserSession.newBuilder()
                 .setId(ByteBuffer.wrap(Secrets.randomBytes(Long.BYTES)).getLong() | 1)
-                .setOwner(ByteBuffer.wrap(Sha256.of(owner)).getLong())
+                .setOwner(hash(owner))
                 .setOpenedUnixMillis(now)
                 .setExpiresUnixMillis(now + lifetime.toMillis());
+    }
+
+    private static long hash(String owner) {
+        return ByteBuffer.wrap(Sha256.of(owner)).getLong();
+    }
+
+    /** Ends the sessions that new settings no longer admit, so that going back to the old settings does not revive them. */
+    void endUnadmitted(SingleSignOn before, Optional<SingleSignOn> after) {
+        Optional<SingleSignOn> sameClient =
+                after.filter(settings -> settings.keyPurpose(OF_PERSON).equals(before.keyPurpose(OF_PERSON)));
+        long now = wallMillis.getAsLong();
+        for (String group : before.roles().keySet()) {
+            if (sameClient.flatMap(settings -> settings.role(group)).isEmpty()) {
+                signOuts.end(BrowserSession.newBuilder()
+                        .setOwner(hash(OF_GROUP + group))
+                        .setOpenedUnixMillis(now)
+                        .setExpiresUnixMillis(now + PERSON_SESSION_LIFETIME_MAX.toMillis())
+                        .build());
+            }
+        }
     }
 
     /** The cookie's session, unless it has expired or was ended. The caller checks its token or group. Does not block. */
     Optional<BrowserSession> find(String cookie) {
         return read(cookie)
                 .filter(session -> wallMillis.getAsLong() < session.getExpiresUnixMillis())
-                .filter(session -> !signOuts.hasEnded(session));
+                .filter(session -> !signOuts.hasEnded(session))
+                .filter(session -> session.getGroup().isEmpty()
+                        || !signOuts.hasEnded(session.toBuilder()
+                                .setOwner(hash(OF_GROUP + session.getGroup()))
+                                .build()));
     }
 
     private Optional<BrowserSession> read(String cookie) {
@@ -84,12 +113,12 @@ final class Sessions {
                     .filter(session -> !session.getToken().isEmpty());
         }
         if (cookie.startsWith(OF_PERSON)) {
-            return singleSignOn
-                    .get()
-                    .flatMap(settings -> seal.open(
+            return singleSignOn.get().flatMap(settings -> seal.open(
                             settings.keyPurpose(OF_PERSON),
                             cookie.substring(OF_PERSON.length()),
-                            BrowserSession.parser()));
+                            BrowserSession.parser())
+                    .filter(session -> wallMillis.getAsLong() - session.getOpenedUnixMillis()
+                            < settings.sessionLifetime().toMillis()));
         }
         return legacy.find(cookie);
     }

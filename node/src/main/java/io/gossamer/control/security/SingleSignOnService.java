@@ -26,6 +26,8 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The two requests of single sign-on. {@code start} gives the web UI the provider's address and a sealed attempt, which it keeps in
@@ -39,6 +41,8 @@ final class SingleSignOnService implements AutoCloseable {
     /** Anyone may begin to sign in, so the requests that this causes at the provider are bounded. */
     private static final int CONCURRENT_MAX = 16;
 
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(SingleSignOnService.class);
     private static final String ATTEMPT = "sign-in attempt";
 
     private final NodeContext context;
@@ -54,6 +58,7 @@ final class SingleSignOnService implements AutoCloseable {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             new DefaultThreadFactory("gossamer-sign-in", true));
+    private long nextLogNanos;
 
     SingleSignOnService(
             NodeContext context,
@@ -68,6 +73,7 @@ final class SingleSignOnService implements AutoCloseable {
         this.browsers = browsers;
         this.audit = audit;
         this.tally = tally;
+        this.nextLogNanos = context.clock().monotonicNanos();
     }
 
     void register(HttpRoutes routes) {
@@ -92,12 +98,25 @@ final class SingleSignOnService implements AutoCloseable {
                     .whenComplete((reply, failure) -> {
                         if (failure != null) {
                             tally.count("denied", "single_sign_on");
+                            logFailure(call.caller(), failure);
                         }
                     });
         } catch (RejectedExecutionException busy) {
             tally.count("denied", "single_sign_on_busy");
             throw new CallFailure(
                     CallFailure.Kind.BUSY, "too many sign-ins are in progress", "try again, or use a token", busy);
+        }
+    }
+
+    /** Anyone can cause a failure, so they stay out of the audit log, where they would displace its entries. */
+    private synchronized void logFailure(Caller caller, Throwable failure) {
+        long now = context.clock().monotonicNanos();
+        if (now - nextLogNanos >= 0) {
+            nextLogNanos = now + LOG_INTERVAL.toNanos();
+            LOG.warn(
+                    "Single sign-on from {} failed: {}",
+                    caller.remote(),
+                    Escape.line(CallFailure.of(failure).sentence()));
         }
     }
 
@@ -108,14 +127,14 @@ final class SingleSignOnService implements AutoCloseable {
                 .setCodeVerifier(Secrets.generate())
                 .setExpiresUnixMillis(context.clock().wallMillis() + ATTEMPT_LIFETIME.toMillis())
                 .build();
-        String location = OidcClient.authorizationUrl(settings.client(), attempt);
+        String location = OidcClient.authorizationUrl(
+                settings.client(), attempt, !text(body(call), "prompt").isEmpty());
         return HttpReply.json("{\"location\":" + HttpReply.quoted(location) + ",\"attempt\":"
                 + HttpReply.quoted(seal.seal(settings.keyPurpose(ATTEMPT), attempt)) + "}");
     }
 
     private HttpReply finish(SingleSignOn settings, HttpCall call) {
-        Struct.Builder body = Struct.newBuilder();
-        MeshJson.merge(call.body(), body);
+        Struct.Builder body = body(call);
         SignInAttempt attempt = seal.open(settings.keyPurpose(ATTEMPT), text(body, "attempt"), SignInAttempt.parser())
                 .filter(begun -> context.clock().wallMillis() < begun.getExpiresUnixMillis())
                 .orElseThrow(() -> new CallFailure(
@@ -129,6 +148,12 @@ final class SingleSignOnService implements AutoCloseable {
                 call.caller(),
                 sessions.openForPerson(
                         settings, person.subject(), person.name(), group.orElseThrow(() -> noRole(settings, person))));
+    }
+
+    private static Struct.Builder body(HttpCall call) {
+        Struct.Builder body = Struct.newBuilder();
+        MeshJson.merge(call.body(), body);
+        return body;
     }
 
     private static String text(Struct.Builder body, String field) {

@@ -109,6 +109,32 @@ class SessionsTest {
     }
 
     @Test
+    void goingBackToEarlierSettingsRevivesNoSession() throws Exception {
+        Sessions sessions = start("n1");
+        SingleSignOn usual = singleSignOn.orElseThrow();
+        SingleSignOn withoutGroup = new SingleSignOn(usual.client(), "", Map.of(), usual.sessionLifetime());
+        for (SingleSignOn meanwhile : List.of(provider("another secret"), withoutGroup)) {
+            now.addAndGet(1);
+            String cookie = sessions.openForPerson(usual, "id-1", "ada", "sre").value();
+            sessions.endUnadmitted(usual, Optional.of(usual));
+            assertThat(sessions.find(cookie)).isPresent();
+            sessions.endUnadmitted(usual, Optional.of(meanwhile));
+            assertThat(sessions.find(cookie)).isEmpty();
+        }
+    }
+
+    @Test
+    void aShorterLifetimeAppliesToOpenSessions() throws Exception {
+        Sessions sessions = start("n1");
+        SingleSignOn usual = singleSignOn.orElseThrow();
+        String cookie = sessions.openForPerson(usual, "id-1", "ada", "sre").value();
+        now.addAndGet(60_000);
+        assertThat(sessions.find(cookie)).isPresent();
+        singleSignOn = Optional.of(new SingleSignOn(usual.client(), "", usual.roles(), Duration.ofMinutes(1)));
+        assertThat(sessions.find(cookie)).isEmpty();
+    }
+
+    @Test
     void aChangedCookieIsRefused() throws Exception {
         Sessions sessions = start("n1");
         String cookie = sessions.openForToken("token:ann", "gsm_secret").value();

@@ -1,6 +1,7 @@
 package io.gossamer.control.security.oidc;
 
 import io.gossamer.text.Escape;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,20 +14,23 @@ record Claims(Map<String, ?> values) {
     /** The claim's text as one bounded line, unless it is blank. */
     Optional<String> name(String claim) {
         return find(values, claim)
-                .filter(String.class::isInstance)
+                .filter(Claims::isScalar)
                 .map(text -> Escape.truncate(Escape.line(text.toString().strip()), NAME_LENGTH_MAX))
                 .filter(text -> !text.isEmpty());
     }
 
-    /** Empty if the claim is absent. Some providers send a single group as text. */
+    /** Empty if the claim is absent. Some providers send a single group as text, and Zitadel sends roles as the keys of an object. */
     Optional<List<String>> groups(String claim) {
         return find(values, claim).map(value -> {
-            List<?> items = value instanceof List<?> list ? list : List.of(value);
-            return items.stream()
-                    .filter(String.class::isInstance)
-                    .map(String.class::cast)
-                    .toList();
+            Collection<?> items = value instanceof List<?> list
+                    ? list
+                    : value instanceof Map<?, ?> object ? object.keySet() : List.of(value);
+            return items.stream().filter(Claims::isScalar).map(Object::toString).toList();
         });
+    }
+
+    private static boolean isScalar(Object value) {
+        return value instanceof String || value instanceof Number;
     }
 
     /** Whether the provider only points to this claim, as Microsoft Entra does for a person with over 200 groups. */

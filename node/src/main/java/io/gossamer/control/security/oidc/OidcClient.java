@@ -34,6 +34,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
@@ -73,10 +74,10 @@ public final class OidcClient {
         this.clientId = new ClientID(settings.clientId());
     }
 
-    /** Where to send the browser. */
-    public static String authorizationUrl(ClientSettings settings, SignInAttempt attempt) {
+    /** Where to send the browser. With {@code askAgain}, the provider asks who is there even if it has a session. */
+    public static String authorizationUrl(ClientSettings settings, SignInAttempt attempt, boolean askAgain) {
         try (ProviderConnection connection = new ProviderConnection(settings.tls())) {
-            return new OidcClient(settings, connection).authorizationUrl(attempt);
+            return new OidcClient(settings, connection).authorizationUrl(attempt, askAgain);
         }
     }
 
@@ -121,11 +122,12 @@ public final class OidcClient {
         throw unavailable("its " + name + " is not an https:// URL", null);
     }
 
-    private String authorizationUrl(SignInAttempt attempt) {
+    private String authorizationUrl(SignInAttempt attempt, boolean askAgain) {
         Scope scope = new Scope("openid");
         settings.scopes().forEach(scope::add);
         return new AuthenticationRequest.Builder(ResponseType.CODE, scope, clientId, settings.redirectUri())
                 .endpointURI(endpoint("authorization_endpoint", provider.getAuthorizationEndpointURI()))
+                .prompt(askAgain ? new Prompt(Prompt.Type.LOGIN) : null)
                 .state(new State(attempt.getState()))
                 .nonce(new Nonce(attempt.getNonce()))
                 .codeChallenge(new CodeVerifier(attempt.getCodeVerifier()), CodeChallengeMethod.S256)
@@ -148,8 +150,12 @@ public final class OidcClient {
             throw refused("the answer comes from another provider: " + answer.getIssuer(), "try again", null);
         }
         if (!answer.indicatesSuccess()) {
+            ErrorObject error = answer.toErrorResponse().getErrorObject();
             throw refused(
-                    "the provider refused: " + describe(answer.toErrorResponse().getErrorObject()), "", null);
+                    ("access_denied".equals(error.getCode()) ? "it was cancelled, or " : "") + "the provider refused: "
+                            + describe(error),
+                    "",
+                    null);
         }
         AuthorizationCode code = answer.toSuccessResponse().getAuthorizationCode();
         if (code == null) {
@@ -213,7 +219,10 @@ public final class OidcClient {
             }
             return claims;
         } catch (BadJOSEException | JOSEException invalid) {
-            String cause = String.valueOf(invalid.getMessage());
+            String cause = algorithms.contains(idToken.getHeader().getAlgorithm())
+                    ? String.valueOf(invalid.getMessage())
+                    : "its algorithm is " + idToken.getHeader().getAlgorithm()
+                            + ", and only RSA and ECDSA are accepted";
             throw refused(
                     "the provider's ID token is not valid: " + cause,
                     cause.matches("Expired.*|.*ahead of current time.*")

@@ -75,7 +75,7 @@ final class ProviderConnection implements AutoCloseable {
         return new CallFailure(
                 CallFailure.Kind.UNAVAILABLE,
                 "the identity provider cannot be used: " + bounded(cause),
-                "sign in with a token",
+                "sign in with a token; if the provider is up, an administrator should check api.oidc.issuer and api.oidc.ca",
                 failure);
     }
 

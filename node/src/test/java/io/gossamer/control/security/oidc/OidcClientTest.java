@@ -65,7 +65,7 @@ class OidcClientTest {
     }
 
     private String answerTo(SignInAttempt attempt) {
-        return provider.authorize(OidcClient.authorizationUrl(settings(), attempt));
+        return provider.authorize(OidcClient.authorizationUrl(settings(), attempt, false));
     }
 
     private Person signIn() {
@@ -92,7 +92,7 @@ class OidcClientTest {
     @Test
     void signsInWithPkceAndEitherKindOfClientAuthentication() {
         SignInAttempt attempt = attempt();
-        String url = OidcClient.authorizationUrl(settings(), attempt);
+        String url = OidcClient.authorizationUrl(settings(), attempt, false);
         assertThat(url).doesNotContain(attempt.getCodeVerifier(), secret);
         assertThat(TestProvider.form(URI.create(url).getRawQuery()))
                 .containsEntry("code_challenge_method", "S256")
@@ -160,7 +160,7 @@ class OidcClientTest {
     @Test
     void refusesATokenThatThePublishedKeyDidNotSign() {
         provider.signer = claims -> new PlainJWT(claims).serialize();
-        assertRefused(this::signIn, "Signed ID token expected");
+        assertRefused(this::signIn, "its algorithm is none");
 
         provider.signer = claims -> TestProvider.sign(claims, OTHER_KEY);
         assertRefused(this::signIn, "no matching key");
@@ -197,7 +197,7 @@ class OidcClientTest {
         assertThat(signIn(claims -> claims.claim(
                                 "resource_access", Map.of("mesh.example", Map.of("roles", List.of("sre", 7)))))
                         .groups())
-                .containsExactly("sre");
+                .containsExactly("sre", "7");
 
         groupsClaim = "https://example.com/team";
         assertThat(signIn(claims -> claims).groups()).isEmpty();
