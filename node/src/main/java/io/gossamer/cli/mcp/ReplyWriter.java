@@ -137,8 +137,10 @@ final class ReplyWriter {
                 .replaceAll("\uFFFD")
                 .lines()
                 .toList();
-        // The lines of a short reply share half of its room.
-        int lineLengthMax = Math.max(LINE_LENGTH_MAX, lengthMax / 2 / Math.max(1, lines.size()));
+        // A few long lines share half of the reply's room.
+        int longLines = (int)
+                lines.stream().filter(line -> line.length() > LINE_LENGTH_MAX).count();
+        int lineLengthMax = Math.max(LINE_LENGTH_MAX, lengthMax / 2 / Math.max(1, longLines));
         return lines.stream().map(line -> shortened(line, lineLengthMax)).toList();
     }
 

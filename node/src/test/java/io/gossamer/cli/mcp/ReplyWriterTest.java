@@ -83,7 +83,13 @@ class ReplyWriterTest {
     void aLongRecordKeepsItsEnd() {
         assertThat(write("logs", logs(List.of("at a.B.c ".repeat(10_000) + "Caused by: quota"))))
                 .contains("more characters]", "Caused by: quota");
-        assertThat(write("logs", logs(List.of("at a.B.c ".repeat(300))))).doesNotContain("more characters]");
+    }
+
+    @Test
+    void aSingleLongRecordMayFillHalfOfTheReply() {
+        String record = "x".repeat(LIMIT / 2 - 20);
+        assertThat(record.length()).isGreaterThan(ReplyWriter.LINE_LENGTH_MAX);
+        assertThat(write("logs", logs(List.of(record)))).contains(record);
     }
 
     @Test

@@ -179,7 +179,7 @@ class OidcClientTest {
             }
             return token.serialize();
         };
-        assertRefused(this::signIn, "Another algorithm expected");
+        assertRefused(this::signIn, "its algorithm is HS256");
     }
 
     @Test
