@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.CauseSuspect;
@@ -68,6 +69,26 @@ public final class Incidents {
         return alert;
     }
 
+    /** The spans of a lost host's callers show only an address that does not answer. The host is the cause of that. */
+    private static CauseSuspect onLostHost(Alert lead, CauseSuspect suspect) {
+        if (!lead.getRule().equals("node_unreachable") || suspect.getKind().equals(Cause.HOST)) {
+            return suspect;
+        }
+        CauseSuspect.Builder host = suspect.toBuilder()
+                .setKind(Cause.HOST)
+                .setSubject(lead.getSubject())
+                .clearNodes()
+                .addNodes(lead.getSubject());
+        if (suspect.getChainCount() > 0) {
+            host.addChain(
+                    0,
+                    CauseSuspect.Step.newBuilder()
+                            .setFrom(lead.getSubject())
+                            .setTo(suspect.getChain(0).getFrom()));
+        }
+        return host.build();
+    }
+
     private static Incident incident(List<Alert> alerts, Optional<CauseSuspect> cause) {
         Alert lead = alerts.get(0);
         List<Alert> firing = alerts.stream()
@@ -87,7 +108,7 @@ public final class Incidents {
                         .min(Timestamps.comparator())
                         .orElseThrow())
                 .addAllAlerts(alerts);
-        cause.ifPresent(incident::setCause);
+        cause.map(suspect -> onLostHost(lead, suspect)).ifPresent(incident::setCause);
         if (firing.isEmpty()) {
             alerts.stream()
                     .map(Alert::getResolvedAt)

@@ -18,14 +18,10 @@ final class FirstStep {
 
     private static String ofCause(CauseSuspect cause) {
         String subject = cause.getSubject();
-        boolean slow = cause.getSymptom().equals("latency");
         return switch (cause.getKind()) {
             case "version" -> "Roll back " + subject + ".";
             case "instance" -> "Take " + subject + " out of rotation, or restart it.";
-            case "dependency" ->
-                slow
-                        ? "Check the load and the locks of " + subject + "."
-                        : "Check that " + subject + " is running and accepts these calls.";
+            case "dependency" -> "Check that " + subject + " is running, and look for locks, overload or errors there.";
             case "load" ->
                 cause.getAttributesCount() > 0
                         ? "Limit that client, or add capacity."
@@ -61,6 +57,8 @@ final class FirstStep {
             case "link_loss", "shared_loss", "link_rtt", "shared_rtt" ->
                 "Check the interfaces and queues on this path for errors and congestion.";
             case "program_down", "program_crash_loop" -> "Read the log of " + subject + " to see why it ended.";
+            case "program_stuck" -> "Resume or restart " + subject + ".";
+            case "program_descriptors" -> "Restart " + subject + ", or raise its limit of open files.";
             case "host_disk_full" -> "Free space on " + subject + ".";
             default -> "";
         };

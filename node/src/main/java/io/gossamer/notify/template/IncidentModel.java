@@ -2,6 +2,7 @@ package io.gossamer.notify.template;
 
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ final class IncidentModel {
     static final List<String> NAMES =
             List.of("headline", "description", "affected", "changes", "findings", "traces", "id", "url");
 
+    private static final int HEADLINE_LENGTH_MAX = 140;
     private static final int LISTED_MAX = 3;
     private static final int AFFECTED_MAX = 8;
     private static final Pattern QUOTED_ERROR = Pattern.compile(" with \".*\"");
@@ -24,7 +26,20 @@ final class IncidentModel {
         return !alert.getCause().getHeadline().isEmpty();
     }
 
+    /** Whether the alert is about a host, a program or a link, and is known to cost users something. */
+    private static boolean leadsIncident(AlertNotification alert) {
+        return !isIncident(alert) && !alert.getCause().getLoss().isEmpty();
+    }
+
+    static boolean hasHeadline(AlertNotification alert) {
+        return isIncident(alert) || leadsIncident(alert);
+    }
+
     static String headline(AlertNotification alert) {
+        if (leadsIncident(alert)) {
+            String firstClause = alert.getSummary().split("[:;] ", 2)[0];
+            return Escape.truncate(alert.getCause().getLoss() + ": " + firstClause, HEADLINE_LENGTH_MAX);
+        }
         return isIncident(alert) ? alert.getCause().getHeadline() : alert.getRule() + ": " + alert.getSubject();
     }
 

@@ -96,7 +96,7 @@ public final class MessageModel {
         String counts = (firing > 0 ? " FIRING:" + firing : "") + (resolved > 0 ? " RESOLVED:" + resolved : "");
         String state =
                 size() == 1 ? state(mostUrgent()) : (message.kind() == Message.Kind.SUMMARY ? "SUMMARY" : "") + counts;
-        String what = alerts.stream().allMatch(IncidentModel::isIncident)
+        String what = alerts.stream().allMatch(IncidentModel::hasHeadline)
                 ? IncidentModel.headline(mostUrgent()) + (size() > 1 ? " (and " + (size() - 1) + " more)" : "")
                 : some(alerts, AlertNotification::getRule) + ": " + some(alerts, AlertNotification::getSubject);
         return "[" + state.strip() + "] " + what;

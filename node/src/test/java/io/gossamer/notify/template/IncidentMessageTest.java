@@ -52,6 +52,17 @@ class IncidentMessageTest {
     }
 
     @Test
+    void anAlertAboutAProgramThatLeadsAnIncidentAlsoLeadsWithTheImpact() throws Exception {
+        AlertNotification.Builder alert = incident()
+                .setRule("program_stuck")
+                .setSubject("Redis on h2")
+                .setSummary("Redis on h2 is frozen: its process is suspended; used by shop");
+        alert.getCauseBuilder().clearHeadline().setLoss("100% of requests to shop fail");
+        assertThat(model(alert).title()).isEqualTo("[FIRING] 100% of requests to shop fail: Redis on h2 is frozen");
+        assertThat(text(alert)).contains("First step: Resume or restart Redis on h2.");
+    }
+
+    @Test
     void anEscalationSaysWhoDidNotAcknowledge() throws Exception {
         assertThat(text(incident().addEscalatedFrom("pager")))
                 .contains("Escalated, because pager did not acknowledge.");
