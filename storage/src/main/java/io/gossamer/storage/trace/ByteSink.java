@@ -80,8 +80,17 @@ final class ByteSink {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
-    private ByteSink slice(byte[] source, int offset, int length) {
-        varint(length);
+    /** Appends part of an array, with its length. */
+    ByteSink slice(byte[] source, int offset, int length) {
+        return varint(length).raw(source, offset, length);
+    }
+
+    /** Appends bytes without their length. */
+    ByteSink raw(byte[] source) {
+        return raw(source, 0, source.length);
+    }
+
+    private ByteSink raw(byte[] source, int offset, int length) {
         reserve(length);
         System.arraycopy(source, offset, bytes, size, length);
         size += length;

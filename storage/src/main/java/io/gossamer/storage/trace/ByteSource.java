@@ -68,7 +68,21 @@ public final class ByteSource {
     }
 
     long signed() throws IOException {
-        return CodedInputStream.decodeZigZag64(varint());
+        return CodedInputStream.decodeZigZag64(wideVarint());
+    }
+
+    /** Reads up to eight bytes without a branch per byte. That is faster where lengths vary, as those of times do. */
+    private long wideVarint() throws IOException {
+        long word = limit - position < Long.BYTES ? -1 : (long) ByteSink.LONGS.get(bytes, position);
+        long lastBytes = ~word & 0x8080808080808080L;
+        if (lastBytes == 0) {
+            return varint();
+        }
+        position += (Long.numberOfTrailingZeros(lastBytes) + 1) >>> 3;
+        word &= (lastBytes ^ (lastBytes - 1)) & 0x7f7f7f7f7f7f7f7fL;
+        word = (word & 0x007f007f007f007fL) | ((word & 0x7f007f007f007f00L) >>> 1);
+        word = (word & 0x00003fff00003fffL) | ((word & 0x3fff00003fff0000L) >>> 2);
+        return (word & 0x000000000fffffffL) | ((word & 0x0fffffff00000000L) >>> 4);
     }
 
     public long fixed64() throws IOException {

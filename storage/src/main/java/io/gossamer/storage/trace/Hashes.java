@@ -16,6 +16,10 @@ final class Hashes {
         return HASHER.hashBytesToLong(bytes);
     }
 
+    static long of(byte[] bytes, int offset, int length) {
+        return HASHER.hashBytesToLong(bytes, offset, length);
+    }
+
     static long of(String text) {
         return HASHER.hashBytesToLong(text.getBytes(UTF_8));
     }

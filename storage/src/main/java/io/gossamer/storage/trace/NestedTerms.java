@@ -26,7 +26,12 @@ final class NestedTerms {
     }
 
     static boolean areIn(ByteBuffer filter) {
-        return Arrays.stream(MARKERS).allMatch(marker -> TermFilter.mayContain(filter, marker));
+        for (long marker : MARKERS) {
+            if (!TermFilter.mayContain(filter, marker)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static void ofEventsAndLinks(Row row, LongConsumer terms) {

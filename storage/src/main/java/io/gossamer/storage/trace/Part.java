@@ -16,6 +16,8 @@ final class Part {
     static final int INFO = 16;
     static final int TERMS = 17;
     static final int USAGE = 20;
+    /** See {@link CommonAttributes}. Small segments and those of earlier releases lack it. */
+    static final int COMMON = 21;
     /** The first bucket of the {@link TraceIndex}, stored with the last segment of a group. */
     static final int TRACE_INDEX = 64;
 

@@ -30,6 +30,11 @@ final class SegmentLog {
     /** In characters, with 64 more for each name: about 50,000 ordinary names. */
     private static final int NAMES_WEIGHT_MAX = 5_000_000;
 
+    /** The term filters of about three million recent spans. */
+    private static final int RECENT_TERM_BYTES_MAX = 6 << 20;
+
+    private static final int KEPT_TERM_BYTES_MAX = 1 << 20;
+
     /** Selects the rows of a segment that are to be moved. */
     interface RowSelector {
         List<Row> select(Segment.Source segment) throws IOException;
@@ -57,6 +62,7 @@ final class SegmentLog {
 
     private final RecentContent recent = new RecentContent();
     private TraceIndex traceIndex = new TraceIndex();
+    private final TermCache terms;
     private final SegmentBuilder open;
     private long openedMillis;
     private int firstId;
@@ -66,6 +72,7 @@ final class SegmentLog {
         family = tier == Tier.RECENT ? database.recent : database.kept;
         this.tier = tier;
         rangeKey = rangeKey(tier);
+        terms = new TermCache(tier == Tier.RECENT ? RECENT_TERM_BYTES_MAX : KEPT_TERM_BYTES_MAX);
         ByteBuffer range =
                 ByteBuffer.wrap(Objects.requireNonNullElse(database.get(database.state, rangeKey), new byte[8]));
         firstId = range.getInt();
@@ -223,19 +230,28 @@ final class SegmentLog {
         for (long hash : open.traceHashes()) {
             traceIndex.add(id, hash);
         }
+        byte[] filter = TermFilter.build(open.terms());
+        byte[] common = open.info.spans < CommonAttributes.ROWS_MIN
+                ? null
+                : CommonAttributes.encode(
+                        open.columns().get(Part.ATTRIBUTES), open.columns().get(Part.DETAILS), open.info.rows());
         database.write(batch -> {
             for (int column = 0; column < Part.COLUMNS; column++) {
                 batch.put(family, Part.key(id, column), open.column(column));
             }
             batch.put(family, Part.key(id, Part.INFO), open.info.encode());
             batch.put(family, Part.key(id, Part.USAGE), usage.encode());
-            batch.put(family, Part.key(id, Part.TERMS), TermFilter.build(open.terms()));
+            batch.put(family, Part.key(id, Part.TERMS), filter);
+            if (common != null) {
+                batch.put(family, Part.key(id, Part.COMMON), common);
+            }
             for (int bucket = 0; endsGroup && bucket < TraceIndex.BUCKETS; bucket++) {
                 batch.put(family, Part.key(id, Part.TRACE_INDEX + bucket), traceIndex.encode(bucket));
             }
             batch.deleteRange(database.journal, journalKey(tier, id, 0), journalKey(tier, id + 1, 0));
             batch.put(database.state, rangeKey, range(firstId, id + 1));
         });
+        terms.put(id, filter);
         register(new SegmentRef(open.info, source(id), true), usage);
         addNames(id, open.shapes());
         open.startNext();
@@ -260,9 +276,9 @@ final class SegmentLog {
     }
 
     /** Returns the segments in arrival order, leaving out the open one if it lacks one of the terms. */
-    synchronized List<SegmentRef> segments(List<Long> terms) throws IOException {
+    synchronized List<SegmentRef> segments(List<Long> wanted) throws IOException {
         List<SegmentRef> all = new ArrayList<>(sealed.values());
-        if (terms.stream().allMatch(open::hasTerm)) {
+        if (wanted.stream().allMatch(open::hasTerm)) {
             all.add(snapshotOfOpen());
         }
         return all;
@@ -398,6 +414,7 @@ final class SegmentLog {
     synchronized void forget(SegmentRef ref) throws IOException {
         if (sealed.remove(ref.info().id) != null) {
             moved.remove(ref.info().id);
+            terms.remove(ref.info().id);
             shares.subtract(SegmentUsage.read(ref));
         }
     }
@@ -437,9 +454,16 @@ final class SegmentLog {
 
     private Segment.Source source(int id) {
         return part -> {
-            byte[] value = database.get(family, Part.key(id, part));
+            byte[] cached = part == Part.TERMS ? terms.get(id) : null;
+            byte[] value = cached != null ? cached : database.get(family, Part.key(id, part));
+            if (value == null && part == Part.COMMON) {
+                return ByteBuffer.allocate(0);
+            }
             if (value == null) {
                 throw new SegmentRef.ExpiredException();
+            }
+            if (part == Part.TERMS && cached == null) {
+                terms.put(id, value);
             }
             return ByteBuffer.wrap(value);
         };

@@ -1,5 +1,8 @@
 package io.gossamer.storage.trace;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.UnsafeByteOperations;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -8,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +25,12 @@ final class SpanCursor implements SpanView {
     private final SegmentRef ref;
     private final String node;
     private final Map<Long, Origin> sharedOrigins;
-    private final @Nullable ByteBuffer[] parts = new ByteBuffer[Part.COLUMNS];
+    private final @Nullable ByteBuffer[] parts = new ByteBuffer[Part.COMMON + 1];
     private final Segment row;
     private final Map<String, AttributeColumn> columns = new HashMap<>();
     private final Map<String, @Nullable AnyValue[]> resourceColumns = new HashMap<>();
     private final List<Origin> origins = new ArrayList<>();
+    private @Nullable BitSet candidates;
     private String lastKey = "";
     private @Nullable AttributeColumn lastColumn;
     private Span details = Span.getDefaultInstance();
@@ -42,31 +47,72 @@ final class SpanCursor implements SpanView {
     private ByteBuffer part(int part) throws IOException {
         ByteBuffer loaded = parts[part];
         if (loaded == null) {
-            loaded = ref.source().load(part);
+            loaded = part == Part.COMMON && (!ref.sealed() || ref.info().spans < CommonAttributes.ROWS_MIN)
+                    ? ByteBuffer.allocate(0)
+                    : ref.source().load(part);
             parts[part] = loaded;
         }
         return loaded;
     }
 
+    /**
+     * Leaves out rows that cannot have an attribute with one of these texts. If the key may be elsewhere than in a span's own attributes,
+     * none is left out.
+     */
+    void require(String key, List<String> texts, boolean nested) throws IOException {
+        if (key.isEmpty()
+                || key.equals("error")
+                || key.equals(Attributes.SERVICE_NAME)
+                || contains(Part.ORIGINS, key)
+                || (nested && contains(Part.DETAILS, key))) {
+            return;
+        }
+        BitSet possible = column(key).rowsThatMayEqual(texts);
+        if (candidates != null) {
+            possible.and(candidates);
+        }
+        candidates = possible;
+    }
+
+    private boolean contains(int part, String text) throws IOException {
+        ByteBuffer bytes = part(part);
+        return new String(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining(), ISO_8859_1)
+                .contains(new String(text.getBytes(UTF_8), ISO_8859_1));
+    }
+
     void forEach(long from, long to, SpanScan.Visitor visitor) throws IOException {
-        while (row.next()) {
-            if (!row.isLog() && row.startNanos() >= from && row.startNanos() < to) {
+        BitSet wanted = candidates;
+        int end = wanted == null ? Integer.MAX_VALUE : wanted.length();
+        while (row.row() + 1 < end && row.next()) {
+            if ((wanted == null || wanted.get(row.row()))
+                    && !row.isLog()
+                    && row.startNanos() >= from
+                    && row.startNanos() < to) {
                 visitor.visit(this);
             }
         }
     }
 
+    private AttributeColumn column(String key) throws IOException {
+        AttributeColumn column = columns.get(key);
+        if (column == null) {
+            column = new AttributeColumn(key, this::part, ref.info().rows());
+            columns.put(key, column);
+        }
+        return column;
+    }
+
     @Override
     public @Nullable AnyValue attribute(String key) {
         try {
-            AttributeColumn column = key.equals(lastKey) ? lastColumn : columns.get(key);
-            if (column == null) {
-                column = new AttributeColumn(key, this::part, ref.info().rows());
-                columns.put(key, column);
+            if (lastColumn == null || !key.equals(lastKey)) {
+                if (key.isEmpty()) {
+                    return Attributes.find(attributes(), key);
+                }
+                lastColumn = column(key);
+                lastKey = key;
             }
-            lastKey = key;
-            lastColumn = column;
-            return column.value(row.row());
+            return lastColumn.value(row.row());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the spans that start in a range, newest segment first, for {@link TraceStore#scan(SpanScan)}. The {@code require}
- * methods only let it skip segments: the visitor still receives spans that do not meet them. Not thread-safe.
+ * methods only let it skip segments and rows: the visitor may still receive spans that do not meet them. Not thread-safe.
  */
 public final class SpanScan {
     /** Receives the spans. */
@@ -23,7 +23,7 @@ public final class SpanScan {
         void visit(SpanView span);
     }
 
-    private record AttributeTerms(long key, List<Long> values, boolean nested) {}
+    private record AttributeTerms(String name, List<String> texts, long key, List<Long> values, boolean nested) {}
 
     private final String node;
     private final long from;
@@ -78,6 +78,8 @@ public final class SpanScan {
     public void requireAttribute(String key, List<String> texts, boolean nested) {
         long hash = Hashes.of(key);
         attributes.add(new AttributeTerms(
+                key,
+                List.copyOf(texts),
                 Hashes.attributeTerm(hash, ""),
                 texts.stream().map(text -> Hashes.attributeTerm(hash, text)).toList(),
                 nested));
@@ -122,7 +124,11 @@ public final class SpanScan {
             return;
         }
         try {
-            new SpanCursor(ref, node, origins).forEach(from, to, visitor);
+            SpanCursor cursor = new SpanCursor(ref, node, origins);
+            for (AttributeTerms wanted : attributes) {
+                cursor.require(wanted.name(), wanted.texts(), wanted.nested());
+            }
+            cursor.forEach(from, to, visitor);
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }
@@ -135,12 +141,19 @@ public final class SpanScan {
                 continue;
             }
             if (!TermFilter.mayContain(filter, wanted.key())
-                    || (nestedIndexed
-                            && !wanted.values().isEmpty()
-                            && wanted.values().stream().noneMatch(term -> TermFilter.mayContain(filter, term)))) {
+                    || (nestedIndexed && !wanted.values().isEmpty() && !mayContainAny(filter, wanted.values()))) {
                 return false;
             }
         }
         return names.stream().allMatch(term -> TermFilter.mayContain(filter, term));
+    }
+
+    private static boolean mayContainAny(ByteBuffer filter, List<Long> terms) {
+        for (long term : terms) {
+            if (TermFilter.mayContain(filter, term)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,6 +85,59 @@ class TraceStoreTest {
                     .addEvents(Span.Event.newBuilder().setName("exception"));
         }
         return new SpanRecord(ORIGINS.get(random.nextInt(3)), span.build());
+    }
+
+    /** "zone" is stored by column, "user" has too many values for that, and "late" is in few rows, some of them in an event. */
+    @Test
+    void scansSeeEveryAttributeAndSkipOnlyRowsThatCannotMatch() throws Exception {
+        List<SpanRecord> all = new ArrayList<>();
+        for (int i = 0; i < 9_000; i++) {
+            SpanRecord plain = span(i + 1);
+            Span.Builder span = plain.span().toBuilder().addAttributes(Attributes.of("path", "/" + i));
+            if (i % 1_000 == 999) {
+                span.addAttributes(Attributes.of("late", "first")).addAttributes(Attributes.of("late", "second"));
+            } else if (i == 5_000) {
+                span.addEventsBuilder().addAttributes(Attributes.of("late", "first"));
+            }
+            all.add(new SpanRecord(plain.origin(), span.build()));
+        }
+        store.appendSpans(all);
+        for (int pass = 0; pass < 2; pass++) {
+            for (String key : List.of("zone", "user", "path", "late", "absent", "")) {
+                Map<TraceId, String> seen = scan(key, scan -> {});
+                assertThat(seen).hasSize(all.size());
+                all.forEach(span -> assertThat(seen.get(span.traceId()))
+                        .isEqualTo(Attributes.text(span.span().getAttributesList(), key)));
+            }
+            assertThat(scan("path", scan -> scan.requireAttribute("path", List.of("/7", "/8999"), true)))
+                    .containsOnlyKeys(id(8), id(9_000));
+            assertThat(scan("late", scan -> scan.requireAttribute("late", List.of("first"), false)))
+                    .hasSize(9);
+            assertThat(scan("late", scan -> scan.requireAttribute("late", List.of("first"), true)))
+                    .containsKeys(id(1_000), id(5_001));
+            assertThat(scan("user", scan -> scan.requireAttribute("user", List.of("7"), false)))
+                    .containsValue("7");
+            reopen();
+        }
+    }
+
+    private Map<TraceId, String> scan(String key, Consumer<SpanScan> narrow) throws Exception {
+        Map<TraceId, String> seen = new HashMap<>();
+        SpanScan scan = new SpanScan("n1", 0, Long.MAX_VALUE, new SpanScan.Visitor() {
+            @Override
+            public boolean proceed(long latestStartNanos) {
+                return true;
+            }
+
+            @Override
+            public void visit(SpanView span) {
+                var value = span.attribute(key);
+                seen.put(span.traceId(), value == null ? "" : Attributes.text(value));
+            }
+        });
+        narrow.accept(scan);
+        store.scan(scan);
+        return seen;
     }
 
     @Test
