@@ -7,10 +7,8 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.SpanTotals;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.trace.SpanFilter;
 import io.gossamer.storage.trace.SpanName;
 import io.gossamer.storage.trace.TraceHit;
-import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
 import java.time.Duration;
@@ -173,19 +171,16 @@ public final class LocalShard {
             ShardTraces.test(open, request, reply);
             return;
         }
-        if (SearchConditions.needsScan(request.getFind())) {
+        if (!request.getFirstTraceId().isEmpty() || SearchConditions.isUnknownToOlderNodes(request.getFind())) {
             SpanFinder.read(open, name.get(), request, reply);
             return;
         }
-        SpanFilter filter = SearchConditions.filter(request.getFind());
-        List<TraceHit> hits = request.getFirstTraceId().isEmpty()
-                ? open.find(filter, request.getFromNanos(), request.getToNanos(), request.getLimit())
-                : open.findPage(
-                        filter,
-                        request.getFromNanos(),
-                        request.getToNanos(),
-                        request.getLimit(),
-                        TraceId.of(request.getFirstTraceId()));
+        // A coordinator of release 0.2.0 needs all hits that tie with the last, and cannot resume a scan.
+        List<TraceHit> hits = open.find(
+                SearchConditions.filter(request.getFind()),
+                request.getFromNanos(),
+                request.getToNanos(),
+                request.getLimit());
         hits.forEach(
                 hit -> reply.addHitsBuilder().setTraceId(hit.traceId().bytes()).setStartNanos(hit.startNanos()));
         reply.setTruncated(hits.size() >= request.getLimit());

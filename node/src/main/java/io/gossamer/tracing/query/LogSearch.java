@@ -15,6 +15,8 @@ import io.gossamer.storage.trace.LogFilter;
 import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.traceql.SearchTerms;
+import io.gossamer.tracing.traceql.SpanCondition;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -138,9 +140,10 @@ final class LogSearch {
 
     /** The part of a request that {@link #filter} leaves out. */
     static Predicate<LogEntry> condition(SearchLogsRequest request) {
-        List<AttributeFilter> attributes = AttributeFilter.parse(request.getAttributes());
+        SpanCondition attributes = AttributeFilter.addTo(new SearchTerms(), request.getAttributes())
+                .condition();
         String pattern = request.getPattern();
-        return entry -> attributes.stream().allMatch(filter -> filter.matches(entry))
+        return entry -> (request.getAttributes().isEmpty() || attributes.test(entry))
                 && (pattern.isEmpty()
                         || pattern.equals(Templates.idOf(Templates.ofLog(entry.severity(), body(entry.log())))));
     }

@@ -3,18 +3,16 @@ package io.gossamer.tracing.query;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ShardRequest.Find;
-import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.SpanFilter;
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.storage.trace.SpanView;
 import io.gossamer.tracing.traceql.RecordView;
+import io.gossamer.tracing.traceql.SearchTerms;
+import io.gossamer.tracing.traceql.SpanCondition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Splits a search into conditions that are each met by a single span, and can therefore be looked up in one node's index. */
 public final class SearchConditions {
@@ -59,52 +57,32 @@ public final class SearchConditions {
         return conditions;
     }
 
-    /** Whether a node evaluates the condition with {@link SpanFinder}. */
-    static boolean needsScan(Find find) {
+    /** Whether release 0.2.0 does not know this kind of condition. */
+    static boolean isUnknownToOlderNodes(Find find) {
         return !find.getTraceql().isEmpty() || !find.getAttributeCondition().isEmpty();
+    }
+
+    static SpanCondition condition(Find find) {
+        if (!find.getTraceql().isEmpty()) {
+            return SpanCondition.parse(find.getTraceql());
+        }
+        SearchTerms terms = new SearchTerms()
+                .names(find.getService(), find.getOperation(), find.getRemoteService())
+                .error(find.getError())
+                .duration(find.getMinDurationNanos(), find.getMaxDurationNanos());
+        if (find.getAttributeCondition().isEmpty()) {
+            find.getAttributesMap().forEach(terms::zipkinTag);
+        }
+        return AttributeFilter.addTo(terms, find.getAttributeCondition()).condition();
     }
 
     /** Agrees with a node's evaluation. A TraceQL condition passes every span, as its whole query is run afterwards. */
     static Predicate<SpanRecord> test(Find find) {
-        if (find.getAttributeCondition().isEmpty()) {
-            return span -> !find.getTraceql().isEmpty() || matches(find, span);
+        if (!find.getTraceql().isEmpty()) {
+            return span -> true;
         }
-        Predicate<SpanView> test = attributeTest(find);
-        return span -> test.test(new RecordView(span, ""));
-    }
-
-    static Predicate<SpanView> attributeTest(Find find) {
-        AttributeFilter filter =
-                AttributeFilter.parse(find.getAttributeCondition()).get(0);
-        return span -> matches(find.getService(), span.service()) && filter.matches(span);
-    }
-
-    private static boolean matches(Find find, SpanRecord span) {
-        return matches(find.getService(), span.service())
-                && matches(find.getOperation(), span.span().getName())
-                && (find.getRemoteService().isEmpty() || matches(find.getRemoteService(), span.remoteService()))
-                && (!find.getError() || span.error())
-                && span.durationNanos() >= find.getMinDurationNanos()
-                && (find.getMaxDurationNanos() == 0 || span.durationNanos() <= find.getMaxDurationNanos())
-                && find.getAttributesMap().entrySet().stream()
-                        .allMatch(wanted -> has(span, wanted.getKey(), wanted.getValue()));
-    }
-
-    private static boolean matches(String wanted, String name) {
-        return wanted.isEmpty() || wanted.toLowerCase(Locale.ROOT).equals(name.toLowerCase(Locale.ROOT));
-    }
-
-    private static boolean has(SpanRecord span, String key, String value) {
-        if (value.isEmpty()
-                && ((key.equals("error") && span.error())
-                        || span.span().getEventsList().stream()
-                                .anyMatch(event -> event.getName().equals(key)))) {
-            return true;
-        }
-        return Stream.concat(
-                        span.span().getAttributesList().stream(), span.origin().resource().getAttributesList().stream())
-                .anyMatch(attribute -> attribute.getKey().equals(key)
-                        && (value.isEmpty() || value.equals(Attributes.text(attribute.getValue()))));
+        SpanCondition condition = condition(find);
+        return span -> condition.test(new RecordView(span, ""));
     }
 
     static SpanFilter filter(Find find) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the newest traces in this node's store that have a span meeting a TraceQL or attribute condition. */
+/** Finds the newest traces in this node's store that have a span meeting a condition. */
 @NullMarked
 final class SpanFinder implements SpanScan.Visitor {
     /** Well within the fan-out timeout. The coordinator continues from where the scan stopped. */
@@ -42,19 +42,14 @@ final class SpanFinder implements SpanScan.Visitor {
     static void read(TraceStore store, String node, ShardRequest request, ShardReply.Builder reply)
             throws StorageException {
         Find find = request.getFind();
-        SpanCondition traceQl = find.getTraceql().isEmpty() ? null : SpanCondition.parse(find.getTraceql());
-        SpanFinder finder = new SpanFinder(request, traceQl != null ? traceQl : SearchConditions.attributeTest(find));
+        SpanCondition condition = SearchConditions.condition(find);
+        SpanFinder finder = new SpanFinder(request, condition);
         SpanScan scan = new SpanScan(
                 node,
                 Math.max(request.getFromNanos(), find.getFromNanos()),
                 find.getToNanos() == 0 ? request.getToNanos() : Math.min(request.getToNanos(), find.getToNanos()),
                 finder);
-        if (traceQl != null) {
-            traceQl.narrow(scan);
-        } else {
-            scan.requireName(find.getService());
-            AttributeFilter.parse(find.getAttributeCondition()).forEach(filter -> filter.narrow(scan));
-        }
+        condition.narrow(scan);
         store.scan(scan.includeKept());
         for (TraceHit hit : finder.keepNewest()) {
             reply.addHitsBuilder().setTraceId(hit.traceId().bytes()).setStartNanos(hit.startNanos());
@@ -62,7 +57,7 @@ final class SpanFinder implements SpanScan.Visitor {
         reply.setTruncated(reply.getHitsCount() >= request.getLimit())
                 .setUnreadBeforeNanos(finder.unreadBefore)
                 .setConditionsApplied(true)
-                .addAllWarnings(traceQl == null ? List.of() : traceQl.warnings());
+                .addAllWarnings(condition.warnings());
     }
 
     @Override

@@ -208,7 +208,9 @@ public final class TraceSearch<T> {
         for (Map.Entry<String, ShardReply> answer : run.askAll(request).entrySet()) {
             ShardReply reply = answer.getValue();
             reply.getWarningsList().forEach(run::warn);
-            if (SearchConditions.needsScan(condition) && !reply.getConditionsApplied() && !reply.getNoStore()) {
+            if (SearchConditions.isUnknownToOlderNodes(condition)
+                    && !reply.getConditionsApplied()
+                    && !reply.getNoStore()) {
                 olderNodes.add(answer.getKey());
             }
             if (reply.getUnreadBeforeNanos() > 0) {

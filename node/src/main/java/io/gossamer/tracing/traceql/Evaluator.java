@@ -110,6 +110,12 @@ final class Evaluator {
             Predicate<SpanView> condition = condition(same.condition());
             return span -> same.record().views(span).stream().anyMatch(condition);
         }
+        if (expression instanceof Tag tag) {
+            return tag.compile();
+        }
+        if (expression instanceof Expression.Named named) {
+            return span -> named.name().equalsIgnoreCase(named.field().apply(span));
+        }
         if (expression instanceof Not not) {
             return condition(not.operand()).negate();
         }

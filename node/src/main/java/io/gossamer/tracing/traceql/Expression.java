@@ -1,15 +1,20 @@
 package io.gossamer.tracing.traceql;
 
+import io.gossamer.storage.trace.SpanView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An expression on one span or, with aggregates, on a set of spans. {@code toString} gives text that parses to the same expression. */
+/** An expression on one span or, with aggregates, on a set of spans. {@code toString} gives text that parses to the same expression,
+ * except for {@link Tag} and {@link Named}, which only {@link SearchTerms} makes. */
 sealed interface Expression
         permits Attribute,
                 Intrinsic,
+                Tag,
+                Expression.Named,
                 Expression.Literal,
                 Expression.Not,
                 Expression.Same,
@@ -37,6 +42,14 @@ sealed interface Expression
         @Override
         public String toString() {
             return type == Type.DURATION ? value + "ns" : Values.literal(value);
+        }
+    }
+
+    /** True if a span's service, operation or remote service has this name, in any case. */
+    record Named(Function<SpanView, String> field, String name) implements Expression {
+        @Override
+        public Type type() {
+            return Type.BOOLEAN;
         }
     }
 

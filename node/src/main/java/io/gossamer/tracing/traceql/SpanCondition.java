@@ -1,11 +1,14 @@
 package io.gossamer.tracing.traceql;
 
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.SpanScan;
 import io.gossamer.storage.trace.SpanView;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.traceql.Expression.Binary;
 import io.gossamer.tracing.traceql.Expression.Literal;
 import io.gossamer.tracing.traceql.Expression.Logical;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -35,6 +38,14 @@ public final class SpanCondition implements Predicate<SpanView> {
     @Override
     public boolean test(SpanView span) {
         return test.test(span);
+    }
+
+    /** Tests a log record as if it were a span with the same attributes, resource and scope. */
+    public boolean test(LogEntry entry) {
+        Span attributes = Span.newBuilder()
+                .addAllAttributes(entry.log().getAttributesList())
+                .build();
+        return test(new RecordView(new SpanRecord(entry.origin(), attributes), ""));
     }
 
     /** About the spans tested so far. */
@@ -73,6 +84,13 @@ public final class SpanCondition implements Predicate<SpanView> {
         if (!requiredText(Intrinsic.TRACE_ID).isEmpty()) {
             scan.requireTrace(TraceId.parse(requiredText(Intrinsic.TRACE_ID)));
         }
+        for (Expression part : conjuncts()) {
+            if (part instanceof Tag tag) {
+                tag.narrow(scan);
+            } else if (part instanceof Expression.Named named) {
+                scan.requireName(named.name());
+            }
+        }
         for (Binary comparison : comparisons()) {
             if (comparison.left() instanceof Attribute attribute
                     && comparison.right() instanceof Literal literal
@@ -86,7 +104,7 @@ public final class SpanCondition implements Predicate<SpanView> {
     }
 
     /** The texts under which a value equal to this one may be indexed; none if they cannot be listed. */
-    public static List<String> indexTexts(@Nullable Object value) {
+    static List<String> indexTexts(@Nullable Object value) {
         if (!(value instanceof Number number)) {
             return List.of(String.valueOf(value));
         }
@@ -114,11 +132,14 @@ public final class SpanCondition implements Predicate<SpanView> {
         return null;
     }
 
+    private List<Expression> conjuncts() {
+        return expression instanceof Logical logical && logical.all() ? logical.operands() : List.of(expression);
+    }
+
     /** Those that must all hold. */
     private List<Binary> comparisons() {
         List<Binary> found = new ArrayList<>();
-        for (Expression part :
-                expression instanceof Logical logical && logical.all() ? logical.operands() : List.of(expression)) {
+        for (Expression part : conjuncts()) {
             if (part instanceof Binary comparison) {
                 found.add(comparison);
             } else if (part instanceof Expression.Same same) {
