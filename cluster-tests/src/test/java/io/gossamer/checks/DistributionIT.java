@@ -2,6 +2,8 @@ package io.gossamer.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.bench.traces.TraceServer;
+import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.Needs;
 import java.io.File;
 import java.io.IOException;
@@ -141,6 +143,17 @@ class DistributionIT {
     }
 
     @Test
+    void aFirstStartServesBeforeItPreparesItsClasses() throws Exception {
+        Path cache = directory.resolve("cache");
+        try (DaemonProcess daemon =
+                new DaemonProcess(HOME.resolve("bin/gossamer"), directory, "n1", List.of(), Map.of())) {
+            daemon.addVariable("GOSSAMER_CACHE_DIR", cache.toString());
+            TraceServer.of(daemon.start());
+            assertThat(archivesIn(cache)).isEmpty();
+        }
+    }
+
+    @Test
     void whoStopsItWhileItPreparesItsClassesFindsNothingLeft() throws Exception {
         Path cache = directory.resolve("cache");
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
@@ -148,6 +161,7 @@ class DistributionIT {
                 .redirectOutput(directory.resolve("out").toFile())
                 .redirectErrorStream(true);
         builder.environment().put("GOSSAMER_CACHE_DIR", cache.toString());
+        builder.environment().put("GOSSAMER_CDS", "train");
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
         Process process = builder.start();
         try {

@@ -16,10 +16,8 @@ import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,12 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import picocli.CommandLine.Command;
 
 /**
  * {@code train-agent}: three daemons of a mesh of their own on loopback, for some seconds, so that the start script's class archive
- * holds what a daemon needs: sockets, signatures, Raft between voters, RocksDB, both faces.
+ * holds what a daemon needs: sockets, signatures, TLS, Raft between voters, RocksDB, both faces, and telemetry with its queries.
  */
 @TopLevel(TopLevel.Group.SETUP)
 @Command(name = "train-agent", hidden = true, description = "Run three short-lived daemons on loopback.")
@@ -43,6 +42,7 @@ public final class TrainAgentVerb extends Verb {
     /** The fewest that have more than one voter, and so speak Raft to each other. */
     private static final int DAEMONS = 3;
 
+    private static final String SECRET = UUID.randomUUID().toString();
     private static final Duration WHOLE_MAX = Duration.ofSeconds(30);
 
     @Override
@@ -84,12 +84,7 @@ public final class TrainAgentVerb extends Verb {
         }
         client.ask(stub -> stub.matrix(MatrixRequest.getDefaultInstance()));
         client.ask(stub -> stub.alerts(AlertsRequest.getDefaultInstance()));
-        for (String page : List.of("/api/v1/status", "/metrics", "/readyz")) {
-            HttpURLConnection http = (HttpURLConnection)
-                    URI.create("http://127.0.0.1:" + httpPort + page).toURL().openConnection();
-            http.getResponseCode();
-            http.disconnect();
-        }
+        TrainingRequests.send(httpPort);
         return whole;
     }
 
@@ -110,6 +105,7 @@ public final class TrainAgentVerb extends Verb {
         flags.put("node.data_dir", directory.resolve(name).toString());
         flags.put("network.bind", "127.0.0.1");
         flags.put("network.join", join);
+        flags.put("network.secret", SECRET);
         String[] keys = {"gossip", "stamp", "raft", "grpc", "http"};
         for (int i = 0; i < PORTS; i++) {
             flags.put("network.ports." + keys[i], String.valueOf(ports[i]));
