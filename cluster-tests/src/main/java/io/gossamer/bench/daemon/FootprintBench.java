@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * {@code footprint [--n N] [--settle T] [--seconds S]}: N daemons (20 unless said) on this host: seconds from the last start to
  * a complete mesh; after T seconds (600), over S idle seconds (60), each daemon's resident memory and share of a core, voters and
  * others apart. Three minutes after the start the share of a core is taken once before, where T leaves the time: methods that are called once
- * a second still run interpreted then, and the compiler is at work.
+ * a second still run interpreted then, and the compiler is at work. With {@code --against}, it runs a {@link FootprintComparison} instead.
  */
 public final class FootprintBench {
     private static final double COMPLETE_SECONDS_MAX = 10;
@@ -34,6 +34,10 @@ public final class FootprintBench {
 
     /** Runs it; true when its bars are met. */
     public static boolean run(Call call) throws Exception {
+        String release = call.options().get("against");
+        if (release != null) {
+            return FootprintComparison.run(call, release);
+        }
         int size = call.number("n", 20);
         int seconds = call.number("seconds", 60);
         int settle = call.number("settle", 600);

@@ -1,6 +1,7 @@
 package io.gossamer.bench.daemon;
 
 import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Releases;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.proto.Alert;
@@ -12,7 +13,6 @@ import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.swarm.Swarm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class LargeMeshBench {
         if (previous != null) {
             int previousSize = Math.min(size, PREVIOUS_SIZE_MAX);
             withMesh(
-                    launcherOf(previous),
+                    Releases.launcher(previous),
                     previousSize,
                     false,
                     (daemon, swarm) -> bench.measureCost("previous", daemon, swarm, previousSize));
@@ -80,19 +80,6 @@ public final class LargeMeshBench {
             bench.checkNothingDropped(daemon, swarm);
         });
         return bench.report(size);
-    }
-
-    private static Path launcherOf(String release) throws IOException, InterruptedException {
-        Process build = new ProcessBuilder("cluster-tests/previous-release", release)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        List<String> lines = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
-        if (build.waitFor() != 0 || lines.isEmpty()) {
-            throw new IOException("release " + release + " could not be built");
-        }
-        return Path.of(lines.get(lines.size() - 1), "bin", "gossamer");
     }
 
     private static void withMesh(Path launcher, int size, boolean relays, Experiment experiment) throws Exception {

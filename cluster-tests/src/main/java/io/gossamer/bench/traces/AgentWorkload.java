@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * Seeded traces shaped like those of OpenTelemetry's Java agent: 20 resource and 10 span attributes. A trace passes through four of
  * eight services, which are spread over three nodes, and ends in a database call; 1% of traces fail.
  */
-final class AgentWorkload {
+public final class AgentWorkload {
     static final int NODES = 3;
     static final int SPANS_PER_TRACE = 8;
     static final int TRACES_PER_ROUND = 192;
@@ -36,24 +36,40 @@ final class AgentWorkload {
             .toList();
     private static final Duration LENGTH = Duration.ofMinutes(30);
 
-    private final long startNanos = (System.currentTimeMillis() - LENGTH.toMillis() - 60_000) * 1_000_000;
+    private final long startNanos;
     private final long nanosPerTrace;
 
     /** The rounds are spread over the last half hour. */
     AgentWorkload(int rounds) {
-        nanosPerTrace = LENGTH.toNanos() / ((long) rounds * TRACES_PER_ROUND);
+        this(
+                (System.currentTimeMillis() - LENGTH.toMillis() - 60_000) * 1_000_000,
+                LENGTH.toNanos() / ((long) rounds * TRACES_PER_ROUND));
+    }
+
+    private AgentWorkload(long startNanos, long nanosPerTrace) {
+        this.startNanos = startNanos;
+        this.nanosPerTrace = nanosPerTrace;
+    }
+
+    /** One OTLP request for each node, with some traces that began a second ago. */
+    public static List<byte[]> recent(long firstTrace, int traces) {
+        return new AgentWorkload((System.currentTimeMillis() - 1_000) * 1_000_000, 0).requests(firstTrace, traces);
     }
 
     /** One OTLP request for each node, of about 512 spans. */
     List<byte[]> round(long round) {
+        return requests(round * TRACES_PER_ROUND, TRACES_PER_ROUND);
+    }
+
+    private List<byte[]> requests(long firstTrace, int traces) {
         List<ScopeSpans.Builder> byService = SERVICES.stream()
                 .map(service -> ScopeSpans.newBuilder()
                         .setScope(InstrumentationScope.newBuilder()
                                 .setName("io.opentelemetry.tomcat-10.0")
                                 .setVersion("2.10.0-alpha")))
                 .toList();
-        for (int i = 0; i < TRACES_PER_ROUND; i++) {
-            addTrace(round * TRACES_PER_ROUND + i, byService);
+        for (int i = 0; i < traces; i++) {
+            addTrace(firstTrace + i, byService);
         }
         return IntStream.range(0, NODES)
                 .mapToObj(node -> {
@@ -66,6 +82,14 @@ final class AgentWorkload {
                     return request.build().toByteArray();
                 })
                 .toList();
+    }
+
+    /** The {@code url.path} of a trace's first span, which hardly any other span has. */
+    String entryPath(long trace) {
+        List<ScopeSpans.Builder> byService =
+                SERVICES.stream().map(service -> ScopeSpans.newBuilder()).toList();
+        addTrace(trace, byService);
+        return Attributes.text(byService.get(0).getSpans(0).getAttributesList(), "url.path");
     }
 
     private void addTrace(long trace, List<ScopeSpans.Builder> byService) {

@@ -3,6 +3,7 @@ package io.gossamer.bench.traces;
 import static java.util.Objects.requireNonNull;
 
 import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Figures;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.keep.Placement;
 import io.gossamer.tracing.keep.TraceRouter;

@@ -1,6 +1,7 @@
 package io.gossamer.bench.traces;
 
 import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Figures;
 import io.gossamer.cluster.MeshProcesses;
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.Origin;

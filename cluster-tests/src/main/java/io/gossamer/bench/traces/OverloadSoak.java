@@ -3,6 +3,7 @@ package io.gossamer.bench.traces;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Figures;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
 import io.gossamer.proto.Event;

@@ -6,6 +6,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Figures;
+import io.gossamer.bench.report.Releases;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
@@ -50,9 +52,7 @@ final class ReleaseComparison {
     }
 
     static void run(Call call, Figures figures) throws Exception {
-        List<String> output =
-                output("cluster-tests/previous-release", RELEASE).lines().toList();
-        Path launcher = Path.of(output.get(output.size() - 1), "bin/gossamer");
+        Path launcher = Releases.launcher(RELEASE);
         try (MeshProcesses ours = new MeshProcesses(call.launcher(), Files.createTempDirectory("gossamer-traces"));
                 MeshProcesses theirs = new MeshProcesses(launcher, Files.createTempDirectory("gossamer-traces"))) {
             start(ours);

@@ -1,6 +1,7 @@
 package io.gossamer.bench.traces;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.bench.report.Figures;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.storage.trace.Attributes;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;

@@ -1,6 +1,7 @@
 package io.gossamer.bench.traces;
 
 import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Figures;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.MeshProcesses;
@@ -21,7 +22,8 @@ import java.util.regex.Pattern;
 /**
  * {@code bench traces [--n SPANS] [--against 0.2.0|zipkin|none]}: a {@link ReleaseComparison}, and then ingest cost, size and query
  * latency of one daemon with the shipped settings, beside Zipkin on the same bytes. Ingest is compared cold (the first 500,000 spans) and
- * warm (from 1.5 to 2.5 million). {@code --against} selects one of the two parts; {@code none} is the second without Zipkin.
+ * warm (from 1.5 to 2.5 million). {@code --against} selects one of the two parts; {@code none} is the second without Zipkin. With
+ * {@code --against 0.3.0}, or the directory of a distribution, it runs a {@link QueryComparison} instead.
  */
 public final class TracesBench {
     private static final int BATCHES_PER_STEP = 500_000 / Workload.SPANS_PER_BATCH;
@@ -44,6 +46,11 @@ public final class TracesBench {
     public static boolean run(Call call) throws Exception {
         TracesBench bench = new TracesBench();
         String against = call.options().get("against");
+        if (against != null
+                && !List.of(ReleaseComparison.RELEASE, "zipkin", "none").contains(against)) {
+            QueryComparison.run(call, against, bench.figures);
+            return bench.figures.end();
+        }
         if (against == null || against.equals(ReleaseComparison.RELEASE)) {
             ReleaseComparison.run(call, bench.figures);
             if (against != null) {

@@ -1,32 +1,32 @@
-package io.gossamer.bench.traces;
+package io.gossamer.bench.report;
 
 import com.google.gson.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /** Prints a benchmark's results as they come, and all of them as JSON on the last line. */
-final class Figures {
+public final class Figures {
     private final JsonObject json = new JsonObject();
     private boolean met = true;
 
-    Figures(String id) {
+    public Figures(String id) {
         json.addProperty("id", id);
     }
 
-    double put(String name, double value) {
+    public double put(String name, double value) {
         print(name, value, "");
         return value;
     }
 
-    void atLeast(String name, double value, double target) {
+    public void atLeast(String name, double value, double target) {
         check(name, value, value >= target, "at least " + target);
     }
 
-    void atMost(String name, double value, double target) {
+    public void atMost(String name, double value, double target) {
         check(name, value, value <= target, "at most " + target);
     }
 
-    boolean end() {
+    public boolean end() {
         put("load_average", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         json.addProperty("met", met);
         System.out.println(json);
