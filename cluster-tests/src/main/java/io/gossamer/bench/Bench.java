@@ -9,6 +9,7 @@ import io.gossamer.bench.analysis.RttSeriesBench;
 import io.gossamer.bench.analysis.VirtualLabBench;
 import io.gossamer.bench.blame.BlameBench;
 import io.gossamer.bench.daemon.ConnectBench;
+import io.gossamer.bench.daemon.FailoverBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.HostWatchBench;
 import io.gossamer.bench.daemon.LargeMeshBench;
@@ -35,6 +36,8 @@ import io.gossamer.bench.protocol.FlightBench;
 import io.gossamer.bench.protocol.FlightReplayBench;
 import io.gossamer.bench.protocol.SealBench;
 import io.gossamer.bench.protocol.SignatureBench;
+import io.gossamer.bench.release.ReleaseCommand;
+import io.gossamer.bench.release.VerifyTimeBench;
 import io.gossamer.bench.report.Call;
 import io.gossamer.bench.sim.CrashBench;
 import io.gossamer.bench.sim.FaultsBench;
@@ -68,7 +71,7 @@ import java.util.TreeSet;
 
 /**
  * The entry of {@code cluster-tests/bench ID [--n N] [--seeds K] [--seed0 S]}: runs one measurement, prints a table and, as
- * its last line, one JSON object; exit code 1 where the bar is missed, 2 on a wrong call.
+ * its last line, one JSON object; exit code 1 where the bar is missed, 2 on a wrong call, 3 if the measurement failed.
  */
 public final class Bench {
     /** Of all measurements; each one's comment says which it takes. */
@@ -89,6 +92,8 @@ public final class Bench {
         Map<String, Measurement> all = new LinkedHashMap<>();
         all.put("start-orders", StartOrdersBench::run);
         all.put("footprint", FootprintBench::run);
+        all.put("failover", FailoverBench::run);
+        all.put("verify-time", call -> VerifyTimeBench.run());
         all.put("tls-cost", TlsCostBench::run);
         all.put("alert-storm", AlertStormBench::run);
         all.put("config-apply", ConfigApplyBench::run);
@@ -178,9 +183,12 @@ public final class Bench {
     }
 
     public static void main(String[] arguments) throws Exception {
+        if (arguments.length > 0 && arguments[0].equals("release")) {
+            System.exit(ReleaseCommand.run(Path.of(""), List.of(arguments).subList(1, arguments.length)));
+        }
         Map<String, Measurement> all = measurements();
         if (arguments.length == 0 || !all.containsKey(arguments[0])) {
-            System.err.println("usage: cluster-tests/bench ID [--n N] [--rounds R]; ID is one of " + all.keySet());
+            System.err.println("usage: cluster-tests/bench ID [--n N] [--rounds R]; ID is release, or one of " + all.keySet());
             System.exit(2);
         }
         Path launcher = Path.of(System.getProperty("gossamer.launcher", "node/target/gossamer/bin/gossamer"));
@@ -194,6 +202,10 @@ public final class Bench {
         } catch (IllegalArgumentException wrong) {
             System.err.println(arguments[0] + ": " + wrong.getMessage());
             System.exit(2);
+        } catch (Exception | AssertionError failure) {
+            // Exit, since a thread that the measurement left behind could keep the JVM alive.
+            failure.printStackTrace();
+            System.exit(3);
         }
     }
 }

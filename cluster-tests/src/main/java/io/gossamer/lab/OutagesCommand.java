@@ -188,6 +188,7 @@ final class OutagesCommand {
         OutageScoreboard board = OutageScoreboard.of(run);
         Path file = Files.writeString(run.resolve("scoreboard.md"), board.toMarkdown());
         System.out.println("\n" + board.summary() + "\nThe whole scoreboard is " + file);
+        System.out.println(board.totals());
         return board.isClean() ? LabMain.RIGHT : LabMain.WRONG;
     }
 }

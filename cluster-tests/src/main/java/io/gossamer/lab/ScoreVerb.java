@@ -2,6 +2,7 @@ package io.gossamer.lab;
 
 import io.gossamer.lab.script.Scenario;
 import io.gossamer.lab.verdict.Result;
+import io.gossamer.lab.verdict.ScoreTotals;
 import io.gossamer.lab.verdict.Scoreboard;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -40,6 +41,12 @@ final class ScoreVerb implements Callable<Integer> {
             description = "Number of labs to run in parallel. Default: ${DEFAULT-VALUE}.")
     private int jobs;
 
+    @Option(
+            names = "--output",
+            paramLabel = "FILE",
+            description = "Where a run of all scenarios writes its page. Default: docs/reference/scoreboard.md.")
+    private Path output = LabMain.checkout().resolve("docs/reference/scoreboard.md");
+
     @Mixin
     private Quality quality = new Quality();
 
@@ -67,13 +74,14 @@ final class ScoreVerb implements Callable<Integer> {
         }
         String page = Scoreboard.page(results, conditions(waiting.repeated()));
         if (names.isEmpty()) {
-            Path file = Files.writeString(LabMain.checkout().resolve("docs/reference/scoreboard.md"), page);
+            Path file = Files.writeString(output, page);
             System.out.println("Wrote " + file);
         } else {
             // The published score is always that of one whole run.
             System.out.print(page);
         }
         broken.forEach(System.err::println);
+        System.out.println(ScoreTotals.of(results, sources.size(), waiting.repeated().size()));
         // That the table has misses is what it is for: only what could not be run at all is a failure.
         return broken.isEmpty() ? LabMain.RIGHT : LabMain.WRONG;
     }

@@ -166,7 +166,7 @@ public final class LabAccuracyBench {
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         System.out.printf(
                 Locale.ROOT,
-                "lost %d, without kernel timestamps %d, load average %.1f%n{\"id\":\"lab-accuracy\",\"rounds\":%d,%s\"oneWayWindows\":%d,\"oneWayWithin\":%b,\"lateP99Seconds\":%.6f,\"loadAverage\":%.1f}%n",
+                "lost %d, without kernel timestamps %d, load average %.1f%n{\"id\":\"lab-accuracy\",\"rounds\":%d,%s\"oneWayWindows\":%d,\"oneWayWithin\":%b,\"valid\":%b,\"lateP99Seconds\":%.6f,\"loadAverage\":%.1f}%n",
                 lost,
                 otherwiseStamped,
                 load,
@@ -174,6 +174,7 @@ public final class LabAccuracyBench {
                 json,
                 oneWay.size(),
                 within,
+                valid,
                 lateness.nanos(0.99) / 1e9,
                 load);
         return well && within && valid && otherwiseStamped == 0;

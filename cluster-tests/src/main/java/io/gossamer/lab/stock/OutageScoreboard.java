@@ -1,5 +1,6 @@
 package io.gossamer.lab.stock;
 
+import com.google.gson.JsonObject;
 import io.gossamer.lab.stock.OutageJudge.Answer;
 import io.gossamer.lab.stock.OutageJudge.Verdict;
 import io.gossamer.lab.stock.Truth.Outage;
@@ -16,6 +17,8 @@ public final class OutageScoreboard {
     private final List<Verdict> verdicts = new ArrayList<>();
     private final StringBuilder tables = new StringBuilder();
     private final List<String> misses = new ArrayList<>();
+    private int strayPages;
+    private int labProblems;
 
     private OutageScoreboard() {}
 
@@ -38,9 +41,10 @@ public final class OutageScoreboard {
                 board.add(recording.truth(), notifications.of(recording), RequestLog.read(recording.requests()));
             }
             if (Files.exists(recording.problems())) {
-                Files.readAllLines(recording.problems())
-                        .forEach(line ->
-                                board.misses.add("- **A problem of the lab** in " + application + ": " + text(line)));
+                for (String line : Files.readAllLines(recording.problems())) {
+                    board.labProblems++;
+                    board.misses.add("- **A problem of the lab** in " + application + ": " + text(line));
+                }
             }
         }
         if (board.tables.isEmpty() && board.misses.isEmpty()) {
@@ -72,6 +76,7 @@ public final class OutageScoreboard {
             }
         }
         for (Notification page : OutageJudge.strayPages(truth, notifications)) {
+            strayPages++;
             misses.add("- **A page outside the scenarios** of " + truth.application() + ":");
             misses.add(quote(page, truth.startMs()));
         }
@@ -109,11 +114,8 @@ public final class OutageScoreboard {
 
     /** The totals, as a Markdown table. */
     public String summary() {
-        Predicate<Verdict> fault = verdict -> verdict.scenario().outage() != Outage.NONE;
-        List<Answer> high = verdicts.stream()
-                .flatMap(verdict -> verdict.first().stream())
-                .filter(answer -> answer.confidence().equals("high"))
-                .toList();
+        Predicate<Verdict> fault = OutageScoreboard::isFault;
+        List<Answer> high = highConfidencePages();
         return "| Measure | Result |\n|---|---|\n"
                 + share("Faults with one page, right when first sent", fault, Verdict::isRightAtFirst)
                 + share("Faults with one page, right by its last update", fault, Verdict::isRightAtLast)
@@ -130,25 +132,72 @@ public final class OutageScoreboard {
                 + delay(Outage.PARTIAL);
     }
 
+    /** The totals for programs. A time is absent if no such outage paged. */
+    public JsonObject totals() {
+        Predicate<Verdict> fault = OutageScoreboard::isFault;
+        Predicate<Verdict> hasTrigger = verdict -> !verdict.scenario().trigger().isEmpty();
+        List<Answer> high = highConfidencePages();
+        JsonObject totals = new JsonObject();
+        totals.addProperty("id", "outages");
+        totals.addProperty("faults", count(fault));
+        totals.addProperty("faults_paged", count(fault.and(verdict -> !verdict.pages().isEmpty())));
+        totals.addProperty("faults_right_at_first", count(fault.and(Verdict::isRightAtFirst)));
+        totals.addProperty("faults_right_at_last", count(fault.and(Verdict::isRightAtLast)));
+        totals.addProperty("triggers", count(hasTrigger));
+        totals.addProperty("triggers_named", count(hasTrigger.and(OutageScoreboard::namesTrigger)));
+        totals.addProperty("harmless", count(fault.negate()));
+        totals.addProperty("harmless_quiet", count(fault.negate().and(Verdict::isRightAtLast)));
+        totals.addProperty("high_confidence", high.size());
+        totals.addProperty("high_confidence_right", high.stream().filter(Answer::namesGuilty).count());
+        totals.addProperty("stray_pages", strayPages);
+        totals.addProperty("lab_problems", labProblems);
+        for (Outage outage : List.of(Outage.TOTAL, Outage.PARTIAL)) {
+            List<Long> seconds = secondsToPage(outage);
+            if (!seconds.isEmpty()) {
+                totals.addProperty(outage.word() + "_median_seconds", seconds.get(seconds.size() / 2));
+                totals.addProperty(outage.word() + "_longest_seconds", seconds.get(seconds.size() - 1));
+            }
+        }
+        return totals;
+    }
+
     public String toMarkdown() {
         return "# Outages of stock software\n\n" + summary() + tables + "\n## Misses\n\n"
                 + (misses.isEmpty() ? "None." : String.join("\n", misses)) + "\n";
     }
 
     private String share(String measure, Predicate<Verdict> among, Predicate<Verdict> good) {
-        return "| " + measure + " | "
-                + verdicts.stream().filter(among.and(good)).count() + " of "
-                + verdicts.stream().filter(among).count() + " |\n";
+        return "| " + measure + " | " + count(among.and(good)) + " of " + count(among) + " |\n";
     }
 
-    private String delay(Outage outage) {
-        List<Long> seconds = verdicts.stream()
+    private long count(Predicate<Verdict> which) {
+        return verdicts.stream().filter(which).count();
+    }
+
+    private static boolean isFault(Verdict verdict) {
+        return verdict.scenario().outage() != Outage.NONE;
+    }
+
+    private List<Answer> highConfidencePages() {
+        return verdicts.stream()
+                .flatMap(verdict -> verdict.first().stream())
+                .filter(answer -> answer.confidence().equals("high"))
+                .toList();
+    }
+
+    /** In ascending order. */
+    private List<Long> secondsToPage(Outage outage) {
+        return verdicts.stream()
                 .filter(verdict -> verdict.scenario().outage() == outage)
                 .map(Verdict::secondsToPage)
                 .flatMap(Optional::stream)
                 .map(Math::round)
                 .sorted()
                 .toList();
+    }
+
+    private String delay(Outage outage) {
+        List<Long> seconds = secondsToPage(outage);
         String result = seconds.isEmpty()
                 ? "no page"
                 : "median " + seconds.get(seconds.size() / 2) + " s, longest " + seconds.get(seconds.size() - 1) + " s";

@@ -112,5 +112,9 @@ class RecordingTest {
                 .contains(
                         "| frozen | total | 1 | 30 s | **wrong** | **wrong** | missed | high | users: 1 of 2 failed, 9 / 9 ms |")
                 .contains("After 30 s, root\\_cause: web \\| \\<b\\> fails");
+        assertThat(board.totals().toString())
+                .contains("\"faults\":1,\"faults_paged\":1,\"faults_right_at_first\":0,")
+                .contains("\"high_confidence\":1,\"high_confidence_right\":0,", "\"total_longest_seconds\":30")
+                .doesNotContain("partial_");
     }
 }

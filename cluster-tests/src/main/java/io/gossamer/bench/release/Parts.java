@@ -1,0 +1,353 @@
+package io.gossamer.bench.release;
+
+import static io.gossamer.bench.release.Figure.check;
+import static io.gossamer.bench.release.Figure.ratio;
+import static io.gossamer.bench.release.Figure.scaled;
+import static io.gossamer.bench.release.Figure.share;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The parts of a release run, with their figures and targets, in the order of the figures page. */
+final class Parts {
+    private static final String BENCH = "cluster-tests/bench ";
+    private static final String PREVIOUS = "0.3.0";
+
+    private static final String COUNT = "";
+    private static final String SECONDS = " s";
+    private static final String MILLIS = " ms";
+    private static final String MICROS = " µs";
+    private static final String BYTES = " B";
+    private static final String MEGABYTES = " MB";
+    private static final String CORES = " cores";
+    private static final String PERCENT = "%";
+    private static final String TIMES = "×";
+
+    private Parts() {}
+
+    static List<Part> all() {
+        return List.of(
+                outages(),
+                labelledFaults(),
+                scoreboard(),
+                failover(),
+                accuracy(),
+                traces(),
+                metrics(),
+                rules(),
+                footprint(),
+                hostWatch(),
+                hostLogs(),
+                programCrash(),
+                largeMesh(),
+                simulatedCrashes(),
+                simulatedTraffic(),
+                verify());
+    }
+
+    private static Figure figure(String label, String key, String unit) {
+        return Figure.of(label, key, unit);
+    }
+
+    private static Part outages() {
+        return Part.of(
+                        "outages",
+                        "Outages of stock software",
+                        "./gossamer lab outages run --output " + Part.OUTPUT_DIR,
+                        40,
+                        share("Faults that paged", "faults_paged", "faults"),
+                        share(
+                                        "Faults with exactly one page, which named the cause when first sent",
+                                        "faults_right_at_first",
+                                        "faults")
+                                .atLeastShare(9, 10),
+                        share(
+                                "Faults with exactly one page, which named the cause by its last update",
+                                "faults_right_at_last",
+                                "faults"),
+                        share("Pages that named the trigger, where there was one", "triggers_named", "triggers")
+                                .all(),
+                        share(
+                                        "First pages with high confidence that were right",
+                                        "high_confidence_right",
+                                        "high_confidence")
+                                .atLeastShare(19, 20),
+                        share("Harmless events without a page", "harmless_quiet", "harmless")
+                                .all(),
+                        figure("Pages outside the scenarios", "stray_pages", COUNT)
+                                .none(),
+                        figure("Median time to the first page of a total outage", "total_median_seconds", SECONDS),
+                        figure("Longest time to the first page of a total outage", "total_longest_seconds", SECONDS)
+                                .atMost(25),
+                        figure("Median time to the first page of a partial outage", "partial_median_seconds", SECONDS),
+                        figure("Longest time to the first page of a partial outage", "partial_longest_seconds", SECONDS)
+                                .atMost(45),
+                        figure("Problems of the lab itself, such as a step that failed", "lab_problems", COUNT)
+                                .none())
+                .needing(Part.ROOT);
+    }
+
+    private static Part labelledFaults() {
+        return Part.of(
+                "root-cause",
+                "Labelled faults",
+                BENCH + "root-cause --only score --file " + Part.FAULTS_DIR,
+                3,
+                share("Cause ranked first, with the default baseline", "top_1_default_baseline", "cases"),
+                share("Cause in the top three, with the default baseline", "top_3_default_baseline", "cases"),
+                share("Cause ranked first, with the labelled baseline", "top_1", "cases")
+                        .atLeastShare(42, 48),
+                share("Cause in the top three, with the labelled baseline", "top_3", "cases")
+                        .atLeastShare(45, 48),
+                share(
+                                "Fault-free periods with a suspect of high confidence",
+                                "periods_that_would_page",
+                                "fault_free_periods")
+                        .atMostShare(1, 20),
+                share(
+                        "Fault-free periods whose strongest suspect had medium confidence",
+                        "periods_with_a_medium_suspect_at_most",
+                        "fault_free_periods"));
+    }
+
+    private static Part scoreboard() {
+        return Part.of(
+                        "scoreboard",
+                        "Network faults",
+                        "./gossamer lab score --jobs 3 --output " + Part.OUTPUT_DIR + "/scoreboard.md",
+                        47,
+                        share("Scenarios with the right alerts and no others", "scenarios_right", "scenarios")
+                                .all(),
+                        share("Faults that an alert named", "faults_named", "faults")
+                                .all(),
+                        figure("Extra alerts", "extra_alerts", COUNT).none(),
+                        figure("Duplicate notifications", "duplicates", COUNT).none(),
+                        figure("Median time to alert for loss and latency", "loss_and_latency_median_seconds", SECONDS)
+                                .atMost(25),
+                        figure("Median time to alert for loss alone", "loss_median_seconds", SECONDS),
+                        figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS),
+                        figure("Scenarios that were run again because the first run was void", "repeated", COUNT),
+                        figure("Scenarios that could not be run", "not_run", COUNT)
+                                .none())
+                .needing(Part.ROOT)
+                .publishing("scoreboard.md");
+    }
+
+    private static Part failover() {
+        return Part.of(
+                "failover",
+                "Failure detection",
+                BENCH + "failover --rounds 3",
+                5,
+                figure("Longest time until every survivor knew of a crash", "detection_longest_seconds", SECONDS)
+                        .atMost(5),
+                figure("Longest time until every survivor knew the new leader", "failover_longest_seconds", SECONDS)
+                        .atMost(2),
+                share("Runs of the demo that finished every step in time", "runs_passed", "runs")
+                        .all());
+    }
+
+    private static Part accuracy() {
+        List<Figure> figures = new ArrayList<>();
+        addErrors(figures, "n1n2", "1 ms each way");
+        addErrors(figures, "n1n3", "10 ms out and 25 ms back");
+        addErrors(figures, "n2n3", "100 ms each way");
+        figures.add(check("Every one-way delay was within its stated bound", "oneWayWithin"));
+        figures.add(check("The lab's switch was punctual enough to judge", "valid"));
+        return Part.of(
+                        "lab-accuracy",
+                        "Round-trip accuracy",
+                        BENCH + "lab-accuracy --rounds 5 --seconds 12",
+                        4,
+                        figures.toArray(Figure[]::new))
+                .needing(Part.ROOT, "taskset");
+    }
+
+    private static void addErrors(List<Figure> figures, String link, String delay) {
+        for (String load : List.of("Idle", "Busy")) {
+            String where = " at " + delay + (load.equals("Idle") ? ", on an idle host" : ", on a busy host");
+            figures.add(scaled("Error of the median" + where, link + load + ".p50OffSeconds", 1e6, MICROS)
+                    .within(50));
+            figures.add(scaled("99th percentile of the error" + where, link + load + ".p99OffSeconds", 1e6, MICROS)
+                    .atMost(1_000));
+        }
+    }
+
+    private static Part traces() {
+        return Part.of(
+                        "traces",
+                        "Tracing",
+                        BENCH + "traces --against " + PREVIOUS,
+                        5,
+                        figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS),
+                        figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
+                                .atLeast(4),
+                        figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
+                        figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
+                                .atLeast(4),
+                        figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
+                        figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES)
+                                .atLeast(2),
+                        figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
+                        figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
+                                .atMost(1),
+                        figure("Disk space per span", "current_disk_bytes_per_span", BYTES))
+                .needing("ss");
+    }
+
+    private static Part metrics() {
+        List<Figure> figures = new ArrayList<>();
+        addComparison(figures, "Disk space per sample", "bytes_per_sample", BYTES);
+        addComparison(figures, "CPU time per live sample", "live_cpu_us_per_sample", MICROS);
+        addComparison(figures, "CPU time per batched sample", "backfill_cpu_us_per_sample", MICROS);
+        figures.addAll(List.of(
+                scaled("Time of the query", "gossamer_query_ms", 1e-3, SECONDS),
+                ratio("Time of the query, relative to Prometheus", "gossamer_query_ms", "prometheus_query_ms")
+                        .atMost(0.5),
+                ratio("Time of the query, relative to VictoriaMetrics", "gossamer_query_ms", "victoria_query_ms")
+                        .atMost(1),
+                figure("Memory after the load", "gossamer_rss_mb", MEGABYTES),
+                ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb"),
+                ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb"),
+                figure(
+                        "Traffic of the query to a node with 20,000 series",
+                        "peer_bytes_few_series_later_query",
+                        BYTES),
+                ratio(
+                                "Traffic to a node with 120,000 series, relative to that",
+                                "peer_bytes_many_series_later_query",
+                                "peer_bytes_few_series_later_query")
+                        .atMost(1.02),
+                figure("Memory that 10,000 series add to an idle node", "more_mb_with_10000_series", MEGABYTES)
+                        .atMost(30)));
+        return Part.of("metrics", "Metrics", BENCH + "metrics", 20, figures.toArray(Figure[]::new))
+                .needing("prometheus", "victoria-metrics");
+    }
+
+    private static void addComparison(List<Figure> figures, String label, String key, String unit) {
+        figures.add(figure(label, "gossamer_" + key, unit));
+        figures.add(ratio(label + ", relative to Prometheus", "gossamer_" + key, "prometheus_" + key)
+                .atMost(1));
+        figures.add(ratio(label + ", relative to VictoriaMetrics", "gossamer_" + key, "victoria_" + key));
+    }
+
+    private static Part rules() {
+        return Part.of(
+                "rules",
+                "Rules",
+                BENCH + "rules --seconds 45",
+                2,
+                figure("CPU use of 1,000 rules", "cores", CORES).atMost(0.1),
+                share("Rules that were evaluated without an error", "healthy", "rules")
+                        .all());
+    }
+
+    private static Part footprint() {
+        return Part.of(
+                "footprint",
+                "Footprint",
+                BENCH + "footprint --against " + PREVIOUS,
+                6,
+                figure("Memory of an idle daemon", "current_rss_mb", MEGABYTES),
+                figure("Memory of an idle daemon of " + PREVIOUS, "released_rss_mb", MEGABYTES),
+                figure("Memory of an idle daemon, relative to " + PREVIOUS, "rss_ratio", TIMES)
+                        .atMost(1),
+                figure("Share of a core that an idle daemon uses", "current_core_percent", PERCENT)
+                        .atMost(1),
+                figure("Share of a core that an idle daemon of " + PREVIOUS + " uses", "released_core_percent", PERCENT),
+                figure("Memory of a daemon that receives telemetry", "current_busy_rss_mb", MEGABYTES),
+                figure("Time to start", "current_start_seconds", SECONDS),
+                figure("Time that " + PREVIOUS + " takes to start", "released_start_seconds", SECONDS));
+    }
+
+    private static Part hostWatch() {
+        return Part.of(
+                "host-watch",
+                "Watching a host",
+                BENCH + "host-watch --seconds 40",
+                2,
+                figure("Share of a core that the scanning thread uses", "threadPercent", PERCENT)
+                        .atMost(0.5),
+                figure("Share of a core that watching adds to the whole daemon", "processPercent", PERCENT)
+                        .atMost(0.5),
+                figure("Memory that watching adds", "megabytes", MEGABYTES).atMost(15));
+    }
+
+    private static Part hostLogs() {
+        return Part.of(
+                "host-logs",
+                "Host logs",
+                BENCH + "host-logs --n 300000",
+                1,
+                figure("Lines stored per CPU-second, just after the start", "cold", COUNT),
+                figure("Lines stored per CPU-second, once warm", "warm", COUNT).atLeast(50_000));
+    }
+
+    private static Part programCrash() {
+        return Part.of(
+                        "program-crash",
+                        "Crashed programs",
+                        BENCH + "program-crash",
+                        2,
+                        figure("Median time from a crash to its page", "medianSeconds", SECONDS),
+                        figure("Longest time from a crash to its page", "longestSeconds", SECONDS)
+                                .atMost(20))
+                .needing("redis-server");
+    }
+
+    private static Part largeMesh() {
+        return Part.of(
+                "large-mesh",
+                "Large meshes",
+                BENCH + "large-mesh --n 5000",
+                7,
+                figure("Wrong or missing alerts, dropped data and logged errors", "misses", COUNT)
+                        .none(),
+                figure("CPU use of the quiet leader", "currentCores", CORES),
+                figure("CPU use during three faults", "faultCores", CORES).atMost(1),
+                figure("CPU use while a quarter of the mesh is lost", "zoneLossCores", CORES)
+                        .atMost(1),
+                figure("Memory of the quiet leader", "currentRssMb", " MiB"),
+                figure("Memory after a quarter of the mesh is lost", "peakRssMb", " MiB")
+                        .atMost(1_024),
+                figure("Time to alert for a crashed member", "crashSeconds", SECONDS),
+                figure("Time to alert for a delay between two zones", "delaySeconds", SECONDS),
+                figure("Time to alert for 5% loss on one link", "lossSeconds", SECONDS),
+                figure("Time to alert for a lost zone", "zoneLossSeconds", SECONDS),
+                scaled("Batches of summaries that were not acknowledged in time", "undeliveredRatio", 100, PERCENT));
+    }
+
+    private static Part simulatedCrashes() {
+        return Part.of(
+                "simulated-crashes",
+                "Simulated crashes",
+                BENCH + "D1 --n 1000 --seeds 1 --crashes 100",
+                1,
+                figure("Median time until all of 1,000 nodes knew of a crash", "p50", SECONDS)
+                        .atMost(3.5),
+                figure("Longest time until all of them knew", "max", SECONDS).atMost(4.5),
+                figure("Healthy nodes that were declared unreachable", "falseDead", COUNT)
+                        .none());
+    }
+
+    private static Part simulatedTraffic() {
+        return Part.of(
+                "simulated-traffic",
+                "Simulated traffic",
+                BENCH + "B1 --n 1000",
+                1,
+                scaled("Membership traffic that each of 1,000 idle nodes sends", "bytesPerSecond", 1e-3, " kB/s")
+                        .atMost(4));
+    }
+
+    private static Part verify() {
+        return Part.of(
+                        "verify-time",
+                        "Build and tests",
+                        BENCH + "verify-time",
+                        12,
+                        scaled("Time of `mvn verify` in a fresh clone", "seconds", 1 / 60.0, " minutes")
+                                .atMost(10))
+                .needing("mvn");
+    }
+}

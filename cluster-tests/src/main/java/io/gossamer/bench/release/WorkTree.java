@@ -1,0 +1,47 @@
+package io.gossamer.bench.release;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The git checkout that is measured. The pages that a release run writes do not count as changes to it. */
+record WorkTree(Path top) {
+    private static final String PAGES = "docs/reference/";
+    private static final List<String> GENERATED = List.of(FiguresPage.FILE, "scoreboard.md");
+
+    /** The full id of a commit, such as {@code HEAD}. */
+    String commit(String name) throws IOException {
+        return git(List.of("rev-parse", "--verify", "--end-of-options", name + "^{commit}"))
+                .strip();
+    }
+
+    Path page(String file) {
+        return top.resolve(PAGES + file);
+    }
+
+    /** Modified and untracked files, as {@code git status --short} lists them. */
+    List<String> changes() throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("status", "--porcelain", "--untracked-files=all", "--", "."));
+        GENERATED.forEach(file -> arguments.add(":(exclude)" + PAGES + file));
+        return git(arguments).lines().toList();
+    }
+
+    /** Whether the tracked files are still those of this commit. */
+    boolean isStillAt(String commit) throws IOException {
+        return commit("HEAD").equals(commit) && changes().stream().allMatch(line -> line.startsWith("??"));
+    }
+
+    private String git(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("git", "-C", top.toString()));
+        command.addAll(arguments);
+        Process git = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(git.getInputStream().readAllBytes(), UTF_8);
+        if (git.onExit().join().exitValue() != 0) {
+            throw new IOException("git " + String.join(" ", arguments) + " failed: " + output.strip());
+        }
+        return output;
+    }
+}

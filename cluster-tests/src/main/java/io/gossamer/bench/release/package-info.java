@@ -1,0 +1,5 @@
+/** {@code cluster-tests/bench release}: runs the headline benchmarks on one commit, and writes their figures to the manual. */
+@NullMarked
+package io.gossamer.bench.release;
+
+import org.jspecify.annotations.NullMarked;

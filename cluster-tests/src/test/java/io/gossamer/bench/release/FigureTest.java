@@ -1,0 +1,82 @@
+package io.gossamer.bench.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FigureTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"0 | 0", "0.02837 | 0.0284", "14.66 | 14.7", "99.97 | 100", "143826.5 | 143,827", "-4.2 | -4.2"})
+    void numbersHaveThreeDigitsOrAllBeforeThePoint(String value, String text) {
+        assertThat(text(Figure.of("", "a", " s"), "{a: " + value + "}")).isEqualTo(text + " s");
+    }
+
+    @Test
+    void targetsJudgeTheUnroundedValueInTheShownUnit() {
+        Figure error = Figure.scaled("", "link.p50", 1e6, " µs").within(50);
+
+        assertThat(text(error, "{link: {p50: -0.00005004}}")).isEqualTo("-50 µs");
+        assertThat(error.isMissed(json("{link: {p50: -0.00005004}}"))).isTrue();
+        assertThat(error.isMissed(json("{link: {p50: -0.000049}}"))).isFalse();
+    }
+
+    @Test
+    void aShareMeetsItsTargetExactlyAtTheBound() {
+        Figure share = Figure.share("", "right", "all").atLeastShare(42, 48);
+
+        assertThat(text(share, "{right: 42.0, all: 48.0}")).isEqualTo("42 of 48");
+        assertThat(share.isMissed(json("{right: 42, all: 48}"))).isFalse();
+        assertThat(share.isMissed(json("{right: 41, all: 48}"))).isTrue();
+        assertThat(share.isMissed(json("{right: 0, all: 0}"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{a: null}", "{a: NaN}", "{a: {}}", "{a: '0'}"})
+    void whatIsNotReportedMissesItsTarget(String result) {
+        assertThat(Figure.of("", "a", "").none().isMissed(json(result))).isTrue();
+        assertThat(Figure.check("", "a").isMissed(json(result))).isTrue();
+        assertThat(Figure.of("", "a", "").isMissed(json(result))).isFalse();
+    }
+
+    @Test
+    void cpuTimesLeaveOutThisProcessAndIdleWaiting() {
+        CpuTimes before = CpuTimes.parse(List.of("cpu  10 0 0 10 0 0 0 0 0 0", "cpu0 1", "cpu1 1", "ctxt 5"), 0);
+        CpuTimes after = CpuTimes.parse(List.of("cpu  210 30 50 510 100 10 10 100 40 0", "cpu0 1", "cpu1 1"), 50);
+
+        assertThat(after.otherCoresSince(before)).isEqualTo(0.5);
+        assertThat(after.stolenShareSince(before)).isEqualTo(0.1);
+    }
+
+    /** The figures page links to these headings. */
+    @Test
+    void everyPartHasAMethodInTheManualAndFitsInOneSitting() throws IOException {
+        List<String> manual = Files.readAllLines(Path.of("../docs/benchmarks.md"));
+
+        assertThat(Parts.all()).extracting(Part::name).doesNotHaveDuplicates();
+        assertThat(Parts.all()).allSatisfy(part -> {
+            assertThat(manual).contains("### " + part.title());
+            assertThat(FiguresPage.anchor(part)).matches("[a-z-]+");
+            assertThat(part.usual()).isLessThanOrEqualTo(Duration.ofMinutes(50));
+        });
+    }
+
+    private static String text(Figure figure, String result) {
+        return figure.read(json(result)).orElseThrow().text();
+    }
+
+    private static JsonObject json(String text) {
+        return JsonParser.parseString(text).getAsJsonObject();
+    }
+}

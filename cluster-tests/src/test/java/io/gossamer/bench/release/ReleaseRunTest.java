@@ -1,0 +1,271 @@
+package io.gossamer.bench.release;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs shell scripts as parts in a real git repository. Only the machine's CPU counters are scripted. */
+class ReleaseRunTest {
+    private static final String COMMIT = "git -c user.name=t -c user.email=t@example.org -c commit.gpgsign=false commit -q";
+
+    @TempDir
+    Path directory;
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private WorkTree tree;
+    private List<Part> parts;
+    private Optional<Path> faults = Optional.empty();
+    private String machine = "a test machine";
+    private CpuTimes cpu = new CpuTimes(0, 0, 0, 2);
+    private int busyPercent;
+    private int stolenPercent;
+
+    @BeforeEach
+    void createCheckout() throws Exception {
+        tree = new WorkTree(Files.createDirectory(directory.resolve("checkout")));
+        shell("git init -q && mkdir -p docs/reference && echo old | tee source > docs/reference/scoreboard.md"
+                + " && git add . && " + COMMIT + " -m first");
+        parts = List.of(part("one", "echo raw; echo '{\"seconds\":3}'"), part("two", "echo '{\"seconds\":7}'; exit 1"));
+    }
+
+    @Test
+    void aMissIsAResultAndThePageIsPublishedAfterTheLastPart() throws Exception {
+        assertThat(run(false).measure(parts.subList(0, 1), false)).isTrue();
+        assertThat(page()).doesNotExist();
+
+        assertThat(run(false).measure(parts, false)).isTrue();
+
+        assertThat(page())
+                .content()
+                .contains("commit `" + tree.commit("HEAD").substring(0, 8) + "`, on a test machine.")
+                .contains("The run met 1 of 2 targets.\nThese parts have misses: [two](#two).")
+                .contains("```\nsh ../one.sh OUTPUT_DIR\n```")
+                .contains("| Time | 3 s | at most 5 s | yes |", "| Time | 7 s | at most 5 s | **no** |")
+                .doesNotContain(directory.toString(), "disturbed");
+        assertThat(results().resolve("one/1/stdout.txt")).content().startsWith("raw\n");
+        assertThat(results().resolve("one/2")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"echo broken; exit 1", "exit 0", "echo '{\"seconds\":'", "echo '{\"seconds\":1}'; kill -9 $$"})
+    void aCrashIsNotRecordedAndTheOtherPartsRun(String script) throws Exception {
+        part("one", script);
+
+        assertThat(run(false).measure(parts, false)).isFalse();
+
+        assertThat(store(false).latest(parts.get(0))).isEmpty();
+        assertThat(store(false).latest(parts.get(1))).isPresent();
+        assertThat(results().resolve("one/1/stdout.txt")).exists();
+        assertThat(page()).doesNotExist();
+    }
+
+    @Test
+    void aRepeatReplacesTheResultUnlessItCrashes() throws Exception {
+        run(false).measure(parts, false);
+        part("two", "echo '{\"seconds\":4}'");
+        run(false).measure(parts.subList(1, 2), true);
+        part("two", "exit 3");
+
+        assertThat(run(false).measure(parts.subList(1, 2), true)).isFalse();
+
+        assertThat(page()).content().contains("| Time | 4 s |", "the last of 2 runs", "met 2 of 2");
+    }
+
+    @Test
+    void anotherCommitStartsWithoutResults() throws Exception {
+        run(false).measure(parts.subList(0, 1), false);
+        ReleaseRun earlier = run(false);
+        Path earlierResults = results();
+        shell(COMMIT + " --allow-empty -m second");
+
+        run(false).measure(parts.subList(1, 2), false);
+
+        assertThat(store(false).latest(parts.get(0))).isEmpty();
+        assertThat(page()).doesNotExist();
+        assertThatThrownBy(() -> earlier.measure(parts, false)).hasMessageContaining("no longer at commit");
+        Files.move(earlierResults.resolve("one"), results().resolve("one"));
+        assertThatThrownBy(() -> run(false).publish()).hasMessageContaining("was measured on commit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"source", "untracked"})
+    void aDirtyWorkTreeIsRefused(String file) throws Exception {
+        Files.writeString(tree.top().resolve(file), "changed");
+
+        assertThatThrownBy(() -> run(false).measure(parts, false))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining("The work tree has changes")
+                .hasMessageEndingWith(file);
+        assertThat(results().resolve("one")).doesNotExist();
+    }
+
+    @Test
+    void aPartDuringWhichTheSourcesChangeIsNotRecorded() throws Exception {
+        part("one", "echo edited > source; echo '{\"seconds\":3}'");
+
+        assertThatThrownBy(() -> run(false).measure(parts, false)).hasMessageContaining("changed while one ran");
+        assertThat(store(false).latest(parts.get(0))).isEmpty();
+    }
+
+    @Test
+    void aBusyMachineIsRefusedAndATrialOnItIsMarkedAndNeverPublished() throws Exception {
+        busyPercent = 50;
+        assertThatThrownBy(() -> run(false).measure(parts, false))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining("other programs use 1.00 cores");
+
+        Files.writeString(tree.top().resolve("source"), "changed");
+        assertThat(run(true).measure(parts, false)).isTrue();
+
+        assertThat(store(true).directory().resolve("figures.md"))
+                .content()
+                .contains("This is a trial", "other programs used 1.0 cores when it began");
+        assertThatThrownBy(() -> run(true).publish()).hasMessageContaining("never published");
+        assertThatThrownBy(() -> run(false).publish()).hasMessageContaining("No part was measured");
+        assertThat(page()).doesNotExist();
+    }
+
+    @Test
+    void stealTimeMarksAPartAndEachMachineIsNamed() throws Exception {
+        run(false).measure(parts.subList(0, 1), false);
+        stolenPercent = 8;
+        machine = "another machine";
+
+        run(false).measure(parts, false);
+
+        assertThat(page())
+                .content()
+                .contains("These parts were disturbed: [two](#two).")
+                .contains("on a test machine, and the hypervisor withheld 0.0%")
+                .contains("on another machine, and the hypervisor withheld 8.0%")
+                .containsOnlyOnce("**This run was disturbed:**");
+    }
+
+    @Test
+    void aPartWithoutItsDataIsSkippedAndNamedUntilTheDataIsGiven() throws Exception {
+        parts = List.of(
+                parts.get(0),
+                Part.of("data", "data", "cat " + Part.FAULTS_DIR, 1, Figure.of("Time", "seconds", " s")));
+
+        assertThat(run(false).measure(parts, false)).isTrue();
+        assertThat(printed.toString(UTF_8)).contains("data is skipped");
+        assertThat(page()).content().contains("This part was not measured. It needs labelled data");
+
+        faults = Optional.of(Files.writeString(directory.resolve("labelled faults"), "{\"seconds\":9}"));
+        run(false).measure(parts, false);
+        assertThat(page()).content().contains("| Time | 9 s | | |").doesNotContain("not measured", "labelled faults");
+    }
+
+    @Test
+    void aPartsOwnPageIsPublishedAndDoesNotMakeTheTreeDirty() throws Exception {
+        parts = List.of(part("one", "echo new > \"$1/scoreboard.md\"; echo '{\"seconds\":3}'; exit 1")
+                .publishing("scoreboard.md"));
+
+        run(false).measure(parts, false);
+
+        assertThat(tree.page("scoreboard.md")).hasContent("new");
+        assertThat(page()).content().contains("a miss that this table does not show");
+        assertThat(tree.changes()).isEmpty();
+    }
+
+    @Test
+    void aMissingProgramIsRefusedBeforeAnyPartRuns() throws Exception {
+        parts = List.of(parts.get(0), parts.get(1).needing("sh", "no-such-program"));
+
+        assertThatThrownBy(() -> run(false).measure(parts, false)).hasMessageStartingWith("two needs no-such-program.");
+        assertThat(results().resolve("one")).doesNotExist();
+
+        run(false).measure(parts.subList(0, 1), false);
+        run(false).list();
+        assertThat(printed.toString(UTF_8))
+                .containsPattern("one +1  measured on .*no target missed")
+                .containsPattern("two +1  not measured; needs no-such-program");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{}", "{\"commit\":"})
+    void aDamagedResultIsNamed(String content) throws Exception {
+        run(false).measure(parts, false);
+        Path file = Files.writeString(results().resolve("one/1/result.json"), content);
+
+        assertThatThrownBy(() -> run(false).list()).hasMessageStartingWith(file + " is damaged");
+    }
+
+    @Test
+    void aPartThatHangsIsStopped() throws Exception {
+        List<String> command = List.of("sh", "-c", "echo $$; exec sleep 60");
+
+        assertThatThrownBy(() -> PartProcess.run(command, directory, directory, Duration.ofSeconds(1), this::tick))
+                .hasMessageContaining("it was stopped");
+        long pid = Long.parseLong(Files.readString(directory.resolve("stdout.txt")).strip());
+        assertThat(ProcessHandle.of(pid)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"--only nothing", "--again", "--commit HEAD", "--list --publish", "--state target", "--faults none"})
+    void wrongOptionsAreUsageErrors(String arguments) {
+        assertThat(ReleaseCommand.run(tree.top(), List.of(arguments.split(" ")))).isEqualTo(2);
+    }
+
+    private Part part(String name, String script) throws IOException {
+        Files.writeString(directory.resolve(name + ".sh"), script);
+        return Part.of(
+                name,
+                name,
+                "sh ../" + name + ".sh " + Part.OUTPUT_DIR,
+                1,
+                Figure.of("Time", "seconds", " s").atMost(5));
+    }
+
+    private ReleaseRun run(boolean trial) throws IOException {
+        return new ReleaseRun(
+                parts,
+                tree,
+                store(trial),
+                new Machine(machine, this::tick, Duration.ZERO),
+                faults,
+                new PrintStream(printed, true, UTF_8));
+    }
+
+    private CpuTimes tick() {
+        cpu = new CpuTimes(cpu.others() + busyPercent, cpu.stolen() + stolenPercent, cpu.total() + 100, 2);
+        return cpu;
+    }
+
+    private ResultStore store(boolean trial) throws IOException {
+        return new ResultStore(directory.resolve("state"), tree.commit("HEAD"), trial);
+    }
+
+    private Path results() throws IOException {
+        return store(false).directory();
+    }
+
+    private Path page() {
+        return tree.page("figures.md");
+    }
+
+    private void shell(String script) throws Exception {
+        Process process = new ProcessBuilder("sh", "-c", script)
+                .directory(tree.top().toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}
