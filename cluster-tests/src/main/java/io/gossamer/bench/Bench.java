@@ -188,7 +188,8 @@ public final class Bench {
         }
         Map<String, Measurement> all = measurements();
         if (arguments.length == 0 || !all.containsKey(arguments[0])) {
-            System.err.println("usage: cluster-tests/bench ID [--n N] [--rounds R]; ID is release, or one of " + all.keySet());
+            System.err.println(
+                    "usage: cluster-tests/bench ID [--n N] [--rounds R]; ID is release, or one of " + all.keySet());
             System.exit(2);
         }
         Path launcher = Path.of(System.getProperty("gossamer.launcher", "node/target/gossamer/bin/gossamer"));

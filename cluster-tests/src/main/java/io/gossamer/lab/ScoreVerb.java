@@ -81,7 +81,8 @@ final class ScoreVerb implements Callable<Integer> {
             System.out.print(page);
         }
         broken.forEach(System.err::println);
-        System.out.println(ScoreTotals.of(results, sources.size(), waiting.repeated().size()));
+        System.out.println(
+                ScoreTotals.of(results, sources.size(), waiting.repeated().size()));
         // That the table has misses is what it is for: only what could not be run at all is a failure.
         return broken.isEmpty() ? LabMain.RIGHT : LabMain.WRONG;
     }

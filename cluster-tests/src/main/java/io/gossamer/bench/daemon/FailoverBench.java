@@ -45,7 +45,9 @@ public final class FailoverBench {
         result.addProperty("runs", reports.size());
         result.addProperty(
                 "runs_passed",
-                reports.stream().filter(report -> report.get("ok").getAsBoolean()).count());
+                reports.stream()
+                        .filter(report -> report.get("ok").getAsBoolean())
+                        .count());
         addLongest(result, "detection_longest_seconds", reports, "detectionSecondsMax");
         addLongest(result, "failover_longest_seconds", reports, "failoverSeconds");
         return result;

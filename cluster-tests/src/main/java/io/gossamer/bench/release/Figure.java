@@ -39,10 +39,7 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
 
     static Figure ratio(String label, String key, String divisorKey) {
         return new Figure(
-                label,
-                "×",
-                json -> divide(json, key, divisorKey).map(value -> reading(value, "×")),
-                Optional.empty());
+                label, "×", json -> divide(json, key, divisorKey).map(value -> reading(value, "×")), Optional.empty());
     }
 
     /** Reads as "22 of 27". Its value is the quotient. */

@@ -118,7 +118,8 @@ final class FiguresPage {
     /** A benchmark checks more than its table shows. */
     static Optional<String> unlistedMiss(Part part, PartResult result) {
         return result.exitCode() != 0 && result.misses(part).isEmpty()
-                ? Optional.of("**The benchmark reported a miss that this table does not show.** Its output has the details.")
+                ? Optional.of(
+                        "**The benchmark reported a miss that this table does not show.** Its output has the details.")
                 : Optional.empty();
     }
 
@@ -126,6 +127,9 @@ final class FiguresPage {
         String met = figure.isMissed(result.figures()) ? "**no**" : "yes";
         return "| " + figure.label() + " | "
                 + figure.read(result.figures()).map(Figure.Reading::text).orElse("not reported") + " | "
-                + figure.target().map(target -> target.text() + " | " + met).orElse("| ").stripTrailing() + " |";
+                + figure.target()
+                        .map(target -> target.text() + " | " + met)
+                        .orElse("| ")
+                        .stripTrailing() + " |";
     }
 }

@@ -209,10 +209,7 @@ final class Parts {
                 figure("Memory after the load", "gossamer_rss_mb", MEGABYTES),
                 ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb"),
                 ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb"),
-                figure(
-                        "Traffic of the query to a node with 20,000 series",
-                        "peer_bytes_few_series_later_query",
-                        BYTES),
+                figure("Traffic of the query to a node with 20,000 series", "peer_bytes_few_series_later_query", BYTES),
                 ratio(
                                 "Traffic to a node with 120,000 series, relative to that",
                                 "peer_bytes_many_series_later_query",
@@ -254,7 +251,10 @@ final class Parts {
                         .atMost(1),
                 figure("Share of a core that an idle daemon uses", "current_core_percent", PERCENT)
                         .atMost(1),
-                figure("Share of a core that an idle daemon of " + PREVIOUS + " uses", "released_core_percent", PERCENT),
+                figure(
+                        "Share of a core that an idle daemon of " + PREVIOUS + " uses",
+                        "released_core_percent",
+                        PERCENT),
                 figure("Memory of a daemon that receives telemetry", "current_busy_rss_mb", MEGABYTES),
                 figure("Time to start", "current_start_seconds", SECONDS),
                 figure("Time that " + PREVIOUS + " takes to start", "released_start_seconds", SECONDS));

@@ -46,7 +46,8 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     @Option(
             names = "--trial",
-            description = "Accept a busy machine and uncommitted changes. The results are kept apart, and never published.")
+            description =
+                    "Accept a busy machine and uncommitted changes. The results are kept apart, and never published.")
     private boolean trial;
 
     @Option(names = "--publish", description = "Write the page from the results so far, and run nothing.")
@@ -117,7 +118,9 @@ public final class ReleaseCommand implements Callable<Integer> {
         require(only.isEmpty() || !(list || publish), "--list and --publish cover all parts, so they take no --only");
         require(!again || !only.isEmpty(), "--again needs --only PART");
         require(commit == null || list || publish, "--commit needs --list or --publish; a run measures the checkout");
-        require(!results.startsWith(tree.top()), "--state must be outside the checkout, so that it survives a clean build");
+        require(
+                !results.startsWith(tree.top()),
+                "--state must be outside the checkout, so that it survives a clean build");
         require(data.map(Files::isDirectory).orElse(true), "--faults: " + faults + " is not a directory");
     }
 

@@ -61,7 +61,8 @@ final class ReleaseRun {
             List<Part> due = new ArrayList<>();
             for (Part part : chosen) {
                 if (!again && store.latest(part).isPresent()) {
-                    out.println(part.name() + " is already measured. To repeat it, use --only " + part.name() + " --again.");
+                    out.println(part.name() + " is already measured. To repeat it, use --only " + part.name()
+                            + " --again.");
                 } else if (part.needsFaults() && faults.isEmpty()) {
                     out.println(part.name() + " is skipped, because it needs the labelled data. Give --faults DIR.");
                     skipped.add(part);
@@ -128,7 +129,8 @@ final class ReleaseRun {
         try {
             PartResult result = run(part, attempt, otherCores);
             if (!store.isTrial() && !tree.isStillAt(store.commit())) {
-                throw new Refusal("The work tree changed while " + part.name() + " ran, so its result is not recorded.");
+                throw new Refusal(
+                        "The work tree changed while " + part.name() + " ran, so its result is not recorded.");
             }
             store.save(attempt, result);
             out.println("\n" + FiguresPage.table(part, result) + "\n");
@@ -146,8 +148,8 @@ final class ReleaseRun {
             throws IOException, InterruptedException, PartProcess.Crash {
         String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         long startNanos = System.nanoTime();
-        PartProcess.Finished finished =
-                PartProcess.run(part.commandLine(attempt, faults), tree.top(), attempt, part.timeLimit(), machine.clock());
+        PartProcess.Finished finished = PartProcess.run(
+                part.commandLine(attempt, faults), tree.top(), attempt, part.timeLimit(), machine.clock());
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
         PartResult.Load load = new PartResult.Load(
                 otherCoresBefore, machine.otherCores(), finished.stolenShare(), finished.stolenShareInWorstMinute());

@@ -140,7 +140,8 @@ public final class OutageScoreboard {
         JsonObject totals = new JsonObject();
         totals.addProperty("id", "outages");
         totals.addProperty("faults", count(fault));
-        totals.addProperty("faults_paged", count(fault.and(verdict -> !verdict.pages().isEmpty())));
+        totals.addProperty(
+                "faults_paged", count(fault.and(verdict -> !verdict.pages().isEmpty())));
         totals.addProperty("faults_right_at_first", count(fault.and(Verdict::isRightAtFirst)));
         totals.addProperty("faults_right_at_last", count(fault.and(Verdict::isRightAtLast)));
         totals.addProperty("triggers", count(hasTrigger));
@@ -148,7 +149,9 @@ public final class OutageScoreboard {
         totals.addProperty("harmless", count(fault.negate()));
         totals.addProperty("harmless_quiet", count(fault.negate().and(Verdict::isRightAtLast)));
         totals.addProperty("high_confidence", high.size());
-        totals.addProperty("high_confidence_right", high.stream().filter(Answer::namesGuilty).count());
+        totals.addProperty(
+                "high_confidence_right",
+                high.stream().filter(Answer::namesGuilty).count());
         totals.addProperty("stray_pages", strayPages);
         totals.addProperty("lab_problems", labProblems);
         for (Outage outage : List.of(Outage.TOTAL, Outage.PARTIAL)) {

@@ -21,8 +21,9 @@ public final class ScoreTotals {
      */
     public static JsonObject of(List<Result> results, int scenarios, int repeated) {
         List<Verdict> verdicts = results.stream().map(Result::verdict).toList();
-        List<Verdict.Finding> findings =
-                verdicts.stream().flatMap(verdict -> verdict.findings().stream()).toList();
+        List<Verdict.Finding> findings = verdicts.stream()
+                .flatMap(verdict -> verdict.findings().stream())
+                .toList();
         JsonObject totals = new JsonObject();
         totals.addProperty("id", "score");
         totals.addProperty("scenarios", scenarios);
@@ -39,7 +40,9 @@ public final class ScoreTotals {
                 verdicts.stream().mapToInt(verdict -> verdict.extra().size()).sum());
         totals.addProperty(
                 "duplicates",
-                verdicts.stream().mapToInt(verdict -> verdict.duplicates().size()).sum());
+                verdicts.stream()
+                        .mapToInt(verdict -> verdict.duplicates().size())
+                        .sum());
         Predicate<String> loss = "loss"::equals;
         addMedian(totals, "loss_median_seconds", findings, loss);
         addMedian(totals, "latency_median_seconds", findings, LATENCY_KINDS::contains);

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shell scripts as parts in a real git repository. Only the machine's CPU counters are scripted. */
 class ReleaseRunTest {
-    private static final String COMMIT = "git -c user.name=t -c user.email=t@example.org -c commit.gpgsign=false commit -q";
+    private static final String COMMIT =
+            "git -c user.name=t -c user.email=t@example.org -c commit.gpgsign=false commit -q";
 
     @TempDir
     Path directory;
@@ -159,8 +160,7 @@ class ReleaseRunTest {
     @Test
     void aPartWithoutItsDataIsSkippedAndNamedUntilTheDataIsGiven() throws Exception {
         parts = List.of(
-                parts.get(0),
-                Part.of("data", "data", "cat " + Part.FAULTS_DIR, 1, Figure.of("Time", "seconds", " s")));
+                parts.get(0), Part.of("data", "data", "cat " + Part.FAULTS_DIR, 1, Figure.of("Time", "seconds", " s")));
 
         assertThat(run(false).measure(parts, false)).isTrue();
         assertThat(printed.toString(UTF_8)).contains("data is skipped");
@@ -212,15 +212,24 @@ class ReleaseRunTest {
 
         assertThatThrownBy(() -> PartProcess.run(command, directory, directory, Duration.ofSeconds(1), this::tick))
                 .hasMessageContaining("it was stopped");
-        long pid = Long.parseLong(Files.readString(directory.resolve("stdout.txt")).strip());
+        long pid =
+                Long.parseLong(Files.readString(directory.resolve("stdout.txt")).strip());
         assertThat(ProcessHandle.of(pid)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"--only nothing", "--again", "--commit HEAD", "--list --publish", "--state target", "--faults none"})
+            strings = {
+                "--only nothing",
+                "--again",
+                "--commit HEAD",
+                "--list --publish",
+                "--state target",
+                "--faults none"
+            })
     void wrongOptionsAreUsageErrors(String arguments) {
-        assertThat(ReleaseCommand.run(tree.top(), List.of(arguments.split(" ")))).isEqualTo(2);
+        assertThat(ReleaseCommand.run(tree.top(), List.of(arguments.split(" "))))
+                .isEqualTo(2);
     }
 
     private Part part(String name, String script) throws IOException {
