@@ -21,6 +21,7 @@ import io.gossamer.bench.daemon.RulesBench;
 import io.gossamer.bench.daemon.SerfBench;
 import io.gossamer.bench.daemon.StartOrdersBench;
 import io.gossamer.bench.daemon.TlsCostBench;
+import io.gossamer.bench.daemon.WebUiBench;
 import io.gossamer.bench.history.HistoryBench;
 import io.gossamer.bench.measure.CapacityBench;
 import io.gossamer.bench.measure.DirectionBench;
@@ -102,6 +103,7 @@ public final class Bench {
         all.put("members-latency", MembersLatencyBench::run);
         all.put("leader-of-500", LeaderOf500Bench::run);
         all.put("large-mesh", LargeMeshBench::run);
+        all.put("web-ui", WebUiBench::run);
         all.put("many-holders", ManyHoldersBench::run);
         all.put("signatures", SignatureBench::run);
         all.put("host-watch", HostWatchBench::discovery);

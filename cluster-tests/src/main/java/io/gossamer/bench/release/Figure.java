@@ -18,14 +18,19 @@ import java.util.function.Function;
  * objects with dots. A value that the benchmark did not report misses its target.
  *
  * @param unit follows the number in the result and in the target, with its leading space if it needs one
+ * @param headline its label in the README, if it is shown there
  */
-record Figure(String label, String unit, Function<JsonObject, Optional<Reading>> reader, Optional<Target> target) {
+record Figure(String label, String unit, Function<JsonObject, Optional<Reading>> reader, Optional<Target> target, Optional<String> headline) {
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** {@code value} is unrounded, and is what the target judges. */
     record Reading(double value, String text) {}
 
     record Target(String text, DoublePredicate isMetBy) {}
+
+    private Figure(String label, String unit, Function<JsonObject, Optional<Reading>> reader) {
+        this(label, unit, reader, Optional.empty(), Optional.empty());
+    }
 
     static Figure of(String label, String key, String unit) {
         return scaled(label, key, 1, unit);
@@ -34,12 +39,12 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
     /** The reported value is multiplied by {@code factor} to give it in {@code unit}. */
     static Figure scaled(String label, String key, double factor, String unit) {
         return new Figure(
-                label, unit, json -> number(json, key).map(value -> reading(value * factor, unit)), Optional.empty());
+                label, unit, json -> number(json, key).map(value -> reading(value * factor, unit)));
     }
 
     static Figure ratio(String label, String key, String divisorKey) {
         return new Figure(
-                label, "×", json -> divide(json, key, divisorKey).map(value -> reading(value, "×")), Optional.empty());
+                label, "×", json -> divide(json, key, divisorKey).map(value -> reading(value, "×")));
     }
 
     /** Reads as "22 of 27". Its value is the quotient. */
@@ -51,8 +56,7 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
                         .map(share -> new Reading(
                                 share,
                                 format(number(json, key).orElseThrow()) + " of "
-                                        + format(number(json, totalKey).orElseThrow()))),
-                Optional.empty());
+                                        + format(number(json, totalKey).orElseThrow()))));
     }
 
     /** A boolean that should be true. */
@@ -62,8 +66,19 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
                 "",
                 json -> primitive(json, key)
                         .filter(JsonPrimitive::isBoolean)
-                        .map(value -> value.getAsBoolean() ? new Reading(1, "yes") : new Reading(0, "no")),
-                Optional.of(new Target("yes", value -> value == 1)));
+                        .map(value -> value.getAsBoolean() ? new Reading(1, "yes") : new Reading(0, "no")))
+                .with("yes", value -> value == 1);
+    }
+
+    /** A text that lists names, and is empty if there are none. It has no target. */
+    static Figure names(String label, String key) {
+        return new Figure(label, "", json -> primitive(json, key)
+                .map(JsonPrimitive::getAsString)
+                .map(names -> new Reading(0, names.isEmpty() ? "none" : names)));
+    }
+
+    Figure inReadme(String readmeLabel) {
+        return new Figure(label, unit, reader, target, Optional.of(readmeLabel));
     }
 
     Figure atMost(double limit) {
@@ -102,6 +117,10 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
         return reader.apply(result);
     }
 
+    String text(JsonObject result) {
+        return read(result).map(Reading::text).orElse("not reported");
+    }
+
     boolean isMissed(JsonObject result) {
         return target.isPresent()
                 && read(result)
@@ -110,7 +129,7 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
     }
 
     private Figure with(String text, DoublePredicate isMetBy) {
-        return new Figure(label, unit, reader, Optional.of(new Target(text, isMetBy)));
+        return new Figure(label, unit, reader, Optional.of(new Target(text, isMetBy)), headline);
     }
 
     private static Reading reading(double value, String unit) {

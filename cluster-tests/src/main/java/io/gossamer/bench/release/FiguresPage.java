@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 final class FiguresPage {
     static final String FILE = "figures.md";
 
-    private static final int COMMIT_DIGITS = 8;
-
     private FiguresPage() {}
 
     static String render(List<Part> parts, ResultStore store) throws IOException {
@@ -33,7 +31,7 @@ final class FiguresPage {
                     + " these figures.**");
         }
         blocks.add("`cluster-tests/bench release` generates this page. Every figure was measured on commit `"
-                + store.commit().substring(0, COMMIT_DIGITS) + "`"
+                + store.shortCommit() + "`"
                 + (machines.size() == 1 ? ", on " + machines.get(0) : "") + ".\n"
                 + "[Benchmarks](../benchmarks.md) describes the methods and what limits the results.");
         blocks.add(totals(parts, measured));
@@ -126,7 +124,7 @@ final class FiguresPage {
     private static String row(Figure figure, PartResult result) {
         String met = figure.isMissed(result.figures()) ? "**no**" : "yes";
         return "| " + figure.label() + " | "
-                + figure.read(result.figures()).map(Figure.Reading::text).orElse("not reported") + " | "
+                + figure.text(result.figures()) + " | "
                 + figure.target()
                         .map(target -> target.text() + " | " + met)
                         .orElse("| ")

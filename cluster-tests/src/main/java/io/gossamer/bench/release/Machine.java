@@ -18,7 +18,10 @@ record Machine(String description, Supplier<CpuTimes> clock, Duration window) {
     static final double OTHER_CORES_MAX = 0.2;
 
     /** A build or a part that has just ended gets this many windows to settle. */
-    private static final int SAMPLES_MAX = 3;
+    static final int SETTLE_WINDOWS = 3;
+
+    /** A run that is under way waits this many windows for a quiet machine, so that a passing load does not end it. */
+    static final int PATIENCE_WINDOWS = 60;
 
     static Machine local() throws IOException {
         double gibibytes = field("/proc/meminfo", "MemTotal")
@@ -39,10 +42,10 @@ record Machine(String description, Supplier<CpuTimes> clock, Duration window) {
         return new Machine(description, CpuTimes::read, Duration.ofSeconds(5));
     }
 
-    /** The number of cores that other programs keep busy. Call it while no part runs. */
-    double otherCores() throws InterruptedException {
+    /** The number of cores that other programs keep busy, in the first quiet window or else the last. Call it while no part runs. */
+    double otherCores(int windowsMax) throws InterruptedException {
         double cores = Double.MAX_VALUE;
-        for (int sample = 0; sample < SAMPLES_MAX && cores > OTHER_CORES_MAX; sample++) {
+        for (int sample = 0; sample < windowsMax && cores > OTHER_CORES_MAX; sample++) {
             CpuTimes before = clock.get();
             Thread.sleep(window.toMillis());
             cores = clock.get().otherCoresSince(before);

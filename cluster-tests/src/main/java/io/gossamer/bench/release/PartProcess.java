@@ -53,7 +53,7 @@ final class PartProcess {
             if (process.exitValue() > 1) {
                 throw new Crash("it exited with code " + process.exitValue());
             }
-            return new Finished(process.exitValue(), lastLine(output.resolve(STDOUT)), stolen, worstMinute);
+            return new Finished(process.exitValue(), lastObject(output.resolve(STDOUT)), stolen, worstMinute);
         } finally {
             stop(process);
             removeHook(stopper);
@@ -78,17 +78,18 @@ final class PartProcess {
         return worst;
     }
 
-    private static JsonObject lastLine(Path stdout) throws IOException, Crash {
-        String text = new String(Files.readAllBytes(stdout), UTF_8).strip();
-        String last = text.substring(text.lastIndexOf('\n') + 1);
+    /** A library may still log while the benchmark shuts down, which must not cost its result. */
+    private static JsonObject lastObject(Path stdout) throws IOException, Crash {
+        String last = new String(Files.readAllBytes(stdout), UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .reduce((earlier, later) -> later)
+                .orElseThrow(() -> new Crash("it ended without printing its figures"));
         try {
-            if (last.startsWith("{")) {
-                return JsonParser.parseString(last).getAsJsonObject();
-            }
+            return JsonParser.parseString(last).getAsJsonObject();
         } catch (JsonParseException malformed) {
-            throw new Crash("its last line is not valid JSON: " + malformed.getMessage());
+            throw new Crash("its figures are not valid JSON: " + malformed.getMessage());
         }
-        throw new Crash("it ended without printing its figures");
     }
 
     private static void stop(Process process) {

@@ -1,6 +1,7 @@
 package io.gossamer.bench.release;
 
 import static io.gossamer.bench.release.Figure.check;
+import static io.gossamer.bench.release.Figure.names;
 import static io.gossamer.bench.release.Figure.ratio;
 import static io.gossamer.bench.release.Figure.scaled;
 import static io.gossamer.bench.release.Figure.share;
@@ -40,6 +41,7 @@ final class Parts {
                 hostLogs(),
                 programCrash(),
                 largeMesh(),
+                webUi(),
                 simulatedCrashes(),
                 simulatedTraffic(),
                 verify());
@@ -54,13 +56,13 @@ final class Parts {
                         "outages",
                         "Outages of stock software",
                         "./gossamer lab outages run --output " + Part.OUTPUT_DIR,
-                        40,
+                        42,
                         share("Faults that paged", "faults_paged", "faults"),
                         share(
                                         "Faults with exactly one page, which named the cause when first sent",
                                         "faults_right_at_first",
                                         "faults")
-                                .atLeastShare(9, 10),
+                                .atLeastShare(9, 10).inReadme("Faults that shaped the analysis and gave one page naming the cause"),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
@@ -74,6 +76,7 @@ final class Parts {
                                 .atLeastShare(19, 20),
                         share("Harmless events without a page", "harmless_quiet", "harmless")
                                 .all(),
+                        names("Scenarios that were wrong at first, or paged although harmless", "missed"),
                         figure("Pages outside the scenarios", "stray_pages", COUNT)
                                 .none(),
                         figure("Median time to the first page of a total outage", "total_median_seconds", SECONDS),
@@ -115,15 +118,15 @@ final class Parts {
                         "scoreboard",
                         "Network faults",
                         "./gossamer lab score --jobs 3 --output " + Part.OUTPUT_DIR + "/scoreboard.md",
-                        47,
+                        44,
                         share("Scenarios with the right alerts and no others", "scenarios_right", "scenarios")
-                                .all(),
+                                .all().inReadme("Network scenarios with the right alerts and no others"),
                         share("Faults that an alert named", "faults_named", "faults")
                                 .all(),
                         figure("Extra alerts", "extra_alerts", COUNT).none(),
                         figure("Duplicate notifications", "duplicates", COUNT).none(),
                         figure("Median time to alert for loss and latency", "loss_and_latency_median_seconds", SECONDS)
-                                .atMost(25),
+                                .atMost(25).inReadme("Median time to alert for packet loss or added latency"),
                         figure("Median time to alert for loss alone", "loss_median_seconds", SECONDS),
                         figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS),
                         figure("Scenarios that were run again because the first run was void", "repeated", COUNT),
@@ -137,10 +140,10 @@ final class Parts {
         return Part.of(
                 "failover",
                 "Failure detection",
-                BENCH + "failover --rounds 3",
-                5,
+                BENCH + "failover --rounds 2",
+                3,
                 figure("Longest time until every survivor knew of a crash", "detection_longest_seconds", SECONDS)
-                        .atMost(5),
+                        .atMost(5).inReadme("Longest time until every node knows of a crashed one"),
                 figure("Longest time until every survivor knew the new leader", "failover_longest_seconds", SECONDS)
                         .atMost(2),
                 share("Runs of the demo that finished every step in time", "runs_passed", "runs")
@@ -158,7 +161,7 @@ final class Parts {
                         "lab-accuracy",
                         "Round-trip accuracy",
                         BENCH + "lab-accuracy --rounds 5 --seconds 12",
-                        4,
+                        3,
                         figures.toArray(Figure[]::new))
                 .needing(Part.ROOT, "taskset");
     }
@@ -178,8 +181,8 @@ final class Parts {
                         "traces",
                         "Tracing",
                         BENCH + "traces --against " + PREVIOUS,
-                        5,
-                        figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS),
+                        3,
+                        figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS).inReadme("Time to find a trace by its id among two million spans"),
                         figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
                                 .atLeast(4),
                         figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
@@ -191,8 +194,8 @@ final class Parts {
                         figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
                         figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
                                 .atMost(1),
-                        figure("Disk space per span", "current_disk_bytes_per_span", BYTES))
-                .needing("ss");
+                        figure("Disk space per span", "current_disk_bytes_per_span", BYTES).inReadme("Disk space per span"),
+                        figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
     }
 
     private static Part metrics() {
@@ -217,7 +220,7 @@ final class Parts {
                         .atMost(1.02),
                 figure("Memory that 10,000 series add to an idle node", "more_mb_with_10000_series", MEGABYTES)
                         .atMost(30)));
-        return Part.of("metrics", "Metrics", BENCH + "metrics", 20, figures.toArray(Figure[]::new))
+        return Part.of("metrics", "Metrics", BENCH + "metrics --minutes 120", 9, figures.toArray(Figure[]::new))
                 .needing("prometheus", "victoria-metrics");
     }
 
@@ -243,14 +246,14 @@ final class Parts {
         return Part.of(
                 "footprint",
                 "Footprint",
-                BENCH + "footprint --against " + PREVIOUS,
-                6,
-                figure("Memory of an idle daemon", "current_rss_mb", MEGABYTES),
+                BENCH + "footprint --against " + PREVIOUS + " --seconds 60",
+                13,
+                figure("Memory of an idle daemon", "current_rss_mb", MEGABYTES).inReadme("Memory of an idle voter"),
                 figure("Memory of an idle daemon of " + PREVIOUS, "released_rss_mb", MEGABYTES),
                 figure("Memory of an idle daemon, relative to " + PREVIOUS, "rss_ratio", TIMES)
                         .atMost(1),
                 figure("Share of a core that an idle daemon uses", "current_core_percent", PERCENT)
-                        .atMost(1),
+                        .atMost(1).inReadme("Share of a core that an idle voter uses"),
                 figure(
                         "Share of a core that an idle daemon of " + PREVIOUS + " uses",
                         "released_core_percent",
@@ -289,7 +292,7 @@ final class Parts {
                         "Crashed programs",
                         BENCH + "program-crash",
                         2,
-                        figure("Median time from a crash to its page", "medianSeconds", SECONDS),
+                        figure("Median time from a crash to its page", "medianSeconds", SECONDS).inReadme("Median time from a server's crash to its page"),
                         figure("Longest time from a crash to its page", "longestSeconds", SECONDS)
                                 .atMost(20))
                 .needing("redis-server");
@@ -300,7 +303,7 @@ final class Parts {
                 "large-mesh",
                 "Large meshes",
                 BENCH + "large-mesh --n 5000",
-                7,
+                5,
                 figure("Wrong or missing alerts, dropped data and logged errors", "misses", COUNT)
                         .none(),
                 figure("CPU use of the quiet leader", "currentCores", CORES),
@@ -315,6 +318,19 @@ final class Parts {
                 figure("Time to alert for 5% loss on one link", "lossSeconds", SECONDS),
                 figure("Time to alert for a lost zone", "zoneLossSeconds", SECONDS),
                 scaled("Batches of summaries that were not acknowledged in time", "undeliveredRatio", 100, PERCENT));
+    }
+
+    private static Part webUi() {
+        return Part.of(
+                        "web-ui",
+                        "Web UI",
+                        BENCH + "web-ui --n 2000",
+                        2,
+                        figure("Median time until Home is usable with 2,000 hosts", "home_median_seconds", SECONDS),
+                        figure("Longest time until Home is usable", "home_longest_seconds", SECONDS).atMost(1),
+                        figure("Median time until the incident page is usable", "incident_median_seconds", SECONDS),
+                        figure("Longest time until the incident page is usable", "incident_longest_seconds", SECONDS).atMost(1))
+                .needing("chromedriver");
     }
 
     private static Part simulatedCrashes() {
@@ -345,7 +361,7 @@ final class Parts {
                         "verify-time",
                         "Build and tests",
                         BENCH + "verify-time",
-                        12,
+                        10,
                         scaled("Time of `mvn verify` in a fresh clone", "seconds", 1 / 60.0, " minutes")
                                 .atMost(10))
                 .needing("mvn");

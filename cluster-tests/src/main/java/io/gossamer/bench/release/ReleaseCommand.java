@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "cluster-tests/bench release",
         description = {
-            "Run the headline benchmarks on this commit, and write docs/reference/figures.md.",
+            "Run the headline benchmarks on this commit, and write docs/reference/figures.md and the README's figures.",
             "Run it again to continue with the parts that have no result yet. Paths are relative to the top of the checkout."
         },
         sortOptions = false,

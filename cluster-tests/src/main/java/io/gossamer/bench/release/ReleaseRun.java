@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,7 +45,8 @@ final class ReleaseRun {
     }
 
     /**
-     * Runs the chosen parts that have no result yet, or all of them with {@code again}. A crash does not stop the other parts.
+     * Runs the chosen parts that have no result yet, or all of them with {@code again}. The shortest run first, so that a fault shows early. A crash
+     * does not stop the other parts.
      *
      * @return false if a part crashed; a missed target is a result
      * @throws Refusal if the work tree has changes, the machine is busy or lacks something, or another run is in progress
@@ -72,8 +74,10 @@ final class ReleaseRun {
             }
             requireNeeds(due);
             boolean allFinished = true;
-            for (Part part : due) {
-                allFinished &= measure(part);
+            due.sort(Comparator.comparing(Part::usual));
+            for (int i = 0; i < due.size(); i++) {
+                boolean isPatient = i > 0 && !store.isTrial();
+                allFinished &= measure(due.get(i), isPatient ? Machine.PATIENCE_WINDOWS : Machine.SETTLE_WINDOWS);
             }
             finish(skipped);
             return allFinished;
@@ -91,7 +95,7 @@ final class ReleaseRun {
         out.println("\nThe parts that are not measured take about " + minutes + " minutes on two cores.");
     }
 
-    /** Writes the figures into the manual. A part without a result is named as not measured. */
+    /** Writes the figures into the manual and the README. A part without a result is named as not measured. */
     void publish() throws IOException {
         if (store.isTrial()) {
             throw new Refusal("The results of a trial are never published.");
@@ -109,11 +113,13 @@ final class ReleaseRun {
             }
         }
         out.println("Wrote " + Files.writeString(tree.page(FiguresPage.FILE), FiguresPage.render(parts, store)));
+        Path readme = tree.top().resolve(Headlines.FILE);
+        out.println("Wrote " + Files.writeString(readme, Headlines.replaceIn(Files.readString(readme), parts, store)));
     }
 
-    private boolean measure(Part part) throws IOException, InterruptedException {
+    private boolean measure(Part part, int windowsMax) throws IOException, InterruptedException {
         requireCleanTree();
-        double otherCores = machine.otherCores();
+        double otherCores = machine.otherCores(windowsMax);
         if (otherCores > Machine.OTHER_CORES_MAX && !store.isTrial()) {
             throw new Refusal(String.format(
                     Locale.ROOT,
@@ -152,7 +158,7 @@ final class ReleaseRun {
                 part.commandLine(attempt, faults), tree.top(), attempt, part.timeLimit(), machine.clock());
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
         PartResult.Load load = new PartResult.Load(
-                otherCoresBefore, machine.otherCores(), finished.stolenShare(), finished.stolenShareInWorstMinute());
+                otherCoresBefore, machine.otherCores(Machine.SETTLE_WINDOWS), finished.stolenShare(), finished.stolenShareInWorstMinute());
         return new PartResult(
                 store.commit(),
                 part.command(),

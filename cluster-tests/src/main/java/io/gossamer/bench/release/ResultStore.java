@@ -20,11 +20,16 @@ import java.util.stream.Stream;
  */
 record ResultStore(Path state, String commit, boolean isTrial) {
     private static final String RESULT = "result.json";
+    private static final int COMMIT_DIGITS = 8;
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
     /** {@code runs} counts the attempts that produced figures, of which this is the last. */
     record Stored(PartResult result, Path directory, int runs) {}
+
+    String shortCommit() {
+        return commit.substring(0, COMMIT_DIGITS);
+    }
 
     Path directory() {
         return state.resolve(isTrial ? commit + "-trial" : commit);

@@ -9,8 +9,8 @@ import java.util.List;
 
 /** The git checkout that is measured. The pages that a release run writes do not count as changes to it. */
 record WorkTree(Path top) {
-    private static final String PAGES = "docs/reference/";
-    private static final List<String> GENERATED = List.of(FiguresPage.FILE, "scoreboard.md");
+    static final String PAGES = "docs/reference/";
+    private static final List<String> GENERATED = List.of(Headlines.FILE, PAGES + FiguresPage.FILE, PAGES + "scoreboard.md");
 
     /** The full id of a commit, such as {@code HEAD}. */
     String commit(String name) throws IOException {
@@ -25,7 +25,7 @@ record WorkTree(Path top) {
     /** Modified and untracked files, as {@code git status --short} lists them. */
     List<String> changes() throws IOException {
         List<String> arguments = new ArrayList<>(List.of("status", "--porcelain", "--untracked-files=all", "--", "."));
-        GENERATED.forEach(file -> arguments.add(":(exclude)" + PAGES + file));
+        GENERATED.forEach(file -> arguments.add(":(exclude)" + file));
         return git(arguments).lines().toList();
     }
 

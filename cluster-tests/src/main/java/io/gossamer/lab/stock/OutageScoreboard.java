@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Scores the recordings of one run, and writes the result as Markdown. */
 public final class OutageScoreboard {
@@ -152,6 +153,12 @@ public final class OutageScoreboard {
         totals.addProperty(
                 "high_confidence_right",
                 high.stream().filter(Answer::namesGuilty).count());
+        totals.addProperty(
+                "missed",
+                verdicts.stream()
+                        .filter(verdict -> isFault(verdict) ? !verdict.isRightAtFirst() : !verdict.isRightAtLast())
+                        .map(verdict -> text(verdict.scenario().name()))
+                        .collect(Collectors.joining(", ")));
         totals.addProperty("stray_pages", strayPages);
         totals.addProperty("lab_problems", labProblems);
         for (Outage outage : List.of(Outage.TOTAL, Outage.PARTIAL)) {

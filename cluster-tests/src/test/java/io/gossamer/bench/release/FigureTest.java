@@ -70,10 +70,11 @@ class FigureTest {
             assertThat(FiguresPage.anchor(part)).matches("[a-z-]+");
             assertThat(part.usual()).isLessThanOrEqualTo(Duration.ofMinutes(50));
         });
+        assertThat(Files.readString(Path.of("../README.md"))).containsSubsequence(Headlines.BEGIN, Headlines.END);
     }
 
     private static String text(Figure figure, String result) {
-        return figure.read(json(result)).orElseThrow().text();
+        return figure.text(json(result));
     }
 
     private static JsonObject json(String text) {

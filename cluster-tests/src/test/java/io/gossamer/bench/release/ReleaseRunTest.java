@@ -34,10 +34,12 @@ class ReleaseRunTest {
     private CpuTimes cpu = new CpuTimes(0, 0, 0, 2);
     private int busyPercent;
     private int stolenPercent;
+    private int busyReadings;
 
     @BeforeEach
     void createCheckout() throws Exception {
         tree = new WorkTree(Files.createDirectory(directory.resolve("checkout")));
+        Files.writeString(readme(), "Before\n" + Headlines.BEGIN + "old table\n" + Headlines.END + "After\n");
         shell("git init -q && mkdir -p docs/reference && echo old | tee source > docs/reference/scoreboard.md"
                 + " && git add . && " + COMMIT + " -m first");
         parts = List.of(part("one", "echo raw; echo '{\"seconds\":3}'"), part("two", "echo '{\"seconds\":7}'; exit 1"));
@@ -73,6 +75,47 @@ class ReleaseRunTest {
         assertThat(store(false).latest(parts.get(1))).isPresent();
         assertThat(results().resolve("one/1/stdout.txt")).exists();
         assertThat(page()).doesNotExist();
+    }
+
+    @Test
+    void theReadmeGetsTheHeadlineFiguresOfTheMeasuredParts() throws Exception {
+        run(false).measure(parts.subList(0, 1), false);
+        run(false).publish();
+        assertThat(readme()).content().contains("figures.md#one").doesNotContain("old table", "#two");
+
+        run(false).measure(parts, false);
+
+        assertThat(readme())
+                .content()
+                .startsWith("Before\n")
+                .containsOnlyOnce("commit `" + tree.commit("HEAD").substring(0, 8) + "`")
+                .containsOnlyOnce("| [Time of one](docs/reference/figures.md#one) | 3 s | at most 5 s |")
+                .contains("| [Time of two](docs/reference/figures.md#two) | **7 s** | at most 5 s |")
+                .endsWith(Headlines.END + "After\n");
+
+        Files.writeString(readme(), "No table");
+        assertThatThrownBy(() -> run(false).publish()).hasMessageStartingWith("README.md lacks the lines");
+        assertThat(readme()).hasContent("No table");
+    }
+
+    @Test
+    void outputAfterTheFiguresDoesNotLoseThem() throws Exception {
+        part("one", "echo '{\"seconds\":3}'; echo 'WARN channel closed'");
+
+        assertThat(run(false).measure(parts, false)).isTrue();
+
+        assertThat(page()).content().contains("| Time | 3 s |");
+    }
+
+    @Test
+    void shortPartsRunFirstAndAPassingLoadDoesNotEndTheRun() throws Exception {
+        part("one", "touch ../load; echo '{\"seconds\":3}'");
+        parts = List.of(Part.of("long", "long", "sh ../two.sh", 40), parts.get(0));
+
+        assertThat(run(false).measure(parts, false)).isTrue();
+
+        assertThat(printed.toString(UTF_8)).containsSubsequence("Running one", "Running long");
+        assertThat(page()).content().contains("These parts were disturbed: [one](#one).");
     }
 
     @Test
@@ -239,7 +282,7 @@ class ReleaseRunTest {
                 name,
                 "sh ../" + name + ".sh " + Part.OUTPUT_DIR,
                 1,
-                Figure.of("Time", "seconds", " s").atMost(5));
+                Figure.of("Time", "seconds", " s").atMost(5).inReadme("Time of " + name));
     }
 
     private ReleaseRun run(boolean trial) throws IOException {
@@ -252,8 +295,10 @@ class ReleaseRunTest {
                 new PrintStream(printed, true, UTF_8));
     }
 
+    /** The file {@code load} makes the machine busy for the next 30 readings. */
     private CpuTimes tick() {
-        cpu = new CpuTimes(cpu.others() + busyPercent, cpu.stolen() + stolenPercent, cpu.total() + 100, 2);
+        boolean isLoaded = Files.exists(directory.resolve("load")) && busyReadings++ < 30;
+        cpu = new CpuTimes(cpu.others() + (isLoaded ? 50 : busyPercent), cpu.stolen() + stolenPercent, cpu.total() + 100, 2);
         return cpu;
     }
 
@@ -263,6 +308,10 @@ class ReleaseRunTest {
 
     private Path results() throws IOException {
         return store(false).directory();
+    }
+
+    private Path readme() {
+        return tree.top().resolve("README.md");
     }
 
     private Path page() {

@@ -2,26 +2,15 @@ package io.gossamer.cluster.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.bench.daemon.LeaderOf500;
-import io.gossamer.cluster.Await;
+import io.gossamer.bench.daemon.WebUiBench;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
-import io.gossamer.cluster.FreePorts;
-import io.gossamer.proto.AddTargetRequest;
-import io.gossamer.proto.RaftRequest;
-import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.swarm.Swarm;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +19,6 @@ import org.junit.jupiter.api.Test;
 @Tag("soak")
 class LargeMeshPageIT extends ClusterTest {
     private static final int SIZE = Integer.parseInt(System.getenv().getOrDefault("GOSSAMER_PAGE_NODES", "200"));
-    private static final int LINKS_MIN = 60 * SIZE;
     private static final int PANNING_SECONDS = 3;
     private static final int UPDATES = 8;
     /**
@@ -64,12 +52,6 @@ class LargeMeshPageIT extends ClusterTest {
 
     private static final int OVERVIEW_BYTES_MAX = 64 * 1024;
 
-    private static final String TIME_UNTIL_USABLE = """
-            new MutationObserver(() => {
-              if (document.querySelector("[data-incident], #acknowledge")) window.usableAt ??= performance.now();
-            }).observe(document, { childList: true, subtree: true });
-            """;
-
     private static final String REQUEST_MILLIS = """
             return performance.getEntriesByType("resource").filter((one) => one.name.includes("/api/"))
               .map((one) => `${new URL(one.name).pathname} ${Math.round(one.startTime)}+${Math.round(one.duration)} ms`);
@@ -78,31 +60,8 @@ class LargeMeshPageIT extends ClusterTest {
     @Test
     void aMeshOfTwoHundredIsShownAndUpdatedWithoutAStutter() throws Exception {
         DaemonProcess daemon = mesh.add("n0", List.of(), Map.of()).start();
-        Await.until("leader of a single-node mesh", 120, () -> daemon.api()
-                .raft(RaftRequest.getDefaultInstance())
-                .getSummary()
-                .getRole()
-                .equals("leader"));
-        StatusReply alone = daemon.api().status(StatusRequest.getDefaultInstance());
-        Swarm.Settings older = LeaderOf500.settings(daemon, alone, SIZE);
-        try (Swarm swarm = new Swarm(older.with(older.degree(), older.zones(), "", true))) {
-            swarm.join();
-            daemon.api()
-                    .addTarget(AddTargetRequest.newBuilder()
-                            .setName("closed")
-                            .setUrl("tcp://127.0.0.1:" + FreePorts.block())
-                            .setFrom("node=n0")
-                            .setEverySeconds(1)
-                            .build());
-            swarm.startSummaries();
-            Await.until(
-                    "its links to be known",
-                    300,
-                    () -> daemon.api()
-                                    .status(StatusRequest.getDefaultInstance())
-                                    .getLinks()
-                                    .getUp()
-                            >= LINKS_MIN);
+        try (Swarm swarm = WebUiBench.swarmAround(daemon, SIZE)) {
+            WebUiBench.joinWithIncident(daemon, swarm, SIZE);
             try (Browser browser = new Browser(daemon.port(4))) {
                 browser.size(1440, 960);
                 browser.countTasks();
@@ -118,29 +77,11 @@ class LargeMeshPageIT extends ClusterTest {
         }
     }
 
-    private static void send200Services(DaemonProcess daemon) throws Exception {
-        String span =
-                "{\"traceId\":\"%016x\",\"id\":\"%<016x\",\"name\":\"get\",\"kind\":\"SERVER\",\"timestamp\":%d,\"duration\":1000,"
-                        + "\"localEndpoint\":{\"serviceName\":\"service-%d\"}}";
-        String spans = IntStream.rangeClosed(1, 200)
-                .mapToObj(n -> span.formatted(n, System.currentTimeMillis() * 1000, n))
-                .collect(Collectors.joining(",", "[", "]"));
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + daemon.port(4) + "/api/v2/spans"))
-                .version(HttpClient.Version.HTTP_1_1)
-                .header("content-type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(spans))
-                .build();
-        assertThat(HttpClient.newHttpClient()
-                        .send(request, HttpResponse.BodyHandlers.discarding())
-                        .statusCode())
-                .isEqualTo(202);
-    }
-
     /** Home and the incident page must not request any list that grows with the mesh. */
     private static void measureFirstViews(Browser browser, DaemonProcess daemon) throws Exception {
-        browser.onEachLoad(TIME_UNTIL_USABLE);
+        browser.onEachLoad(WebUiBench.TIME_UNTIL_USABLE);
         browser.open("#/");
-        send200Services(daemon);
+        WebUiBench.sendServices(daemon);
         browser.await("[data-incident]");
         for (String view : List.of("#/", browser.attribute("[data-incident] h2 a", "href"))) {
             double[] millis = new double[3];

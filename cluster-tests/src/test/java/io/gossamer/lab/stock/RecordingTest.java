@@ -115,6 +115,7 @@ class RecordingTest {
         assertThat(board.totals().toString())
                 .contains("\"faults\":1,\"faults_paged\":1,\"faults_right_at_first\":0,")
                 .contains("\"high_confidence\":1,\"high_confidence_right\":0,", "\"total_longest_seconds\":30")
+                .contains("\"missed\":\"frozen\"")
                 .doesNotContain("partial_");
     }
 }
