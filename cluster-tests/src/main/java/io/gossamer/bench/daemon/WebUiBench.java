@@ -95,7 +95,8 @@ public final class WebUiBench {
                         .setEverySeconds(1)
                         .build());
         swarm.startSummaries();
-        Await.until("its links to be known", 300, () -> status(daemon).getLinks().getUp() >= LINKS_PER_MEMBER_MIN * size);
+        Await.until(
+                "its links to be known", 300, () -> status(daemon).getLinks().getUp() >= LINKS_PER_MEMBER_MIN * size);
     }
 
     /** Sends one span for each of 200 services. */

@@ -20,7 +20,12 @@ import java.util.function.Function;
  * @param unit follows the number in the result and in the target, with its leading space if it needs one
  * @param headline its label in the README, if it is shown there
  */
-record Figure(String label, String unit, Function<JsonObject, Optional<Reading>> reader, Optional<Target> target, Optional<String> headline) {
+record Figure(
+        String label,
+        String unit,
+        Function<JsonObject, Optional<Reading>> reader,
+        Optional<Target> target,
+        Optional<String> headline) {
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** {@code value} is unrounded, and is what the target judges. */
@@ -38,33 +43,25 @@ record Figure(String label, String unit, Function<JsonObject, Optional<Reading>>
 
     /** The reported value is multiplied by {@code factor} to give it in {@code unit}. */
     static Figure scaled(String label, String key, double factor, String unit) {
-        return new Figure(
-                label, unit, json -> number(json, key).map(value -> reading(value * factor, unit)));
+        return new Figure(label, unit, json -> number(json, key).map(value -> reading(value * factor, unit)));
     }
 
     static Figure ratio(String label, String key, String divisorKey) {
-        return new Figure(
-                label, "×", json -> divide(json, key, divisorKey).map(value -> reading(value, "×")));
+        return new Figure(label, "×", json -> divide(json, key, divisorKey).map(value -> reading(value, "×")));
     }
 
     /** Reads as "22 of 27". Its value is the quotient. */
     static Figure share(String label, String key, String totalKey) {
-        return new Figure(
-                label,
-                "",
-                json -> divide(json, key, totalKey)
-                        .map(share -> new Reading(
-                                share,
-                                format(number(json, key).orElseThrow()) + " of "
-                                        + format(number(json, totalKey).orElseThrow()))));
+        return new Figure(label, "", json -> divide(json, key, totalKey)
+                .map(share -> new Reading(
+                        share,
+                        format(number(json, key).orElseThrow()) + " of "
+                                + format(number(json, totalKey).orElseThrow()))));
     }
 
     /** A boolean that should be true. */
     static Figure check(String label, String key) {
-        return new Figure(
-                label,
-                "",
-                json -> primitive(json, key)
+        return new Figure(label, "", json -> primitive(json, key)
                         .filter(JsonPrimitive::isBoolean)
                         .map(value -> value.getAsBoolean() ? new Reading(1, "yes") : new Reading(0, "no")))
                 .with("yes", value -> value == 1);

@@ -62,7 +62,8 @@ final class Parts {
                                         "Faults with exactly one page, which named the cause when first sent",
                                         "faults_right_at_first",
                                         "faults")
-                                .atLeastShare(9, 10).inReadme("Faults that shaped the analysis and gave one page naming the cause"),
+                                .atLeastShare(9, 10)
+                                .inReadme("Faults that shaped the analysis and gave one page naming the cause"),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
@@ -120,13 +121,15 @@ final class Parts {
                         "./gossamer lab score --jobs 3 --output " + Part.OUTPUT_DIR + "/scoreboard.md",
                         44,
                         share("Scenarios with the right alerts and no others", "scenarios_right", "scenarios")
-                                .all().inReadme("Network scenarios with the right alerts and no others"),
+                                .all()
+                                .inReadme("Network scenarios with the right alerts and no others"),
                         share("Faults that an alert named", "faults_named", "faults")
                                 .all(),
                         figure("Extra alerts", "extra_alerts", COUNT).none(),
                         figure("Duplicate notifications", "duplicates", COUNT).none(),
                         figure("Median time to alert for loss and latency", "loss_and_latency_median_seconds", SECONDS)
-                                .atMost(25).inReadme("Median time to alert for packet loss or added latency"),
+                                .atMost(25)
+                                .inReadme("Median time to alert for packet loss or added latency"),
                         figure("Median time to alert for loss alone", "loss_median_seconds", SECONDS),
                         figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS),
                         figure("Scenarios that were run again because the first run was void", "repeated", COUNT),
@@ -143,7 +146,8 @@ final class Parts {
                 BENCH + "failover --rounds 2",
                 3,
                 figure("Longest time until every survivor knew of a crash", "detection_longest_seconds", SECONDS)
-                        .atMost(5).inReadme("Longest time until every node knows of a crashed one"),
+                        .atMost(5)
+                        .inReadme("Longest time until every node knows of a crashed one"),
                 figure("Longest time until every survivor knew the new leader", "failover_longest_seconds", SECONDS)
                         .atMost(2),
                 share("Runs of the demo that finished every step in time", "runs_passed", "runs")
@@ -178,24 +182,26 @@ final class Parts {
 
     private static Part traces() {
         return Part.of(
-                        "traces",
-                        "Tracing",
-                        BENCH + "traces --against " + PREVIOUS,
-                        3,
-                        figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS).inReadme("Time to find a trace by its id among two million spans"),
-                        figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
-                                .atLeast(4),
-                        figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
-                        figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
-                                .atLeast(4),
-                        figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
-                        figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES)
-                                .atLeast(2),
-                        figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
-                        figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
-                                .atMost(1),
-                        figure("Disk space per span", "current_disk_bytes_per_span", BYTES).inReadme("Disk space per span"),
-                        figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
+                "traces",
+                "Tracing",
+                BENCH + "traces --against " + PREVIOUS,
+                3,
+                figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS)
+                        .inReadme("Time to find a trace by its id among two million spans"),
+                figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
+                        .atLeast(4),
+                figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
+                figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
+                        .atLeast(4),
+                figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
+                figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES)
+                        .atLeast(2),
+                figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
+                figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
+                        .atMost(1),
+                figure("Disk space per span", "current_disk_bytes_per_span", BYTES)
+                        .inReadme("Disk space per span"),
+                figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
     }
 
     private static Part metrics() {
@@ -253,7 +259,8 @@ final class Parts {
                 figure("Memory of an idle daemon, relative to " + PREVIOUS, "rss_ratio", TIMES)
                         .atMost(1),
                 figure("Share of a core that an idle daemon uses", "current_core_percent", PERCENT)
-                        .atMost(1).inReadme("Share of a core that an idle voter uses"),
+                        .atMost(1)
+                        .inReadme("Share of a core that an idle voter uses"),
                 figure(
                         "Share of a core that an idle daemon of " + PREVIOUS + " uses",
                         "released_core_percent",
@@ -292,7 +299,8 @@ final class Parts {
                         "Crashed programs",
                         BENCH + "program-crash",
                         2,
-                        figure("Median time from a crash to its page", "medianSeconds", SECONDS).inReadme("Median time from a server's crash to its page"),
+                        figure("Median time from a crash to its page", "medianSeconds", SECONDS)
+                                .inReadme("Median time from a server's crash to its page"),
                         figure("Longest time from a crash to its page", "longestSeconds", SECONDS)
                                 .atMost(20))
                 .needing("redis-server");
@@ -327,9 +335,11 @@ final class Parts {
                         BENCH + "web-ui --n 2000",
                         2,
                         figure("Median time until Home is usable with 2,000 hosts", "home_median_seconds", SECONDS),
-                        figure("Longest time until Home is usable", "home_longest_seconds", SECONDS).atMost(1),
+                        figure("Longest time until Home is usable", "home_longest_seconds", SECONDS)
+                                .atMost(1),
                         figure("Median time until the incident page is usable", "incident_median_seconds", SECONDS),
-                        figure("Longest time until the incident page is usable", "incident_longest_seconds", SECONDS).atMost(1))
+                        figure("Longest time until the incident page is usable", "incident_longest_seconds", SECONDS)
+                                .atMost(1))
                 .needing("chromedriver");
     }
 

@@ -158,7 +158,10 @@ final class ReleaseRun {
                 part.commandLine(attempt, faults), tree.top(), attempt, part.timeLimit(), machine.clock());
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
         PartResult.Load load = new PartResult.Load(
-                otherCoresBefore, machine.otherCores(Machine.SETTLE_WINDOWS), finished.stolenShare(), finished.stolenShareInWorstMinute());
+                otherCoresBefore,
+                machine.otherCores(Machine.SETTLE_WINDOWS),
+                finished.stolenShare(),
+                finished.stolenShareInWorstMinute());
         return new PartResult(
                 store.commit(),
                 part.command(),

@@ -10,7 +10,8 @@ import java.util.List;
 /** The git checkout that is measured. The pages that a release run writes do not count as changes to it. */
 record WorkTree(Path top) {
     static final String PAGES = "docs/reference/";
-    private static final List<String> GENERATED = List.of(Headlines.FILE, PAGES + FiguresPage.FILE, PAGES + "scoreboard.md");
+    private static final List<String> GENERATED =
+            List.of(Headlines.FILE, PAGES + FiguresPage.FILE, PAGES + "scoreboard.md");
 
     /** The full id of a commit, such as {@code HEAD}. */
     String commit(String name) throws IOException {

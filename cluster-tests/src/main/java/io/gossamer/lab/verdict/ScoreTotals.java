@@ -2,14 +2,13 @@ package io.gossamer.lab.verdict;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** The totals of a scoreboard run, as the JSON object that {@code lab score} prints last. */
 @NullMarked
 public final class ScoreTotals {
-    private static final Set<String> LATENCY_KINDS = Set.of("delay", "jitter", "ramp", "congestion");
+    private static final List<String> LATENCY_KINDS = List.of("delay", "jitter", "ramp", "congestion");
 
     private ScoreTotals() {}
 

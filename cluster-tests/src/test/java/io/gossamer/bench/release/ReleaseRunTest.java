@@ -298,7 +298,8 @@ class ReleaseRunTest {
     /** The file {@code load} makes the machine busy for the next 30 readings. */
     private CpuTimes tick() {
         boolean isLoaded = Files.exists(directory.resolve("load")) && busyReadings++ < 30;
-        cpu = new CpuTimes(cpu.others() + (isLoaded ? 50 : busyPercent), cpu.stolen() + stolenPercent, cpu.total() + 100, 2);
+        cpu = new CpuTimes(
+                cpu.others() + (isLoaded ? 50 : busyPercent), cpu.stolen() + stolenPercent, cpu.total() + 100, 2);
         return cpu;
     }
 
