@@ -39,6 +39,9 @@ public final class WebUiBench {
     private static final int LINKS_PER_MEMBER_MIN = 60;
     private static final double TARGET_SECONDS = 1;
 
+    /** The daemon and the simulated members go on compiling after the join. {@link LargeMeshBench} waits as long. */
+    private static final long WARM_UP_MILLIS = 40_000;
+
     private WebUiBench() {}
 
     /** True if every load met the target. */
@@ -58,6 +61,7 @@ public final class WebUiBench {
                 joinWithIncident(daemon, swarm, size);
                 sendServices(daemon);
                 browser.start();
+                Thread.sleep(WARM_UP_MILLIS);
                 browser.onEachLoad(TIME_UNTIL_USABLE);
                 String home = "http://127.0.0.1:" + daemon.port(4) + "/#/";
                 browser.load(home);

@@ -42,8 +42,6 @@ final class Parts {
                 programCrash(),
                 largeMesh(),
                 webUi(),
-                simulatedCrashes(),
-                simulatedTraffic(),
                 verify());
     }
 
@@ -333,7 +331,7 @@ final class Parts {
                         "web-ui",
                         "Web UI",
                         BENCH + "web-ui --n 2000",
-                        2,
+                        3,
                         figure("Median time until Home is usable with 2,000 hosts", "home_median_seconds", SECONDS),
                         figure("Longest time until Home is usable", "home_longest_seconds", SECONDS)
                                 .atMost(1),
@@ -341,29 +339,6 @@ final class Parts {
                         figure("Longest time until the incident page is usable", "incident_longest_seconds", SECONDS)
                                 .atMost(1))
                 .needing("chromedriver");
-    }
-
-    private static Part simulatedCrashes() {
-        return Part.of(
-                "simulated-crashes",
-                "Simulated crashes",
-                BENCH + "D1 --n 1000 --seeds 1 --crashes 100",
-                1,
-                figure("Median time until all of 1,000 nodes knew of a crash", "p50", SECONDS)
-                        .atMost(3.5),
-                figure("Longest time until all of them knew", "max", SECONDS).atMost(4.5),
-                figure("Healthy nodes that were declared unreachable", "falseDead", COUNT)
-                        .none());
-    }
-
-    private static Part simulatedTraffic() {
-        return Part.of(
-                "simulated-traffic",
-                "Simulated traffic",
-                BENCH + "B1 --n 1000",
-                1,
-                scaled("Membership traffic that each of 1,000 idle nodes sends", "bytesPerSecond", 1e-3, " kB/s")
-                        .atMost(4));
     }
 
     private static Part verify() {

@@ -105,7 +105,7 @@ public final class ExportCommand extends Verb {
             throw new CommandException(ExitCode.FAILED, "Cannot write the export: " + e.getMessage(), e);
         }
         if (traces == 0 && ids.isEmpty()) {
-            warnings.add("no matching traces in this time range; try --since all");
+            warnings.add("no matching traces in this time range" + (range.hasSince() ? "" : "; try --since all"));
         }
         warnings.forEach(warning -> terminal().err().println("gossamer: " + Escape.line(warning)));
         terminal()
