@@ -95,8 +95,10 @@ class TraceFilesTest {
         assertThat(traces(0, "import", original).out()).contains("210 spans");
         Path otlp = directory.resolve("otlp.json.gz");
         traces(0, "export", "--service", "old", "--since", "all", "--file", otlp);
-        assertThat(traces(1, "export", "--service", "nobody", "--file", otlp).err()).contains("try --since all");
-        assertThat(traces(1, "export", "--service", "nobody", "--since", "all", "--file", otlp).err())
+        assertThat(traces(1, "export", "--service", "nobody", "--file", otlp).err())
+                .contains("try --since all");
+        assertThat(traces(1, "export", "--service", "nobody", "--since", "all", "--file", otlp)
+                        .err())
                 .contains("no matching traces")
                 .doesNotContain("--since");
         assertThat(read(otlp)).hasSize(210);
