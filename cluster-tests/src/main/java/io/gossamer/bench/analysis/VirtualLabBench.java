@@ -10,19 +10,38 @@ import io.gossamer.lab.virtual.VirtualLab;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** {@code virtual-lab [--seeds K] [--only REGEX] [--how METHOD,…]}: each method on the same packets of the lab's loss and delay scenarios. */
 public final class VirtualLabBench {
     private VirtualLabBench() {}
 
+    /** The seconds to each expected alert, by kind of fault. A miss counts as infinitely late. */
+    private record Times(List<Double> loss, List<Double> latency) {
+        Times() {
+            this(new ArrayList<>(), new ArrayList<>());
+        }
+
+        void add(Verdict.Finding finding) {
+            (finding.expected().kind().equals("loss") ? loss : latency)
+                    .add(finding.afterNanos().isPresent() ? finding.afterNanos().getAsLong() / 1e9 : Double.POSITIVE_INFINITY);
+        }
+
+        List<Double> all() {
+            return Stream.concat(loss.stream(), latency.stream()).toList();
+        }
+    }
+
     public static boolean run(Call call) throws Exception {
         SimReport report = new SimReport("virtual-lab");
         int seeds = call.number("seeds", 10);
+        Map<String, Times> times = new TreeMap<>();
         for (Scenarios.Source source :
                 Scenarios.in(Path.of(call.options().getOrDefault("file", "cluster-tests/scenarios")))) {
             if (VirtualLab.supports(source.scenario())
@@ -32,14 +51,19 @@ public final class VirtualLabBench {
                         .split(",", -1)) {
                     report.put(
                             source.name() + "/" + method,
-                            method.equals("forest") ? forest(source, seeds) : alerts(source, method, seeds));
+                            method.equals("forest")
+                                    ? forest(source, seeds)
+                                    : alerts(source, method, seeds, times.computeIfAbsent(method, unseen -> new Times())));
                 }
             }
         }
+        times.forEach((method, each) -> SimReport.say(
+                "%s: median time to alert %s s for loss, %s s for latency, %s s for both",
+                method, median(each.loss()), median(each.latency()), median(each.all())));
         return report.end(0);
     }
 
-    private static int alerts(Scenarios.Source source, String method, int seeds) throws ConfigException {
+    private static int alerts(Scenarios.Source source, String method, int seeds, Times times) throws ConfigException {
         Map<String, String> settings = new TreeMap<>(
                 method.equals("thresholds")
                         ? Map.of(
@@ -50,20 +74,33 @@ public final class VirtualLabBench {
                         : Map.of("analysis.localiser", method));
         settings.put("analysis.anomaly_scores", "false");
         List<Verdict> verdicts = new ArrayList<>();
+        List<Double> stated = new ArrayList<>();
+        long extraProbes = 0;
         for (int seed = 1; seed <= seeds; seed++) {
-            verdicts.add(new VirtualLab(source.scenario(), seed, settings).run());
+            VirtualLab lab = new VirtualLab(source.scenario(), seed, settings);
+            verdicts.add(lab.run());
+            lab.statedLossShares().forEach(share -> stated.add(100 * share));
+            extraProbes += lab.extraProbes();
         }
+        Times own = new Times();
+        verdicts.stream().flatMap(verdict -> verdict.findings().stream()).forEach(finding -> {
+            own.add(finding);
+            times.add(finding);
+        });
         int right = (int) verdicts.stream()
                 .filter(verdict -> verdict.problems().isEmpty())
                 .count();
         SimReport.say(
-                "%-20s %-12s %2d/%d right; raised %s, resolved %s %s",
+                "%-20s %-12s %2d/%d right; raised %s (median %s), resolved %s; stated %s%% of the loss; %d extra probes %s",
                 source.name(),
                 method,
                 right,
                 seeds,
                 range(verdicts, Verdict.Finding::afterNanos),
+                median(own.all()),
                 range(verdicts, Verdict.Finding::resolvedNanos),
+                median(stated),
+                extraProbes / seeds,
                 verdicts.stream()
                         .flatMap(verdict -> verdict.problems().stream())
                         .distinct()
@@ -85,6 +122,12 @@ public final class VirtualLabBench {
         }
         SimReport.say("%-20s %-12s %2d/%d right", source.name(), "forest", right, seeds);
         return right;
+    }
+
+    private static String median(List<Double> values) {
+        return values.isEmpty()
+                ? "-"
+                : String.format(Locale.ROOT, "%.0f", SimReport.sorted(values).get(values.size() / 2));
     }
 
     private static String range(List<Verdict> verdicts, Function<Verdict.Finding, OptionalLong> nanos) {

@@ -21,6 +21,7 @@ import io.gossamer.detect.locate.StatisticalLocaliser;
 import io.gossamer.lab.fabric.Component;
 import io.gossamer.lab.fabric.Fabric;
 import io.gossamer.lab.fabric.Layout;
+import io.gossamer.lab.fabric.Quantities;
 import io.gossamer.lab.fabric.Recipe;
 import io.gossamer.lab.script.Order;
 import io.gossamer.lab.script.Scenario;
@@ -38,7 +39,6 @@ import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
 import io.gossamer.model.Zone;
 import io.gossamer.network.links.Intake;
-import io.gossamer.network.measure.delay.ReceiveStamp;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
@@ -52,13 +52,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Runs one scenario of loss or delay. Membership and Raft are not simulated: every node is alive and n1 leads. */
 public final class VirtualLab {
     private static final long SECOND = VirtualHost.SECOND;
-    private static final long START_MILLIS = 1_700_000_000_000L;
+    private static final Pattern STATED_LOSS = Pattern.compile("([0-9.]+) ?% packet loss");
     private static final List<String> VERBS = List.of("loss", "delay", "duplicate", "reorder", "flap", "heal");
 
     private final Scenario scenario;
@@ -88,6 +91,9 @@ public final class VirtualLab {
     private final List<LevelChange> changes = new ArrayList<>();
     private final long leadInNanos;
     private final boolean survey;
+    private final VirtualTime time = new VirtualTime();
+    private final List<Double> statedLossShares = new ArrayList<>();
+    private double injectedLoss;
     private long nowNanos;
 
     /** Takes the daemons' settings from the scenario, overridden by {@code settings}. */
@@ -107,7 +113,9 @@ public final class VirtualLab {
                 new StateTime());
         Layout layout = scenario.shape().layout();
         network = new VirtualNetwork(layout, new Fabric(layout, seed));
-        Random random = new Random(seed);
+        // Consecutive seeds give Random similar first values.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        VirtualHost.Mesh mesh = new VirtualHost.Mesh(time, network, random, intake, tally);
         leadInNanos = Math.max(15 * SECOND, scenario.ageNanos()) + random.nextInt(10) * SECOND;
         SeriesSettings series = new SeriesSettings(
                 analysis.adoptAfter(), SeriesSettings.DEFAULT.factor(), SeriesSettings.DEFAULT.floorSeconds());
@@ -115,9 +123,8 @@ public final class VirtualLab {
         for (int host = 0; host < layout.hosts(); host++) {
             hosts.add(new VirtualHost(
                     host,
-                    network,
-                    random,
-                    config.probe().kernelStamps() ? ReceiveStamp.KERNEL : ReceiveStamp.USER,
+                    mesh,
+                    config.probe(),
                     new NodeAnalyzer(() -> series, analysis.anomalyScores(), changes::add)));
             NodeProfile profile = new NodeProfile(
                     layout.name(host),
@@ -168,6 +175,16 @@ public final class VirtualLab {
         return changes;
     }
 
+    /** The loss that each alert stated when it fired, divided by the injected loss. */
+    public List<Double> statedLossShares() {
+        return statedLossShares;
+    }
+
+    /** The extra probes of all nodes. */
+    public long extraProbes() {
+        return tally.value("boost_probes", "sent");
+    }
+
     public List<AlertRecord> resolvedAlerts() {
         return control.view().resolved();
     }
@@ -184,7 +201,7 @@ public final class VirtualLab {
                     hosts.get(host)
                             .analyzer
                             .findings(
-                                    START_MILLIS + after.plusNanos(leadInNanos).toMillis(), false, name -> true));
+                                    VirtualTime.START_MILLIS + after.plusNanos(leadInNanos).toMillis(), false, name -> true));
         }
         return diagnosis
                 .conclude(new StatisticalLocaliser(), LatencyLimits.LINKS, LatencyLimits.TARGETS)
@@ -202,6 +219,9 @@ public final class VirtualLab {
                     new Injected(fault.onNanos(), OptionalLong.of(nowNanos), fault.component(), fault.kind(), ""));
         } else {
             apply(order.key(), order, false);
+            if (order.verb().equals("loss")) {
+                injectedLoss = Quantities.share(order.amounts().get(0));
+            }
             truth.add(new Injected(nowNanos, OptionalLong.empty(), order.target(), order.verb(), ""));
         }
     }
@@ -218,20 +238,16 @@ public final class VirtualLab {
 
     private void advance(long nanos, Supplier<Boolean> done) {
         for (long end = nowNanos + nanos; nowNanos < end && !done.get(); ) {
-            for (int host = 0; host < hosts.size(); host++) {
-                hosts.get(host).probe(nowNanos + host * SECOND / hosts.size());
-                if (survey) {
-                    hosts.get(host).trace(nowNanos);
-                }
+            if (survey) {
+                hosts.forEach(VirtualHost::trace);
             }
             nowNanos += SECOND;
-            long wallMillis = START_MILLIS + nowNanos / 1_000_000;
-            if (nowNanos % (10 * SECOND) == 0) {
-                hosts.forEach(host -> host.closeWindow(nowNanos, wallMillis, intake));
-            }
-            // Evidence changes every ten seconds, and the rules' durations are multiples of five.
-            if (nowNanos % (5 * SECOND) == 0) {
-                evaluate(wallMillis);
+            time.runUntil(nowNanos);
+            // Windows arrive just after each tenth second. In between, only a pending alert needs an evaluation every second.
+            boolean pending = control.view().open().values().stream()
+                    .anyMatch(alert -> alert.getPhase() == AlertPhase.PHASE_PENDING);
+            if (pending || nowNanos % (5 * SECOND) == SECOND) {
+                evaluate(time.wallMillis());
             }
         }
     }
@@ -262,6 +278,12 @@ public final class VirtualLab {
     }
 
     private void record(AlertRecord alert, String status) {
+        if (status.equals("firing") && injectedLoss > 0 && !told.containsKey(alert.getId() + status)) {
+            Matcher stated = STATED_LOSS.matcher(alert.getSummary());
+            if (stated.find()) {
+                statedLossShares.add(Double.parseDouble(stated.group(1)) / 100 / injectedLoss);
+            }
+        }
         told.computeIfAbsent(
                 alert.getId() + status,
                 key -> new Told(

@@ -40,7 +40,7 @@ import java.util.random.RandomGenerator;
  * Probes a set of targets, each at its own jittered phase, and measures the links to them. One thread calls it: its owner
  * calls {@link #tick} often and {@link #receive} for each reply; it has no timer and no socket of its own.
  */
-final class Prober {
+public final class Prober {
     /** Replies come in before this much lateness is taken for a sleep of the whole process. */
     static final long STALL_NANOS = 100_000_000L;
 
@@ -89,7 +89,7 @@ final class Prober {
     }
 
     /** @param collectionMillis how long garbage was collected in all since the process began */
-    Prober(
+    public Prober(
             NodeId self,
             long epoch,
             GossamerConfig.Probe config,
@@ -126,7 +126,7 @@ final class Prober {
     }
 
     /** New targets start within one period; known ones keep what was measured; the others are forgotten. */
-    void setTargets(Map<NodeId, InetSocketAddress> targets) {
+    public void setTargets(Map<NodeId, InetSocketAddress> targets) {
         changed |= links.keySet().removeIf(node -> !targets.containsKey(node));
         targets.forEach((node, address) -> {
             ProbedLink known = links.get(node);
@@ -170,7 +170,7 @@ final class Prober {
     }
 
     /** @param latenessNanos how much later than asked for this tick comes */
-    void tick(long latenessNanos) {
+    public void tick(long latenessNanos) {
         long nowNanos = clock.monotonicNanos();
         long collectedBefore = collectedMillis;
         collectedMillis = collectionMillis.getAsLong();
@@ -223,7 +223,7 @@ final class Prober {
     }
 
     /** Any thread. */
-    void useBaselines(Map<NodeId, Long> nanosByPeer) {
+    public void useBaselines(Map<NodeId, Long> nanosByPeer) {
         baselines = nanosByPeer;
     }
 
@@ -251,7 +251,7 @@ final class Prober {
         sampleListener.accept(summaries, samples);
     }
 
-    void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
+    public void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
         sampleListener = receiver;
     }
 
@@ -272,7 +272,7 @@ final class Prober {
     }
 
     /** @param receivedNanos T4, monotonic, and {@code stamp} by whom it was taken; {@code wallOffsetNanos} makes wall-clock time of it */
-    void receive(StampReply answer, long receivedNanos, ReceiveStamp stamp, long wallOffsetNanos) {
+    public void receive(StampReply answer, long receivedNanos, ReceiveStamp stamp, long wallOffsetNanos) {
         StampPacket.Reply reply = answer.packet();
         int sequence = reply.echo().sequence();
         if (boosts.receive(reply.sessionId(), sequence)) {
@@ -338,7 +338,7 @@ final class Prober {
     }
 
     /** When to tick next, after the tick that was asked for at {@code askedNanos} and came at {@code nowNanos}. */
-    long nextTickNanos(long askedNanos, long nowNanos) {
+    public long nextTickNanos(long askedNanos, long nowNanos) {
         long slot = boosts.isAwake() ? Math.min(ProbeLoop.SHORT_SLOT_NANOS, slotNanos) : slotNanos;
         // a late one is not made up for by a volley
         return Math.max(askedNanos + slot, nowNanos + slot / 2);
