@@ -10,6 +10,7 @@ import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
+import io.gossamer.model.LinkState;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -54,6 +55,9 @@ public final class FallbackBook {
     private static final int RESOLVED_MAX = 20;
 
     private final List<Detector> detectors;
+    /** Silence of this length makes a node speak for itself, once settled, at the moment when it would raise {@code alone}. */
+    private final long isolatedNanos;
+
     private final AlertBook speaking;
     private final AlertBook listening;
     private final TreeMap<String, AlertRecord> open = new TreeMap<>();
@@ -78,6 +82,7 @@ public final class FallbackBook {
     public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing, StateTime stateTime) {
         this.stateTime = stateTime;
         this.detectors = rules.fallbackDetectors();
+        this.isolatedNanos = (long) (rules.rule(Rules.ALONE).parameter("after_seconds") * 1e9) - SPEAKER_SETTLED_NANOS;
         Outbox outbox = new Outbox(receivers, Duration.ZERO, routing);
         this.speaking = new AlertBook(rules, outbox);
         this.listening = new AlertBook(rules, outbox.withoutFiring());
@@ -139,13 +144,18 @@ public final class FallbackBook {
 
     /**
      * Whether this node notifies for its side: it has the lowest id among the members it believes alive. A node that is alone notifies
-     * for itself, since the members it still hears are not on its side.
+     * for itself, since the members it still hears are not on its side. A few seconds without gossip are not enough: on a small side most
+     * gossip goes to members that cannot answer.
      */
     private boolean speaks(MeshPicture picture, boolean alone) {
         NodeId lowest = picture.self();
+        boolean heard = !alone
+                && picture.membership()
+                        .isolatedSinceNanos()
+                        .filter(since -> picture.nowNanos() - since >= isolatedNanos)
+                        .isEmpty();
         for (Member member : picture.members()) {
-            boolean lower = member.state() == MemberState.ALIVE && member.id().compareTo(lowest) < 0;
-            boolean heard = !alone && picture.membership().isolatedSinceNanos().isEmpty();
+            boolean lower = member.id().compareTo(lowest) < 0 && isOnThisSide(picture, member);
             lowest = lower && heard ? member.id() : lowest;
         }
         if (!lowest.equals(speaker)) {
@@ -154,6 +164,15 @@ public final class FallbackBook {
         }
         boolean settled = picture.nowNanos() - speakerSinceNanos >= SPEAKER_SETTLED_NANOS;
         return settled && lowest.equals(picture.self());
+    }
+
+    /** An accusation may be left over from an earlier partition. A suspect that answers this node's probes is still there to notify. */
+    private static boolean isOnThisSide(MeshPicture picture, Member member) {
+        return member.state() == MemberState.ALIVE
+                || (member.state() == MemberState.SUSPECT
+                        && picture.freshRow(picture.self())
+                                .filter(row -> row.outbound().get(member.id()) == LinkState.UP)
+                                .isPresent());
     }
 
     private Verdict judge(MeshPicture picture, String rule, String key) {

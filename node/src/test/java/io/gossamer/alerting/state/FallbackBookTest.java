@@ -218,6 +218,43 @@ final class FallbackBookTest {
         assertThat(spokenOf()).containsExactly("no_quorum");
     }
 
+    @Test
+    void aFewSecondsWithoutGossipDoNotMakeASecondNodeOfASideNotify() {
+        mesh.quorum = false;
+        runAsSecondLowest(15);
+        mesh.isolatedSince = Optional.of(mesh.nowNanos - 3 * SECOND);
+        runAsSecondLowest(6);
+        mesh.isolatedSince = Optional.empty();
+        runAsSecondLowest(10);
+        assertThat(book.alerts()).singleElement().returns(0, AlertRecord::getNotificationsCount);
+
+        mesh.isolatedSince = Optional.of(mesh.nowNanos);
+        runAsSecondLowest(10);
+        assertThat(book.alerts())
+                .filteredOn(alert -> alert.getNotificationsCount() > 0)
+                .extracting(AlertRecord::getRule)
+                .containsExactly("alone");
+    }
+
+    @Test
+    void aSuspectThatAnswersProbesStillNotifiesForItsSide() {
+        mesh.quorum = false;
+        mesh.state("n1", MemberState.SUSPECT, "n3");
+        runAsSecondLowest(25);
+        assertThat(book.alerts()).singleElement().returns(0, AlertRecord::getNotificationsCount);
+
+        mesh.band("n2", "n1", LinkState.DOWN);
+        runAsSecondLowest(5);
+        assertThat(book.alerts()).singleElement().returns(1, AlertRecord::getNotificationsCount);
+    }
+
+    private void runAsSecondLowest(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            mesh.advance(SECOND);
+            book.onTick(mesh.picture(mesh.id("n2"), mesh.id("n1"), ControlView.EMPTY));
+        }
+    }
+
     /** Firing, with nothing that speaks for it. */
     private List<String> spokenOf() {
         return book.alerts().stream()
