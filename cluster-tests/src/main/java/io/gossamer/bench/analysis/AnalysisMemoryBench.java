@@ -58,7 +58,7 @@ public final class AnalysisMemoryBench {
                         peer,
                         IntStream.range(0, FlowSamples.FLOWS)
                                 .mapToObj(flow ->
-                                        new FlowSamples.Sample(flow, false, new Transit(true, rtt / 2, rtt / 2)))
+                                        new FlowSamples.Sample(flow, false, new Transit(true, rtt / 2, rtt / 2), false))
                                 .toList());
             }
             analyzer.addLinks(summaries, samples, NodeId::shortText);

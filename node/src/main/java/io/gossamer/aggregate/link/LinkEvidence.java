@@ -3,6 +3,7 @@ package io.gossamer.aggregate.link;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.PathTraits;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -14,9 +15,36 @@ import java.util.OptionalLong;
  * @param latest its newest window; absent unless fresh
  * @param recentRtt medians of the pooled windows that had one, newest first
  * @param baselineRttNanos the measuring node's own, of its newest window
+ * @param lossWindows the pooled windows one by one, newest first; empty if nothing was lost in any
  */
 public record LinkEvidence(
-        LinkId link, Optional<Latest> latest, Pooled pooled, Medians recentRtt, OptionalLong baselineRttNanos) {
+        LinkId link,
+        Optional<Latest> latest,
+        Pooled pooled,
+        Medians recentRtt,
+        OptionalLong baselineRttNanos,
+        List<LossWindow> lossWindows) {
+
+    /** Without single windows. */
+    public LinkEvidence(
+            LinkId link, Optional<Latest> latest, Pooled pooled, Medians recentRtt, OptionalLong baselineRttNanos) {
+        this(link, latest, pooled, recentRtt, baselineRttNanos, List.of());
+    }
+
+    /**
+     * One window's regular and extra probes together, without the lost ones whose direction is unknown.
+     *
+     * @param ageMillis how long before the newest window it began
+     * @param extraLost how many of the lost were extra probes
+     * @param lossySeconds as in {@link io.gossamer.model.LossDetail}
+     */
+    public record LossWindow(
+            int ageMillis, int sent, int lostForward, int lostReverse, int extraLost, int lossySeconds) {}
+
+    /** The length of its windows; 0 if unknown. */
+    public int windowMillis() {
+        return pooled.recent().millis() / Math.max(1, Math.min(pooled.windows(), LinkTrack.WINDOWS / 2));
+    }
 
     /** The newest window. @param arrivedNanos when it came in, by the receiver's monotonic clock */
     public record Latest(

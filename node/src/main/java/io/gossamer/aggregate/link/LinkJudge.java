@@ -88,6 +88,7 @@ public final class LinkJudge {
                 || summary.state() == LinkState.DEGRADED
                 || summary.selfImpaired()
                 || counts.lost() + counts.late() + counts.duplicates() + counts.reordered() > 0
+                || summary.traits().loss().extraLost() > 0
                 || summary.traits().mtu().filter(PathMtu::isBlackHole).isPresent()
                 || summary.traits().classes().stream()
                         .map(PathClass::fate)

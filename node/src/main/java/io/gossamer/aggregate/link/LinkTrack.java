@@ -10,9 +10,12 @@ import static io.gossamer.aggregate.link.PackedSummary.two;
 import io.gossamer.model.Arrivals;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.LossDetail;
 import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -53,12 +56,16 @@ final class LinkTrack {
     private static final int RING = COUNT + 1;
     private static final int SLOT = 3;
     private static final long NO_EVIDENCE = 1;
+    private static final long[] NO_DETAILS = {};
 
     private final LinkId link;
     private final long[] packed = new long[RING + WINDOWS * SLOT];
     private final FarEnd farEnd = new FarEnd();
     /** Of what is held now; null until somebody asks. Detectors ask each second, and a window comes each ten. */
     private LinkEvidence evidence;
+
+    /** Each window's {@link LossDetail}, in the order of the ring, as four 16-bit numbers. Empty until the link has one. */
+    private long[] details = NO_DETAILS;
 
     private byte lateStreak;
     private boolean newestIsReplay;
@@ -139,6 +146,22 @@ final class LinkTrack {
                 summary.rtt().map(Quantiles::p50).map(OptionalLong::of).orElse(OptionalLong.empty());
         long late = PackedSummary.clip(summary.counts().late());
         packed[at + 2] = two(PackedSummary.units(p50), late << 16 | (silent ? NO_EVIDENCE : 0));
+        insertDetail(slot, summary.traits().loss());
+    }
+
+    private void insertDetail(int slot, LossDetail detail) {
+        if (details.length == 0) {
+            if (detail.equals(LossDetail.NONE)) {
+                return;
+            }
+            details = new long[WINDOWS];
+        }
+        System.arraycopy(details, slot, details, slot + 1, WINDOWS - slot - 1);
+        details[slot] = four(
+                PackedSummary.clip(detail.extraSent()),
+                PackedSummary.clip(detail.extraLostForward()),
+                PackedSummary.clip(detail.extraLostReverse()),
+                detail.lossySeconds());
     }
 
     /** What its far end counted in a window; one that may have missed some says nothing. */
@@ -208,11 +231,16 @@ final class LinkTrack {
         for (int slot = 0; slot < packed[COUNT]; slot++) {
             int at = RING + slot * SLOT;
             if (packed[at] > oldest && (low(packed[at + 2]) & NO_EVIDENCE) == 0) {
-                pool.add(packed[at], packed[at + 1], packed[at + 2]);
+                pool.add(packed[at], packed[at + 1], packed[at + 2], details.length == 0 ? 0 : details[slot]);
             }
         }
         return new LinkEvidence(
-                link, Optional.of(latest()), pool.sums(), pool.medians(), PackedSummary.nanos(low(packed[8])));
+                link,
+                Optional.of(latest()),
+                pool.sums(),
+                pool.medians(),
+                PackedSummary.nanos(low(packed[8])),
+                pool.lossWindows());
     }
 
     private LinkEvidence.Latest latest() {
@@ -244,8 +272,11 @@ final class LinkTrack {
         private int lossyWindows;
         private int recentSent;
         private int recentLost;
+        private final List<LinkEvidence.LossWindow> singly = new ArrayList<>(WINDOWS);
+        /** Late replies whose probes were counted as lost in an older window. */
+        private int lateUnmatched;
 
-        void add(long start, long counts, long rest) {
+        void add(long start, long counts, long rest, long detail) {
             int sentHere = (int) part16(counts, 3);
             int lostHere = (int) part16(counts, 2);
             int lateHere = (int) part16(rest, 1);
@@ -258,13 +289,20 @@ final class LinkTrack {
                 return;
             }
             sent += sentHere;
+            int there = 0;
+            int back = 0;
             if (lostHere > 0) {
                 lost += lostHere;
                 FarEnd.Split split = split(start, counts);
                 directed |= split.forward().isPresent();
-                lostForward += split.forward().orElse(0);
-                lostReverse += split.reverse().orElse(0);
+                there = split.forward().orElse(0);
+                back = split.reverse().orElse(0);
             }
+            lostForward += there;
+            lostReverse += back;
+            int lateBack = Math.min(back, lateUnmatched + lateHere);
+            lateUnmatched += lateHere - lateBack;
+            addSingly(start, sentHere - lostHere + there + back, there, back - lateBack, detail);
             late += lateHere;
             if (lostHere > lateHere) {
                 lossyWindows |= 1 << (start / Math.max(1, lengthMillis(packed[4])) & 31);
@@ -273,6 +311,24 @@ final class LinkTrack {
             if (p50Units != PackedSummary.ABSENT_32) {
                 p50s[medians++] = (int) p50Units;
             }
+        }
+
+        private void addSingly(long start, int regular, int there, int back, long detail) {
+            int extraThere = (int) part16(detail, 2);
+            int extraBack = (int) part16(detail, 1);
+            singly.add(new LinkEvidence.LossWindow(
+                    (int) (PackedClasses.millis(packed[0]) - start),
+                    regular + Math.max((int) part16(detail, 3), extraThere + extraBack),
+                    there + extraThere,
+                    back + extraBack,
+                    extraThere + extraBack,
+                    (int) part16(detail, 0)));
+        }
+
+        List<LinkEvidence.LossWindow> lossWindows() {
+            return lost > 0 || singly.stream().anyMatch(window -> window.extraLost() > 0)
+                    ? List.copyOf(singly)
+                    : List.of();
         }
 
         LinkEvidence.Pooled sums() {

@@ -48,6 +48,8 @@ final class TrackedSeries {
     /** A bit for each of the last eight windows that lost a round trip, whichever way. */
     private int lossyWindows;
 
+    private boolean lostExtraProbes;
+
     TrackedSeries(
             SavedSeries saved, Supplier<SeriesSettings> settings, boolean withForest, Consumer<LevelChange> listener) {
         this.state = saved.toBuilder().clearRtt().clearJitter();
@@ -86,11 +88,12 @@ final class TrackedSeries {
             flows.addTo(next, millis, routes);
             next.setUserStamps(window.rtt().isPresent() ? !window.kernelStamps() : report.getUserStamps());
             next.setDelayRise(next.hasRtt() ? direction.of(next.getRtt()).code() : 0);
-            usable.stream().filter(FlowSamples.Sample::lost).forEach(sample -> lossTimes.add(millis));
+            usable.stream().filter(sample -> sample.lost() && !sample.extra()).forEach(sample -> lossTimes.add(millis));
             while (lossTimes.size() > lost(next)) {
                 lossTimes.remove();
             }
             noteLoss(next, millis);
+            lostExtraProbes = window.traits().loss().extraLost() > 0;
             lossyWindows = (lossyWindows << 1
                             | (window.counts().lost() > window.counts().late() ? 1 : 0))
                     & 0xff;
@@ -183,7 +186,7 @@ final class TrackedSeries {
 
     /** Whether the voters need this series' report. */
     boolean isNoteworthy() {
-        return inEpisode || report.getAdopted() || Integer.bitCount(lossyWindows) >= 2;
+        return inEpisode || report.getAdopted() || lostExtraProbes || Integer.bitCount(lossyWindows) >= 2;
     }
 
     boolean hasForest() {
@@ -203,7 +206,8 @@ final class TrackedSeries {
             }
         }
         SeriesReport.Builder healthy = identity(series).toBuilder();
-        current.forEach(flow -> healthy.addFlows(flow.toBuilder().clearLost().clearDelayed()));
+        current.forEach(flow ->
+                healthy.addFlows(flow.toBuilder().clearLost().clearExtraLost().clearDelayed()));
         return healthy.build();
     }
 

@@ -19,6 +19,7 @@ import io.gossamer.network.measure.delay.RiseWay;
 import io.gossamer.network.measure.delay.RoundTrip;
 import io.gossamer.network.measure.delay.RttEstimator;
 import io.gossamer.network.measure.loss.LossDirections;
+import io.gossamer.network.measure.loss.LossRecorder;
 import io.gossamer.network.measure.loss.LossRuns;
 import io.gossamer.network.measure.loss.OutstandingProbes;
 import io.gossamer.network.measure.loss.PacketOrder;
@@ -81,6 +82,8 @@ public final class LinkMeasurement {
     private LossDirections directions = new LossDirections();
     private LinkWindow window = new LinkWindow();
     private final LossRuns lossRuns = new LossRuns();
+    private final LossRecorder lossRecorder;
+    private boolean lostSinceAsked;
     private OneWayDelays oneWay = new OneWayDelays();
     private InterarrivalJitter jitterThere = new InterarrivalJitter();
     private InterarrivalJitter jitterBack = new InterarrivalJitter();
@@ -107,6 +110,7 @@ public final class LinkMeasurement {
         this.condition = new LinkCondition(settings.limits(), nowNanos);
         this.probes = new OutstandingProbes(firstSequence);
         this.expiryNotBeforeNanos = nowNanos;
+        this.lossRecorder = new LossRecorder(nowNanos);
     }
 
     public LinkId link() {
@@ -233,6 +237,23 @@ public final class LinkMeasurement {
         }
     }
 
+    /** An extra probe of a loss test was answered, after so many lost ones. They go into the window's detail, not its counts. */
+    public void tested(long nowNanos, int lostForward, int lostReverse) {
+        lossRecorder.extraAnswered(nowNanos, lostForward, lostReverse);
+    }
+
+    /** Whether a regular probe was lost since the last call. */
+    public boolean takeLost() {
+        boolean lost = lostSinceAsked;
+        lostSinceAsked = false;
+        return lost;
+    }
+
+    /** Whether the link is up or degraded. */
+    public boolean isAnswering() {
+        return condition.state() == LinkState.UP || condition.state() == LinkState.DEGRADED;
+    }
+
     /** Is it worth asking more often? */
     public boolean isInDoubt() {
         return condition.isInDoubt();
@@ -250,6 +271,8 @@ public final class LinkMeasurement {
     private void lost(int sequence, long nowNanos) {
         window.lost();
         lossRuns.lost(sequence);
+        lossRecorder.lost(sequence, nowNanos);
+        lostSinceAsked = true;
         directions.lost();
         boolean overtaken = latest.isPresent() && sequence - latest.get().sequence() < 0;
         (overtaken ? condition.lostAndOvertaken(nowNanos) : condition.lost(nowNanos)).ifPresent(changes);
@@ -334,7 +357,8 @@ public final class LinkMeasurement {
                         selfImpaired ? DelayRise.UNKNOWN : rise(nowNanos, rtt, usual, detail),
                         !selfImpaired && isQueued(rtt, usual),
                         mtu,
-                        classes),
+                        classes,
+                        lossRecorder.takeWindow(nowNanos)),
                 detail);
         window = new LinkWindow();
         oneWay = new OneWayDelays();

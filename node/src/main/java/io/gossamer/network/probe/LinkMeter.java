@@ -17,6 +17,7 @@ import io.gossamer.network.probe.loop.KernelLoop;
 import io.gossamer.network.probe.loop.NettyLoop;
 import io.gossamer.network.probe.loop.ProbeLoop;
 import io.gossamer.network.probe.loop.ProbeWire;
+import io.gossamer.network.probe.pace.ProbeBudget;
 import io.gossamer.network.probe.packet.ProbePackets;
 import io.gossamer.network.probe.packet.StampReply;
 import io.gossamer.network.probe.path.PathTrace;
@@ -303,10 +304,10 @@ public final class LinkMeter implements AutoCloseable {
     /** After whom it probes, or with what, has changed; on the probing thread. */
     private void pace() {
         long before = periodNanos;
-        periodNanos = trials.share(
-                        trust.sending().isPresent(), prober.addresses(), linksMax, 1_000 * config.budgetKbps())
-                .periodNanos();
-        prober.pace(periodNanos);
+        ProbeBudget budget =
+                trials.share(trust.sending().isPresent(), prober.addresses(), linksMax, 1_000 * config.budgetKbps());
+        periodNanos = budget.periodNanos();
+        prober.pace(budget);
         if (periodNanos > config.period().toNanos() && periodNanos != before) {
             LOG.info("Probing each link every {} ms to stay within the probe budget", periodNanos / 1_000_000);
         }

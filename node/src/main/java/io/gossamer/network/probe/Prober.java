@@ -17,6 +17,7 @@ import io.gossamer.network.measure.delay.ReceiveStamp;
 import io.gossamer.network.probe.loop.ProbeLoop;
 import io.gossamer.network.probe.loop.ProbeWire;
 import io.gossamer.network.probe.pace.BoostProbes;
+import io.gossamer.network.probe.pace.ProbeBudget;
 import io.gossamer.network.probe.packet.ProbePackets;
 import io.gossamer.network.probe.packet.StampReply;
 import io.gossamer.network.probe.reflector.SessionIds;
@@ -58,6 +59,7 @@ public final class Prober {
     private final LinkMeterListener listener;
     private final Tally tally;
     private final BoostProbes boosts;
+    private final BoostProbes.Listener boostListener = new BoostListener();
 
     private final Map<NodeId, ProbedLink> links = new TreeMap<>();
     private final Map<Integer, List<ProbedLink>> bySession = new HashMap<>();
@@ -85,6 +87,26 @@ public final class Prober {
             this.measurement = measurement;
             this.sessionId = sessionId;
             this.address = address;
+        }
+    }
+
+    /** Hands the results of extra probes to their links. */
+    private final class BoostListener implements BoostProbes.Listener {
+        @Override
+        public boolean onBoosted(NodeId peer, int answered, int lost, int late) {
+            LinkMeasurement measurement = links.get(peer).measurement;
+            measurement.boosted(clock.monotonicNanos(), answered, lost, late);
+            return measurement.isInDoubt();
+        }
+
+        @Override
+        public void onSettled(NodeId peer, BoostProbes.Settled settled) {
+            ProbedLink link = links.get(peer);
+            link.measurement.tested(
+                    clock.monotonicNanos(),
+                    settled.lostForward(),
+                    settled.lost().size() - settled.lostForward());
+            link.samples.extra(settled);
         }
     }
 
@@ -151,8 +173,9 @@ public final class Prober {
     }
 
     /** From each link's next probe on. */
-    void pace(long periodNanos) {
-        this.periodNanos = periodNanos;
+    void pace(ProbeBudget budget) {
+        periodNanos = budget.periodNanos();
+        boosts.allow(budget);
     }
 
     private ProbedLink newLink(NodeId node, InetSocketAddress address) {
@@ -186,6 +209,14 @@ public final class Prober {
             link.measurement.tick(nowNanos);
             // who is late itself has no doubts about others, and what is asked so often anyway needs no more
             boolean mayBoost = !health.isImpaired() && periodNanos > BoostProbes.EACH_NANOS;
+            boolean lost = link.measurement.takeLost();
+            if (!link.measurement.isAnswering()) {
+                if (boosts.isAwake()) {
+                    boosts.end(each.getKey());
+                }
+            } else if (mayBoost && lost) {
+                boosts.lost(each.getKey(), nowNanos, link.measurement.timeoutNanos());
+            }
             if (mayBoost && link.measurement.isInDoubt()) {
                 boosts.want(each.getKey(), nowNanos, link.measurement.timeoutNanos());
             }
@@ -193,13 +224,7 @@ public final class Prober {
                 send(link, nowNanos);
             }
         }
-        if (boosts.isAwake()) {
-            boosts.tick(nowNanos, (peer, answered, lost, late) -> {
-                LinkMeasurement measurement = links.get(peer).measurement;
-                measurement.boosted(nowNanos, answered, lost, late);
-                return measurement.isInDoubt();
-            });
-        }
+        boosts.tick(nowNanos, periodNanos, boostListener);
         wire.flush();
         if (windows.isDue(nowNanos)) {
             closeWindow(nowNanos);
@@ -232,6 +257,7 @@ public final class Prober {
         health = self.closeWindow(nowNanos);
         if (health.isImpaired()) {
             tally.count("windows_impaired");
+            boosts.forget();
         }
         if (health.isImpaired() != before.isImpaired()) {
             listener.onHealthChange(health);
@@ -275,7 +301,7 @@ public final class Prober {
     public void receive(StampReply answer, long receivedNanos, ReceiveStamp stamp, long wallOffsetNanos) {
         StampPacket.Reply reply = answer.packet();
         int sequence = reply.echo().sequence();
-        if (boosts.receive(reply.sessionId(), sequence)) {
+        if (boosts.receive(reply.sessionId(), sequence, reply.sequence())) {
             return;
         }
         // a stateless reflector copies the sender's number; with a random start a count of its own is never equal

@@ -12,6 +12,7 @@ import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.HealthyLinksRecord;
+import io.gossamer.proto.LossDetailRecord;
 import io.gossamer.wire.summary.SummaryCodec;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,18 @@ class HealthyLinksTest {
                                 .summary());
             }
         }
+    }
+
+    @Test
+    void aWindowThatLostOnlyExtraProbesIsSentInFullAndAtOnce() throws Exception {
+        LinkSummary lossy = SummaryCodec.decode(SummaryCodec.encode(summary(0, 0, 0, 1_000_000)).toBuilder()
+                .setLossDetail(LossDetailRecord.newBuilder().setExtraSent(50).setExtraLostReverse(3))
+                .build());
+
+        LinkJudge.Report report = new LinkJudge().judge(List.of(lossy), THRESHOLD, 0);
+
+        assertThat(report.detailed()).containsExactly(lossy);
+        assertThat(report.urgent()).isTrue();
     }
 
     @Test

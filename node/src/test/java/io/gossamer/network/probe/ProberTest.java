@@ -104,7 +104,8 @@ class ProberTest {
         sim.path(1).forwardLoss = 0.1;
         sim.run(Duration.ofSeconds(1_000));
 
-        assertThat(sim.tally.value("boost_probes", "sent")).isBetween(10L, 300L);
+        // Up to 300 to see whether the link is down, and up to 300 for the one test of its lasting loss.
+        assertThat(sim.tally.value("boost_probes", "sent")).isBetween(100L, 600L);
         assertThat(of(1))
                 .allSatisfy(window -> assertThat(window.counts().sent()).isBetween(9, 11));
         int lost = 0;

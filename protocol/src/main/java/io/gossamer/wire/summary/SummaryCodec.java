@@ -5,6 +5,7 @@ import io.gossamer.model.DelayRise;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.LossDetail;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.PathClass;
 import io.gossamer.model.PathMtu;
@@ -13,6 +14,7 @@ import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
 import io.gossamer.model.TrafficClass;
 import io.gossamer.proto.LinkSummaryRecord;
+import io.gossamer.proto.LossDetailRecord;
 import io.gossamer.proto.PathClassRecord;
 import io.gossamer.proto.PathMtuRecord;
 import io.gossamer.wire.MalformedPacketException;
@@ -77,6 +79,14 @@ public final class SummaryCodec {
             each.arrivesAs().ifPresent(of::setArrivesAs);
             record.addClasses(of);
         }
+        LossDetail loss = summary.traits().loss();
+        if (!loss.equals(LossDetail.NONE)) {
+            record.setLossDetail(LossDetailRecord.newBuilder()
+                    .setExtraSent(loss.extraSent())
+                    .setExtraLostForward(loss.extraLostForward())
+                    .setExtraLostReverse(loss.extraLostReverse())
+                    .setLossySeconds(loss.lossySeconds()));
+        }
         counts.lostForward().ifPresent(record::setLostForward);
         counts.lostReverse().ifPresent(record::setLostReverse);
         summary.baselineRttNanos().ifPresent(record::setRttNanosBaseline);
@@ -113,8 +123,26 @@ public final class SummaryCodec {
                 unixMillis(record.getStateSinceUnixMillis()),
                 record.getSelfImpaired(),
                 record.getKernelStamps(),
-                new PathTraits(DelayRise.of(record.getDelayRise()), record.getQueued(), mtu(record), classes(record)),
+                new PathTraits(
+                        DelayRise.of(record.getDelayRise()),
+                        record.getQueued(),
+                        mtu(record),
+                        classes(record),
+                        loss(record)),
                 DetailCodec.read(record));
+    }
+
+    private static LossDetail loss(LinkSummaryRecord record) throws MalformedPacketException {
+        if (!record.hasLossDetail()) {
+            return LossDetail.NONE;
+        }
+        LossDetailRecord loss = record.getLossDetail();
+        int sent = count(loss.getExtraSent());
+        int forward = count(loss.getExtraLostForward());
+        int reverse = count(loss.getExtraLostReverse());
+        check(forward + reverse <= sent, "counts", "more extra probes lost than sent");
+        check(loss.getLossySeconds() >>> LossDetail.SECONDS == 0, "counts", "a loss outside the window");
+        return new LossDetail(sent, forward, reverse, loss.getLossySeconds());
     }
 
     private static Optional<PathMtu> mtu(LinkSummaryRecord record) throws MalformedPacketException {

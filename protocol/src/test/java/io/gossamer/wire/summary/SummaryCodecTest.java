@@ -10,6 +10,7 @@ import io.gossamer.model.LinkDetail;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.LossDetail;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.PathClass;
 import io.gossamer.model.PathMarks;
@@ -18,6 +19,7 @@ import io.gossamer.model.PathTraits;
 import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Quantiles;
 import io.gossamer.proto.LinkSummaryRecord;
+import io.gossamer.proto.LossDetailRecord;
 import io.gossamer.proto.MarkingRecord;
 import io.gossamer.proto.OneWayRecord;
 import io.gossamer.proto.PathClassRecord;
@@ -232,6 +234,29 @@ class SummaryCodecTest {
                 tail ? OptionalLong.of(delays[2]) : OptionalLong.empty(),
                 tail ? OptionalLong.of(delays[3]) : OptionalLong.empty(),
                 delays[4]);
+    }
+
+    @Test
+    void extraProbesSurviveTheWireAndImpossibleOnesAreRefused() throws Exception {
+        LinkSummaryRecord plain = SummaryCodec.encode(anySummary(new Random(4)));
+        LossDetailRecord detail = LossDetailRecord.newBuilder()
+                .setExtraSent(90)
+                .setExtraLostForward(7)
+                .setExtraLostReverse(2)
+                .setLossySeconds(0b10110)
+                .build();
+        LinkSummary read =
+                SummaryCodec.decode(plain.toBuilder().setLossDetail(detail).build());
+
+        assertThat(plain.hasLossDetail()).isFalse();
+        assertThat(read.traits().loss()).isEqualTo(new LossDetail(90, 7, 2, 0b10110));
+        assertThat(SummaryCodec.encode(read).getLossDetail()).isEqualTo(detail);
+        refuses(
+                "summary_counts",
+                record -> record.setLossDetail(detail.toBuilder().setExtraSent(8)));
+        refuses(
+                "summary_counts",
+                record -> record.setLossDetail(detail.toBuilder().setLossySeconds(-1)));
     }
 
     @Test

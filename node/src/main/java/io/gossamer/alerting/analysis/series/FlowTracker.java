@@ -38,6 +38,8 @@ public final class FlowTracker {
     private static final class Counts {
         int sent;
         int lost;
+        int extraSent;
+        int extraLost;
         int timed;
         int delayed;
         double excess;
@@ -49,6 +51,11 @@ public final class FlowTracker {
         flows.forEach(flow -> flow.windows[slot] = new Counts());
         for (FlowSamples.Sample sample : samples) {
             Flow flow = flows.get(sample.flow());
+            if (sample.extra()) {
+                flow.windows[slot].extraSent++;
+                flow.windows[slot].extraLost += sample.lost() ? 1 : 0;
+                continue;
+            }
             flow.windows[slot].sent++;
             flow.windows[slot].lost += sample.lost() ? 1 : 0;
             if (sample.transit().known()) {
@@ -93,6 +100,8 @@ public final class FlowTracker {
             for (Counts window : flow.windows) {
                 sum.sent += window.sent;
                 sum.lost += window.lost;
+                sum.extraSent += window.extraSent;
+                sum.extraLost += window.extraLost;
                 sum.timed += window.timed;
                 sum.delayed += window.delayed;
                 sum.excess += window.excess;
@@ -101,6 +110,8 @@ public final class FlowTracker {
                     .addAllHops(routes.get(i))
                     .setSent(sum.sent)
                     .setLost(sum.lost)
+                    .setExtraSent(sum.extraSent)
+                    .setExtraLost(sum.extraLost)
                     .setTimed(sum.timed)
                     .setDelayed(sum.delayed)
                     .setExcessSeconds(sum.excess / Math.max(1, sum.delayed)));

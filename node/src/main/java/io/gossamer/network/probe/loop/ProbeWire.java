@@ -1,12 +1,13 @@
 package io.gossamer.network.probe.loop;
 
 import io.gossamer.network.probe.packet.ProbePackets;
+import io.gossamer.network.probe.trial.Search;
 import java.net.InetSocketAddress;
 
 /** Where a prober's requests go out. */
 public interface ProbeWire {
     /** So many source ports see most of the paths that matter, and cost as many sockets a node, not a link. */
-    int PORTS = 8;
+    int PORTS = Search.FLOWS;
 
     /**
      * May be held back until {@link #flush}.

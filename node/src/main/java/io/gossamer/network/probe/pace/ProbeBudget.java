@@ -9,8 +9,9 @@ package io.gossamer.network.probe.pace;
  *
  * @param periodNanos between two probes of a link
  * @param sizeBytesASecond for packets of full size
+ * @param lossTestShare how many extra probes loss tests may send in the long run, per regular probe
  */
-public record ProbeBudget(long periodNanos, int sizeBytesASecond) {
+public record ProbeBudget(long periodNanos, int sizeBytesASecond, double lossTestShare) {
     public static final int BITS_A_SECOND = 180_000;
 
     private static final double OWN_BYTES_A_SECOND = BITS_A_SECOND / 8.0 / 4;
@@ -20,6 +21,9 @@ public record ProbeBudget(long periodNanos, int sizeBytesASecond) {
 
     /** Of what is left: a node may have half as many observers again as it has targets, and looks come when they come. */
     private static final double SIZE_SHARE = 0.5;
+
+    /** Even if nothing is left. It pays for the tests of a link that loses one round trip in a thousand. */
+    static final double LOSS_TEST_SHARE_MIN = 0.1;
 
     private static final double SECOND_NANOS = 1e9;
 
@@ -38,7 +42,10 @@ public record ProbeBudget(long periodNanos, int sizeBytesASecond) {
         double all = scale * OWN_BYTES_A_SECOND * Math.max(1, SECOND_NANOS / wantedNanos);
         double forProbes = Math.max(1, all - sizeBytesMin - classBytesASecond);
         double periodNanos = Math.max(wantedNanos, Math.min(PERIOD_NANOS_MAX, probeBytes / forProbes * SECOND_NANOS));
-        double left = all - classBytesASecond - probeBytes * SECOND_NANOS / periodNanos;
-        return new ProbeBudget((long) periodNanos, (int) Math.max(sizeBytesMin, SIZE_SHARE * left));
+        double regular = probeBytes * SECOND_NANOS / periodNanos;
+        double left = all - classBytesASecond - regular;
+        double sizeBytes = Math.max(sizeBytesMin, SIZE_SHARE * left);
+        double spareShare = regular > 0 ? (left - sizeBytes) / regular : 0;
+        return new ProbeBudget((long) periodNanos, (int) sizeBytes, Math.max(LOSS_TEST_SHARE_MIN, spareShare));
     }
 }

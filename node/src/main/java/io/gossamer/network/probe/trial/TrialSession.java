@@ -92,7 +92,9 @@ public final class TrialSession<S extends Search> {
     }
 
     private void send(Link<S> link, long nowNanos, int what) {
-        int number = ++sequence;
+        sequence++;
+        link.search().flow().ifPresent(flow -> sequence += Math.floorMod(flow - sequence, Search.FLOWS));
+        int number = sequence;
         boolean taken = sender.send(link.address(), id, number, what);
         outstanding.put(number, link);
         link.search().sent(nowNanos, number, taken);
@@ -101,6 +103,10 @@ public final class TrialSession<S extends Search> {
     /** Of a link that there is. */
     public Optional<S> search(NodeId peer) {
         return Optional.ofNullable(links.get(peer)).map(Link::search);
+    }
+
+    public boolean isOwn(int sessionId) {
+        return sessionId == id;
     }
 
     /** How many there are. */

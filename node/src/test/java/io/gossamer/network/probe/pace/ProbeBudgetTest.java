@@ -12,14 +12,14 @@ class ProbeBudgetTest {
     void whatFitsKeepsItsPeriodAndLeavesTheRestToPacketsOfFullSize() {
         ProbeBudget budget = ProbeBudget.of(SECOND, 1_000, 125, BITS_A_SECOND);
 
-        assertThat(budget).isEqualTo(new ProbeBudget(SECOND, (5_625 - 1_000 - 125) / 2));
+        assertThat(budget).isEqualTo(new ProbeBudget(SECOND, (5_625 - 1_000 - 125) / 2, 2.25));
     }
 
     @Test
     void whatDoesNotFitComesLessOften() {
         ProbeBudget budget = ProbeBudget.of(SECOND, 2 * 4_750, 125, BITS_A_SECOND);
 
-        assertThat(budget).isEqualTo(new ProbeBudget(2 * SECOND, ProbeBudget.SIZE_BYTES_A_SECOND_MIN));
+        assertThat(budget).isEqualTo(new ProbeBudget(2 * SECOND, ProbeBudget.SIZE_BYTES_A_SECOND_MIN, 0.1));
     }
 
     @Test
@@ -38,6 +38,6 @@ class ProbeBudgetTest {
 
     @Test
     void withoutTargetsThereIsAllThereIs() {
-        assertThat(ProbeBudget.of(SECOND, 0, 0, BITS_A_SECOND)).isEqualTo(new ProbeBudget(SECOND, 5_625 / 2));
+        assertThat(ProbeBudget.of(SECOND, 0, 0, BITS_A_SECOND)).isEqualTo(new ProbeBudget(SECOND, 5_625 / 2, 0.1));
     }
 }
