@@ -17,6 +17,8 @@ import java.util.SortedSet;
  * @param lostNodes nodes whose silence this explains
  * @param pairs keys of pairs, or of ways, whose trouble of the same sort this explains
  * @param known what else is known of it, in words that the finding's summary ends with; "" where nothing is
+ * @param lastedNanos for how long the evidence shows that the trouble has lasted; the alert need not be pending for that long again to
+ *     satisfy {@code hold_for}
  */
 public record Detection(
         Finding finding,
@@ -24,9 +26,20 @@ public record Detection(
         List<SortedSet<NodeId>> sides,
         SortedSet<NodeId> lostNodes,
         SortedSet<String> pairs,
-        String known) {
+        String known,
+        long lastedNanos) {
     public Detection {
         sides = List.copyOf(new ArrayList<>(sides));
+    }
+
+    public Detection(
+            Finding finding,
+            boolean ripe,
+            List<SortedSet<NodeId>> sides,
+            SortedSet<NodeId> lostNodes,
+            SortedSet<String> pairs,
+            String known) {
+        this(finding, ripe, sides, lostNodes, pairs, known, 0);
     }
 
     public Detection(
@@ -50,7 +63,12 @@ public record Detection(
     public Detection withSummary(String summary) {
         Finding changed = new Finding(
                 finding.kind(), finding.key(), finding.subject(), summary, finding.labels(), finding.evidence());
-        return new Detection(changed, ripe, sides, lostNodes, pairs, known);
+        return new Detection(changed, ripe, sides, lostNodes, pairs, known, lastedNanos);
+    }
+
+    /** The same, known to have lasted for this long. */
+    public Detection lasted(long nanos) {
+        return new Detection(finding, ripe, sides, lostNodes, pairs, known, nanos);
     }
 
     /** Itself when there is nothing to say. */
@@ -66,6 +84,6 @@ public record Detection(
                 ControlLimits.joined(finding.summary(), ending),
                 finding.labels(),
                 finding.evidence());
-        return new Detection(said, ripe, sides, lostNodes, pairs, ending);
+        return new Detection(said, ripe, sides, lostNodes, pairs, ending, lastedNanos);
     }
 }

@@ -30,7 +30,10 @@ public final class VirtualLabBench {
 
         void add(Verdict.Finding finding) {
             (finding.expected().kind().equals("loss") ? loss : latency)
-                    .add(finding.afterNanos().isPresent() ? finding.afterNanos().getAsLong() / 1e9 : Double.POSITIVE_INFINITY);
+                    .add(
+                            finding.afterNanos().isPresent()
+                                    ? finding.afterNanos().getAsLong() / 1e9
+                                    : Double.POSITIVE_INFINITY);
         }
 
         List<Double> all() {
@@ -53,7 +56,11 @@ public final class VirtualLabBench {
                             source.name() + "/" + method,
                             method.equals("forest")
                                     ? forest(source, seeds)
-                                    : alerts(source, method, seeds, times.computeIfAbsent(method, unseen -> new Times())));
+                                    : alerts(
+                                            source,
+                                            method,
+                                            seeds,
+                                            times.computeIfAbsent(method, unseen -> new Times())));
                 }
             }
         }

@@ -201,7 +201,10 @@ public final class VirtualLab {
                     hosts.get(host)
                             .analyzer
                             .findings(
-                                    VirtualTime.START_MILLIS + after.plusNanos(leadInNanos).toMillis(), false, name -> true));
+                                    VirtualTime.START_MILLIS
+                                            + after.plusNanos(leadInNanos).toMillis(),
+                                    false,
+                                    name -> true));
         }
         return diagnosis
                 .conclude(new StatisticalLocaliser(), LatencyLimits.LINKS, LatencyLimits.TARGETS)
@@ -243,7 +246,8 @@ public final class VirtualLab {
             }
             nowNanos += SECOND;
             time.runUntil(nowNanos);
-            // Windows arrive just after each tenth second. In between, only a pending alert needs an evaluation every second.
+            // Windows arrive just after each tenth second. In between, only a pending alert needs an evaluation every
+            // second.
             boolean pending = control.view().open().values().stream()
                     .anyMatch(alert -> alert.getPhase() == AlertPhase.PHASE_PENDING);
             if (pending || nowNanos % (5 * SECOND) == SECOND) {

@@ -1,6 +1,7 @@
 package io.gossamer.lab.virtual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
 
 import io.gossamer.config.ConfigException;
 import io.gossamer.lab.Scenarios;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class VirtualLabTest {
     private static final String SITES =
@@ -69,6 +71,55 @@ final class VirtualLabTest {
         passes(SITES
                 + "expect %s %s within 120s\ndelay %s %s\nwait 240s\nheal\nwait 60s"
                         .formatted(component, kind, component, delay));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n5, 6%, 25", "zone1->zone2, 10%, 25", "zone3.up.plane2, 30%, 25", "n1->n4, 20%, 30", "n1->n5, 6%, 60"})
+    void lossIsReportedSoonAndStatedSinceItsOnset(String component, String loss, int seconds) throws ConfigException {
+        VirtualLab lab = passes(SITES
+                + "expect %s loss within %ds\nloss %s %s\nwait 100s\nheal\nwait 30s"
+                        .formatted(component, seconds, component, loss));
+        assertThat(lab.statedLossShares()).singleElement(DOUBLE).isBetween(0.65, 1.5);
+    }
+
+    @Test
+    void aSharedDelayIsReportedWithinTwoWindowsAndAHalf() throws ConfigException {
+        passes(SITES + "expect zone1->zone3 delay within 30s\ndelay zone1->zone3 100ms\nwait 60s\nheal\nwait 30s");
+    }
+
+    /** A window that is half slow has a slow median on only some links. One of these starts and ends falls in the middle of a window. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    void aSharedDelayPagesOnceWhereverItBeginsAndEndsInAWindow(int seconds) throws ConfigException {
+        passes("zones 3\nage 90s\nbase delay * 1ms\nexpect zone3.up delay within 30s\n"
+                + "wait %ds\ndelay zone3.up 20ms\nwait 40s\nheal\nwait 20s".formatted(1 + seconds));
+    }
+
+    /** Together with the earlier loss in the pool, it looks like loss into zone3 for a moment. Times count from the first fault. */
+    @Test
+    void aDroppedSuspicionDoesNotHoldBackALinksOwnLoss() throws ConfigException {
+        passes("hosts 6\nzones 3\nplanes 2\nbase delay * 200us\nallow zone1->zone3 loss\n"
+                + "expect n3->n5 loss within 140s\nloss zone1->zone3 10%\nwait 32s\nheal\nwait 48s\n"
+                + "loss n3->n5 15%\nwait 70s\nheal\nwait 30s");
+    }
+
+    /** The paths that get extra probes show it first. */
+    @ParameterizedTest
+    @CsvSource({"zone1->zone2, 4%", "n3->, 4%", "n3, 2%"})
+    void mildSharedLossIsNotReportedAsThatOfOneLink(String component, String loss) throws ConfigException {
+        passes(SITES
+                + "expect %s loss within 90s\nloss %s %s\nwait 100s\nheal\nwait 30s"
+                        .formatted(component, component, loss));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1<->n5, 100%, 2s", "n1->n5, 30%, 7s", "n5, 10%, 6s", "zone1->zone2, 15%, 6s"})
+    void blipsStayQuiet(String component, String loss, String length) throws ConfigException {
+        VirtualLab lab = passes(SITES
+                + "loss %s %s\nwait %s\nheal\nwait 97s\n"
+                        .formatted(component, loss, length)
+                        .repeat(4));
+        assertThat(lab.extraProbes()).isPositive();
     }
 
     @Test

@@ -32,6 +32,9 @@ public final class Diagnosis {
     /** Bounds the memory of one request in a large mesh. Beyond it, healthy links count without their flows. */
     private static final int DETAILED_LINKS_MAX = 2_000;
 
+    /** Fewer lost extra probes give no ratio worth stating. */
+    private static final int EXTRA_LOST_MIN = 5;
+
     private final Function<NodeId, String> names;
     private final Function<NodeId, String> zones;
     private final List<String> scope;
@@ -94,10 +97,12 @@ public final class Diagnosis {
         List<Observation> flows = FlowEvidence.loss(reports, zones);
         for (Cause cause : localiser.locate(new Tomography(flows))) {
             Suspect best = cause.best();
+            // The pool understates a new fault, whereas extra probes are all sent after its onset.
+            Suspect extra = best.recounted(FlowEvidence.extraLoss(reports, zones));
             String summary = String.format(
                     Locale.ROOT,
                     "%.1f%% packet loss %s%s",
-                    100 * best.ratio(),
+                    100 * (extra.bad() >= EXTRA_LOST_MIN ? extra : best).ratio(),
                     best.component().words(names),
                     FlowEvidence.ecmpRemark(best, flows));
             long onset = best.links().stream()

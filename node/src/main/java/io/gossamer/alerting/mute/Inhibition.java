@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * One cause, one alert: says of a trouble which other one speaks for it.
@@ -61,6 +63,9 @@ public final class Inhibition {
     /** By the key of a shared loss: what cut most of its pairs a moment ago. */
     private final TreeMap<String, Shared> outages = new TreeMap<>();
 
+    /** The pairs whose loss is confirmed as their own, because their neighbours have been healthy since it began. */
+    private Set<String> ownLoss = Set.of();
+
     private record Shared(String rule, String key, long atNanos) {}
 
     private MeshPicture picture;
@@ -88,6 +93,10 @@ public final class Inhibition {
                 }
             }
         }
+        ownLoss = detections.stream()
+                .filter(detection -> detection.finding().kind().equals(Rules.LINK_LOSS) && detection.lastedNanos() > 0)
+                .map(detection -> detection.finding().key())
+                .collect(Collectors.toSet());
         lookForOutages(detections);
         TreeMap<String, Long> stillThere = new TreeMap<>();
         for (Detection detection : detections) {
@@ -213,7 +222,13 @@ public final class Inhibition {
 
     private String byShared(String rule, String key, long outlast) {
         Shared explanation = shared.get(rule + "\n" + key);
-        return explanation == null ? "" : speakerOf(explanation, outlast);
+        if (explanation == null) {
+            return "";
+        }
+        // A shared cause that was suspected and dropped does not outweigh that confirmation.
+        return rule.equals(Rules.LINK_LOSS) && ownLoss.contains(key)
+                ? speaker(explanation.rule(), explanation.key(), outlast)
+                : speakerOf(explanation, outlast);
     }
 
     private String speakerOf(Shared explanation, long outlast) {

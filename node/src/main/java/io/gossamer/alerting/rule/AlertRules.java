@@ -54,7 +54,7 @@ import java.util.TreeMap;
  *  node_stopped      warning    0 s   0 s                    after membership.stop_grace
  *  shared_down       critical   5 s  20 s
  *  shared_loss       warning   15 s  60 s  loss_ratio 0.003, samples_min 200
- *  shared_rtt        warning    5 s  60 s  factor 2, floor_seconds 0.005, windows 3
+ *  shared_rtt        warning    5 s  60 s  factor 2, floor_seconds 0.005, windows 2
  *  latency_change    warning   15 s  30 s  see LatencyLimits; target_latency likewise
  *  mtu_black_hole    warning   10 s  30 s
  *  class_lost        warning   10 s  30 s
@@ -74,9 +74,6 @@ import java.util.TreeMap;
  * </pre>
  */
 public final class AlertRules {
-    private static final List<Map.Entry<String, Double>> RTT_PARAMETERS =
-            List.of(entry("factor", 2.0), entry("floor_seconds", 0.005), entry("windows", 3.0));
-
     private final SortedMap<String, AlertRule> configured;
     private final Duration stopGrace;
     private final DetectorRegistry registry;
@@ -246,7 +243,7 @@ public final class AlertRules {
                 "warning",
                 5,
                 60,
-                RTT_PARAMETERS,
+                rttParameters(2),
                 "increased RTT on many links that share a node or a path between zones");
         add(
                 rules,
@@ -281,8 +278,12 @@ public final class AlertRules {
                 // Two windows: what it shares with others is known only once their windows, too, have ended.
                 20,
                 60,
-                RTT_PARAMETERS,
+                rttParameters(3),
                 "a link's median RTT exceeds its baseline by both a factor and a minimum, for several consecutive windows");
+    }
+
+    private static List<Map.Entry<String, Double>> rttParameters(double windows) {
+        return List.of(entry("factor", 2.0), entry("floor_seconds", 0.005), entry("windows", windows));
     }
 
     private static void addTargetRules(SortedMap<String, AlertRule> rules) {

@@ -189,7 +189,8 @@ final class AlertBook {
                 before.getRule().equals(Rules.MANY_ALERTS) ? rules.rule(before.getKey(), "", labels) : rule;
         AlertRecord.Builder after = before.toBuilder().clearClearSince().clearUnjudgedSince();
         causes.setSeverity(after, severityOf.severity(), now);
-        boolean held = now.getStateNanos() - before.getPendingAt().getStateNanos()
+        long pendingNanos = now.getStateNanos() - before.getPendingAt().getStateNanos();
+        boolean held = Math.max(pendingNanos, detection.lastedNanos())
                 >= rule.holdFor().toNanos();
         boolean waits = Inhibition.isLinkRule(before.getRule()) && (!inhibitor.isEmpty() || !linksMayFire);
         boolean fires = before.getPhase() == AlertPhase.PHASE_PENDING && detection.ripe() && held && !waits;

@@ -2,6 +2,7 @@ package io.gossamer.detect.link;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
+import io.gossamer.aggregate.link.LossOdds;
 import io.gossamer.aggregate.link.WilsonInterval;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
@@ -13,17 +14,23 @@ import io.gossamer.model.Finding;
 import io.gossamer.model.Finding.Evidence;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
+import io.gossamer.proto.AlertRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Loss of a pair over a threshold, with enough packets to say so. Each way stands for itself, by the probes of both ends ({@link
  * WayLosses}): the lower end of the {@link WilsonInterval} must be above the threshold, in several windows, and by more than chance
  * ({@link Significance}). Where it is not known which way packets were lost, each end's round trips are judged instead.
+ *
+ * <p>New loss need not fill the pool first. It is reported as soon as the packets since its onset, extra probes included, pass the
+ * sequential test ({@link LossOdds}) and the {@link NeighbourPaths} are healthy.
  */
 public final class LinkLossDetector implements Detector {
     /** Of the losses whose direction is known, this share one way names that way. */
@@ -38,6 +45,13 @@ public final class LinkLossDetector implements Detector {
     /** The default of {@code probe.full_mesh_max}. */
     private static final int FULL_MESH_MAX = 64;
 
+    /** Between this share and that of {@link #ONE_WAY_SHARE}, a few packets do not show whether one direction loses or both. */
+    private static final double CLEARLY_ONE_WAY_SHARE = 0.9;
+
+    /** More new lossy pairs than this in one evaluation have something in common, and wait for the pool. */
+    private static final int NEW_PAIRS_MAX = 16;
+
+    private final Confirmations confirmations = new Confirmations();
     private final double lossRatio;
     private final int samplesMin;
 
@@ -56,10 +70,23 @@ public final class LinkLossDetector implements Detector {
      * What is known of a pair's losses.
      *
      * @param worst of either way, or of either end's round trips, what loses most for sure
+     * @param period that of the counts; empty if they are those of the whole pool
      */
-    private record Lossy(Pair pair, WayLosses.Count forward, WayLosses.Count reverse, Ratio worst) {}
+    private record Lossy(Pair pair, Ratio forward, Ratio reverse, Ratio worst, Optional<LossTimeline.Period> period) {}
+
+    /** A pair's loss since its onset, with the totals of the directions that lose most. */
+    private record SinceOnset(
+            Lossy lossy, LossTimeline.Period period, List<LinkId> paths, LossTimeline.Totals totals) {}
 
     private record Ratio(int lost, int sent, int windows) {
+        static Ratio of(WayLosses.Count way) {
+            return new Ratio(way.lost(), way.sent(), way.windows());
+        }
+
+        static Ratio of(LossTimeline.Totals totals, LossTimeline.Period period) {
+            return new Ratio(totals.lost(), totals.sent(), period.windows());
+        }
+
         double lower() {
             return WilsonInterval.of(lost, sent).low();
         }
@@ -67,6 +94,7 @@ public final class LinkLossDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
+        confirmations.startEvaluation();
         TreeMap<Pair, WayLosses> pairs = new TreeMap<>();
         for (LinkEvidence evidence : picture.detailedLinks()) {
             if (evidence.pooled().lost() > 0 && isWatched(picture, evidence.link())) {
@@ -74,11 +102,80 @@ public final class LinkLossDetector implements Detector {
             }
         }
         List<Detection> found = new ArrayList<>();
+        NeighbourPaths neighbours = new NeighbourPaths(picture, link -> isWatched(picture, link));
+        Set<String> firing = picture.control().open().values().stream()
+                .filter(alert -> alert.getRule().equals(rule()) && alert.hasFiringAt())
+                .map(AlertRecord::getKey)
+                .collect(Collectors.toSet());
+        int newPairs = 0;
         for (Map.Entry<Pair, WayLosses> entry : pairs.entrySet()) {
-            judged(picture, entry.getKey(), entry.getValue())
-                    .ifPresent(lossy -> found.add(new Detection(finding(picture, lossy), true)));
+            Pair pair = entry.getKey();
+            boolean fires = !firing.isEmpty() && firing.contains(pair.key());
+            Optional<Lossy> pooled = judged(picture, pair, entry.getValue(), fires);
+            if (pooled.isEmpty() && entry.getValue().lostProbes() < LossTimeline.LOSSY_SECONDS_MIN) {
+                continue; // background loss, which thousands of pairs of a large mesh have
+            }
+            Optional<SinceOnset> recent = sinceOnset(picture, pair, entry.getValue());
+            boolean clear = recent.filter(loss -> passesTest(picture, loss)).isPresent()
+                    && (fires || (newPairs++ < NEW_PAIRS_MAX && isPlaced(recent.get(), neighbours)));
+            if (clear) {
+                found.add(new Detection(finding(picture, recent.get().lossy()), true)
+                        .lasted(confirmations.lastedNanos(
+                                pair.key(), recent.get().totals().spanNanos(), picture.nowNanos())));
+            } else if (pooled.isPresent()) {
+                double lower = Math.min(lossRatio, pooled.get().worst().lower());
+                Lossy stated = recent.map(SinceOnset::lossy)
+                        .filter(lossy -> lossy.worst().lower() >= lower)
+                        .orElse(pooled.get());
+                found.add(new Detection(finding(picture, stated), true));
+            }
         }
         return found;
+    }
+
+    private static Optional<SinceOnset> sinceOnset(MeshPicture picture, Pair pair, WayLosses ways) {
+        return LossTimeline.of(ways.all().values()).sinceOnset().map(period -> {
+            LossTimeline.Totals forward =
+                    LossTimeline.of(way(ways, pair.forward())).in(period);
+            LossTimeline.Totals reverse =
+                    LossTimeline.of(way(ways, pair.reverse())).in(period);
+            Ratio there = Ratio.of(forward, period);
+            Ratio back = Ratio.of(reverse, period);
+            List<LinkId> paths = List.of(there.lower() >= back.lower() ? pair.forward() : pair.reverse());
+            LossTimeline.Totals worst = there.lower() >= back.lower() ? forward : reverse;
+            if (isProbedByOneEnd(picture, pair) && direction(there, back) == Direction.BOTH) {
+                paths = List.of(pair.forward(), pair.reverse());
+                worst = LossTimeline.of(ways.all().values()).in(period);
+            }
+            return new SinceOnset(
+                    new Lossy(pair, there, back, Ratio.of(worst, period), Optional.of(period)), period, paths, worst);
+        });
+    }
+
+    /** A lossy second counts as one loss however many packets it took, and the first one, which began the test, is left out. */
+    private boolean passesTest(MeshPicture picture, SinceOnset loss) {
+        LossTimeline.Totals totals = loss.totals();
+        return totals.isLasting()
+                && LossOdds.nats(totals.lossySeconds() - 1, totals.sent() - totals.lost()) >= LossOdds.ALERT_NATS
+                && totals.sent() >= samplesMin
+                && loss.lossy().worst().lower() > lossRatio
+                && LossRecovery.nanos(picture, loss.paths()) == 0;
+    }
+
+    /** Whether the direction is clear, and the fault is the pair's own. */
+    private static boolean isPlaced(SinceOnset loss, NeighbourPaths neighbours) {
+        int forward = loss.lossy().forward().lost();
+        int reverse = loss.lossy().reverse().lost();
+        double share = (double) Math.max(forward, reverse) / (forward + reverse);
+        Pair pair = loss.lossy().pair();
+        List<LinkId> paths = share < ONE_WAY_SHARE ? List.of(pair.forward(), pair.reverse()) : loss.paths();
+        double ratio = loss.lossy().worst().lower();
+        return (share < ONE_WAY_SHARE || share >= CLEARLY_ONE_WAY_SHARE)
+                && paths.stream().allMatch(path -> neighbours.areHealthy(path, loss.period(), ratio));
+    }
+
+    private static WayLosses.Count way(WayLosses ways, LinkId link) {
+        return ways.all().getOrDefault(link, new WayLosses.Count());
     }
 
     private static WayLosses ways(MeshPicture picture, Pair pair) {
@@ -91,29 +188,38 @@ public final class LinkLossDetector implements Detector {
         return ways;
     }
 
-    private Optional<Lossy> judged(MeshPicture picture, Pair pair, WayLosses ways) {
-        WayLosses.Count forward = ways.all().getOrDefault(pair.forward(), new WayLosses.Count());
-        WayLosses.Count reverse = ways.all().getOrDefault(pair.reverse(), new WayLosses.Count());
+    private Optional<Lossy> judged(MeshPicture picture, Pair pair, WayLosses ways, boolean firing) {
+        WayLosses.Count forward = way(ways, pair.forward());
+        WayLosses.Count reverse = way(ways, pair.reverse());
         Optional<Ratio> worst = Optional.empty();
         for (WayLosses.Count way : List.of(forward, reverse)) {
-            worst = way.isLasting() ? worse(worst, new Ratio(way.lost(), way.sent(), way.windows())) : worst;
+            worst = way.isLasting() && (firing || !isRefuted(List.of(way)))
+                    ? worse(worst, Ratio.of(way), firing)
+                    : worst;
         }
         if (isProbedByOneEnd(picture, pair)
-                && Integer.bitCount(forward.lossyWindows() | reverse.lossyWindows()) >= WayLosses.LOSSY_WINDOWS_MIN) {
+                && Integer.bitCount(forward.lossyWindows() | reverse.lossyWindows()) >= WayLosses.LOSSY_WINDOWS_MIN
+                && (firing || !isRefuted(List.of(forward, reverse)))) {
             worst = worse(
                     worst,
-                    new Ratio(forward.lost() + reverse.lost(), forward.sent() + reverse.sent(), forward.windows()));
+                    new Ratio(forward.lost() + reverse.lost(), forward.sent() + reverse.sent(), forward.windows()),
+                    firing);
         }
         for (LinkId link : List.of(pair.forward(), pair.reverse())) {
             Optional<LinkEvidence> evidence =
                     picture.evidence(link).filter(known -> isWatched(picture, link) && isUntold(known.pooled()));
             if (evidence.isPresent()) {
                 LinkEvidence.Pooled pooled = evidence.get().pooled();
-                worst = worse(worst, new Ratio(pooled.lost(), pooled.sent(), pooled.windows()));
+                worst = worse(worst, new Ratio(pooled.lost(), pooled.sent(), pooled.windows()), firing);
             }
         }
         return worst.filter(ratio -> LossRecovery.nanos(picture, List.of(pair.forward())) == 0)
-                .map(ratio -> new Lossy(pair, forward, reverse, ratio));
+                .map(ratio -> new Lossy(pair, Ratio.of(forward), Ratio.of(reverse), ratio, Optional.empty()));
+    }
+
+    /** Among thousands of healthy links some lose several regular probes by chance. Their extra probes then show that it was chance. */
+    private boolean isRefuted(List<WayLosses.Count> ways) {
+        return LossTimeline.of(ways).losesAtMost(lossRatio);
     }
 
     /** Such a pair has half the packets per direction, too few to show a loss of 5% in each, so both directions also count together. */
@@ -123,11 +229,12 @@ public final class LinkLossDetector implements Detector {
                         || picture.evidence(pair.reverse()).isEmpty());
     }
 
-    /** Those that lose enough for sure; of two, what loses more. */
-    private Optional<Ratio> worse(Optional<Ratio> worst, Ratio other) {
+    /** Those that lose enough for sure; of two, what loses more. A firing alert stays while the measured ratio is too high. */
+    private Optional<Ratio> worse(Optional<Ratio> worst, Ratio other, boolean firing) {
         boolean isLossy = isEnough(other.sent(), other.windows())
-                && other.lower() > lossRatio
-                && Significance.isSignificant(other.lost(), other.sent());
+                && (firing
+                        ? other.lost() > lossRatio * other.sent()
+                        : other.lower() > lossRatio && Significance.isSignificant(other.lost(), other.sent()));
         return isLossy && (worst.isEmpty() || other.lower() > worst.get().lower()) ? Optional.of(other) : worst;
     }
 
@@ -150,11 +257,11 @@ public final class LinkLossDetector implements Detector {
 
     private Finding finding(MeshPicture picture, Lossy lossy) {
         Pair pair = lossy.pair();
-        Direction direction = direction(lossy);
+        Direction direction = direction(lossy.forward(), lossy.reverse());
         String subject = pair.subject(picture, direction);
         List<Evidence> evidence = new ArrayList<>();
         for (LinkId link : List.of(pair.forward(), pair.reverse())) {
-            WayLosses.Count way = link.equals(pair.forward()) ? lossy.forward() : lossy.reverse();
+            Ratio way = link.equals(pair.forward()) ? lossy.forward() : lossy.reverse();
             if (way.lost() > 0) {
                 evidence.add(new Evidence(
                         link.to(),
@@ -173,17 +280,18 @@ public final class LinkLossDetector implements Detector {
         Ratio worst = lossy.worst();
         String summary = String.format(
                 Locale.ROOT,
-                "%s has %.1f %% packet loss (at least %.1f %% with 95 %% confidence, threshold %.1f %%)",
+                "%s has %.1f %% packet loss%s (at least %.1f %% with 95 %% confidence, threshold %.1f %%)",
                 subject,
                 100.0 * worst.lost() / worst.sent(),
+                lossy.period().map(period -> " " + period.words()).orElse(""),
                 100 * worst.lower(),
                 100 * lossRatio);
         return new Finding(rule(), pair.key(), subject, summary, pair.labels(picture, direction), evidence);
     }
 
-    private static Direction direction(Lossy lossy) {
-        double forward = lossy.forward().lost();
-        double reverse = lossy.reverse().lost();
+    private static Direction direction(Ratio there, Ratio back) {
+        double forward = there.lost();
+        double reverse = back.lost();
         double known = forward + reverse;
         if (known == 0) {
             return Direction.UNKNOWN;
@@ -199,7 +307,7 @@ public final class LinkLossDetector implements Detector {
     public Verdict judge(MeshPicture picture, String key) {
         Pair pair = Pair.parse(key);
         WayLosses ways = ways(picture, pair);
-        boolean lossy = judged(picture, pair, ways).isPresent();
+        boolean lossy = judged(picture, pair, ways, false).isPresent();
         Verdict verdict = LinkFate.of(picture, pair, link -> !lossy && (isTold(ways, link) || isTold(picture, link)));
         return verdict instanceof Verdict.Cleared cleared && !cleared.forGood()
                 ? Verdict.clearedFor(cleared.reason(), LossRecovery.nanos(picture, List.of(pair.forward())))
@@ -207,7 +315,7 @@ public final class LinkLossDetector implements Detector {
     }
 
     private boolean isTold(WayLosses ways, LinkId link) {
-        WayLosses.Count way = ways.all().getOrDefault(link, new WayLosses.Count());
+        WayLosses.Count way = way(ways, link);
         return isEnough(way.sent(), way.windows());
     }
 

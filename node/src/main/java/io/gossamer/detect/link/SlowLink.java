@@ -29,6 +29,11 @@ public record SlowLink(double factor, long floorNanos, int windows) {
         return true;
     }
 
+    /** Its newest window is slow, but not yet enough of them. */
+    public boolean isRising(LinkEvidence evidence) {
+        return isKnown(evidence) && isOver(evidence, 0) && !isSlow(evidence);
+    }
+
     /** It has a baseline, and windows enough to say that it is slow or not. */
     public boolean isKnown(LinkEvidence evidence) {
         return evidence.baselineRttNanos().isPresent() && evidence.recentRtt().size() >= windows;

@@ -2,6 +2,8 @@ package io.gossamer.detect.link;
 
 import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.model.LinkId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
@@ -14,6 +16,7 @@ public final class WayLosses {
     public static final int LOSSY_WINDOWS_MIN = 3;
 
     private final TreeMap<LinkId, Count> counts = new TreeMap<>();
+    private int lostProbes;
 
     /** Of one directed way. A packet is a probe or an answer. */
     public static final class Count {
@@ -21,6 +24,8 @@ public final class WayLosses {
         private int lost;
         private int lossyWindows;
         private int windows;
+        private final List<LinkEvidence> byProbes = new ArrayList<>(1);
+        private final List<LinkEvidence> byReplies = new ArrayList<>(1);
 
         public int sent() {
             return sent;
@@ -44,6 +49,19 @@ public final class WayLosses {
             return Integer.bitCount(lossyWindows) >= LOSSY_WINDOWS_MIN;
         }
 
+        /** Whether either end lost an extra probe, in either direction. */
+        public boolean hasExtraLoss() {
+            return byProbes.stream().anyMatch(WayLosses::lostExtraProbes)
+                    || byReplies.stream().anyMatch(WayLosses::lostExtraProbes);
+        }
+
+        List<LossTimeline.Slice> slices() {
+            List<LossTimeline.Slice> slices = new ArrayList<>();
+            byProbes.forEach(link -> LossTimeline.addSlices(link, true, slices));
+            byReplies.forEach(link -> LossTimeline.addSlices(link, false, slices));
+            return slices;
+        }
+
         private void add(int moreSent, int moreLost, LinkEvidence.Pooled pooled) {
             sent += moreSent;
             lost += moreLost;
@@ -55,8 +73,15 @@ public final class WayLosses {
     /** A link's probes whose loss has no direction count for neither way; one on which most losses have none says nothing. */
     public void add(LinkEvidence evidence) {
         LinkEvidence.Pooled pooled = evidence.pooled();
+        lostProbes += badness(evidence);
         int untold = pooled.lostSomewhere();
-        if (pooled.sent() == 0 || 2 * untold > pooled.lost()) {
+        boolean directed = pooled.sent() > 0 && 2 * untold <= pooled.lost();
+        // Extra probes always have a direction.
+        if (directed || lostExtraProbes(evidence)) {
+            of(evidence.link()).byProbes.add(evidence);
+            of(evidence.link().reversed()).byReplies.add(evidence);
+        }
+        if (!directed) {
             return;
         }
         int sent = pooled.sent() - untold;
@@ -64,6 +89,24 @@ public final class WayLosses {
         int back = Math.min(sent - there, orNone(pooled.lostReverse()));
         of(evidence.link()).add(sent, there, pooled);
         of(evidence.link().reversed()).add(sent - there, back, pooled);
+    }
+
+    /** The lost probes of all links that were added, regular and extra. */
+    int lostProbes() {
+        return lostProbes;
+    }
+
+    private static boolean lostExtraProbes(LinkEvidence evidence) {
+        return badness(evidence) > evidence.pooled().lost();
+    }
+
+    /** Ranks links for the sample of a large mesh: their lost probes, regular and extra. */
+    public static int badness(LinkEvidence evidence) {
+        int lost = evidence.pooled().lost();
+        for (LinkEvidence.LossWindow window : evidence.lossWindows()) {
+            lost += window.extraLost();
+        }
+        return lost;
     }
 
     private static int orNone(OptionalInt count) {

@@ -4,6 +4,7 @@ import io.gossamer.detect.Pair;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.model.LinkId;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -32,6 +33,26 @@ public record Suspect(
 
     public List<LinkId> links() {
         return paths.stream().map(path -> path.way().link()).distinct().toList();
+    }
+
+    /** The same suspect with other counts of its paths, and its ratio scaled to match. It is unchanged if those have no bad packet. */
+    public Suspect recounted(List<Observation> others) {
+        Set<List<Object>> own = paths.stream().map(Suspect::route).collect(Collectors.toSet());
+        Suspect counted = new Suspect(
+                component,
+                indistinguishable,
+                ratio,
+                weight,
+                others.stream().filter(path -> own.contains(route(path))).toList());
+        if (bad() == 0 || counted.bad() == 0) {
+            return this;
+        }
+        double scale = ((double) counted.bad() / counted.trials()) / ((double) bad() / trials());
+        return new Suspect(component, indistinguishable, Math.min(1, ratio * scale), weight, counted.paths());
+    }
+
+    private static List<Object> route(Observation path) {
+        return List.of(path.way(), path.hops());
     }
 
     /** The keys of the node pairs whose traffic passes it. */

@@ -4,11 +4,14 @@ import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
+import io.gossamer.detect.Pair;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
+import io.gossamer.detect.link.Confirmations;
 import io.gossamer.detect.link.LinkRttDetector;
 import io.gossamer.detect.link.SlowLink;
+import io.gossamer.detect.locate.FlowEvidence;
 import io.gossamer.detect.locate.LinkScope;
 import io.gossamer.detect.shared.SharedWays.Found;
 import io.gossamer.detect.shared.SharedWays.State;
@@ -16,11 +19,15 @@ import io.gossamer.model.DelayRise;
 import io.gossamer.model.Finding;
 import io.gossamer.model.Finding.Evidence;
 import io.gossamer.model.LinkId;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.SeriesReport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,7 +42,11 @@ import java.util.function.Predicate;
 public final class SharedRttDetector implements Detector {
     private static final int WITNESSES_MAX = 8;
 
+    /** How long a finding waits whose place is not clear: for one more window, and for its reports. */
+    private static final Duration DOUBT = Duration.ofSeconds(15);
+
     private final SlowLink slowness;
+    private final Confirmations confirmations = new Confirmations();
 
     private final Predicate<LinkId> explained;
     private final Set<LinkId> covered = new HashSet<>();
@@ -80,6 +91,7 @@ public final class SharedRttDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         covered.clear();
+        confirmations.startEvaluation();
         if (!picture.anyDetailedLink(slowness::isSlow)) {
             return List.of();
         }
@@ -100,10 +112,70 @@ public final class SharedRttDetector implements Detector {
         List<Detection> detections = new ArrayList<>();
         for (Found found : SharedWays.locate(picture, states, outside)) {
             covered.addAll(found.ways());
-            detections.add(new Detection(
-                    finding(picture, found, ways), true, List.of(), Collections.emptySortedSet(), found.pairs()));
+            String key = found.component().key();
+            boolean clear = !picture.isFiring(rule(), key) && isClear(picture, found, scope.links());
+            Detection detection = new Detection(
+                    finding(picture, found, ways),
+                    clear || hasWaited(picture, key),
+                    List.of(),
+                    Collections.emptySortedSet(),
+                    found.pairs());
+            detections.add(
+                    clear
+                            ? detection.lasted(
+                                    confirmations.lastedNanos(key, spanNanos(found, ways), picture.nowNanos()))
+                            : detection);
         }
         return detections;
+    }
+
+    /**
+     * Whether neither a wider cause nor a hop may yet explain the delay. After an onset in the middle of a window, only some of the
+     * affected links count that window as slow. The same happens at the end, when what is left of a firing alert looks like a new cause.
+     */
+    private boolean isClear(MeshPicture picture, Found found, List<LinkEvidence> links) {
+        Set<NodeId> ends = new HashSet<>();
+        Set<Pair> pairs = new HashSet<>();
+        Map<LinkId, SeriesReport> reports = new TreeMap<>();
+        for (LinkId way : found.ways()) {
+            if (hasFiringAlert(picture, way)) {
+                return false;
+            }
+            ends.addAll(List.of(way.from(), way.to()));
+            pairs.add(Pair.of(way));
+            Optional.ofNullable(picture.analysis().links().get(way)).ifPresent(report -> reports.put(way, report));
+        }
+        long unplaced = links.stream()
+                .filter(link -> slowness.isRising(link)
+                        || (slowness.isSlow(link) && LinkRttDetector.riseOf(link) == DelayRise.UNKNOWN))
+                .map(LinkEvidence::link)
+                .filter(link ->
+                        !pairs.contains(Pair.of(link)) && (ends.contains(link.from()) || ends.contains(link.to())))
+                .count();
+        return unplaced == 0 && !FlowEvidence.mayBeOneHop(found.ways(), FlowEvidence.delay(reports, picture::zoneOf));
+    }
+
+    private boolean hasFiringAlert(MeshPicture picture, LinkId link) {
+        return io.gossamer.detect.locate.Way.of(picture, link).components().stream()
+                .anyMatch(component -> picture.isFiring(rule(), component.key()));
+    }
+
+    private boolean hasWaited(MeshPicture picture, String key) {
+        return picture.control()
+                .open(rule(), key)
+                .filter(alert -> alert.hasFiringAt()
+                        || picture.wallUnixMillis() - alert.getPendingAt().getWallUnixMillis() >= DOUBT.toMillis())
+                .isPresent();
+    }
+
+    /** A window's median is slow if half of the window was, so the first and the last together stand for one. */
+    private long spanNanos(Found found, TreeMap<LinkId, Way> ways) {
+        int windowMillis = found.ways().stream()
+                .flatMap(link -> ways.get(link).slowest.stream())
+                .mapToInt(LinkEvidence::windowMillis)
+                .min()
+                .orElse(0);
+        return Duration.ofMillis((slowness.windows() - 1L) * windowMillis).toNanos();
     }
 
     /** Whether the last evaluation found a shared cause for the delay of this link, in either direction. */

@@ -71,7 +71,8 @@ final class LinkAlertImpact implements UnaryOperator<Detection> {
                 detection.sides(),
                 detection.lostNodes(),
                 detection.pairs(),
-                detection.known());
+                detection.known(),
+                detection.lastedNanos());
     }
 
     private static String names(List<Reported> impacts) {
