@@ -17,6 +17,7 @@ import io.gossamer.network.measure.delay.ReceiveStamp;
 import io.gossamer.network.probe.loop.ProbeLoop;
 import io.gossamer.network.probe.loop.ProbeWire;
 import io.gossamer.network.probe.pace.BoostProbes;
+import io.gossamer.network.probe.pace.ProbeBudget;
 import io.gossamer.network.probe.packet.ProbePackets;
 import io.gossamer.network.probe.packet.StampReply;
 import io.gossamer.network.probe.reflector.SessionIds;
@@ -40,7 +41,7 @@ import java.util.random.RandomGenerator;
  * Probes a set of targets, each at its own jittered phase, and measures the links to them. One thread calls it: its owner
  * calls {@link #tick} often and {@link #receive} for each reply; it has no timer and no socket of its own.
  */
-final class Prober {
+public final class Prober {
     /** Replies come in before this much lateness is taken for a sleep of the whole process. */
     static final long STALL_NANOS = 100_000_000L;
 
@@ -58,6 +59,7 @@ final class Prober {
     private final LinkMeterListener listener;
     private final Tally tally;
     private final BoostProbes boosts;
+    private final BoostProbes.Listener boostListener = new BoostListener();
 
     private final Map<NodeId, ProbedLink> links = new TreeMap<>();
     private final Map<Integer, List<ProbedLink>> bySession = new HashMap<>();
@@ -88,8 +90,28 @@ final class Prober {
         }
     }
 
+    /** Hands the results of extra probes to their links. */
+    private final class BoostListener implements BoostProbes.Listener {
+        @Override
+        public boolean onBoosted(NodeId peer, int answered, int lost, int late) {
+            LinkMeasurement measurement = links.get(peer).measurement;
+            measurement.boosted(clock.monotonicNanos(), answered, lost, late);
+            return measurement.isInDoubt();
+        }
+
+        @Override
+        public void onSettled(NodeId peer, BoostProbes.Settled settled) {
+            ProbedLink link = links.get(peer);
+            link.measurement.tested(
+                    clock.monotonicNanos(),
+                    settled.lostForward(),
+                    settled.lost().size() - settled.lostForward());
+            link.samples.extra(settled);
+        }
+    }
+
     /** @param collectionMillis how long garbage was collected in all since the process began */
-    Prober(
+    public Prober(
             NodeId self,
             long epoch,
             GossamerConfig.Probe config,
@@ -126,7 +148,7 @@ final class Prober {
     }
 
     /** New targets start within one period; known ones keep what was measured; the others are forgotten. */
-    void setTargets(Map<NodeId, InetSocketAddress> targets) {
+    public void setTargets(Map<NodeId, InetSocketAddress> targets) {
         changed |= links.keySet().removeIf(node -> !targets.containsKey(node));
         targets.forEach((node, address) -> {
             ProbedLink known = links.get(node);
@@ -151,8 +173,9 @@ final class Prober {
     }
 
     /** From each link's next probe on. */
-    void pace(long periodNanos) {
-        this.periodNanos = periodNanos;
+    void pace(ProbeBudget budget) {
+        periodNanos = budget.periodNanos();
+        boosts.allow(budget);
     }
 
     private ProbedLink newLink(NodeId node, InetSocketAddress address) {
@@ -170,7 +193,7 @@ final class Prober {
     }
 
     /** @param latenessNanos how much later than asked for this tick comes */
-    void tick(long latenessNanos) {
+    public void tick(long latenessNanos) {
         long nowNanos = clock.monotonicNanos();
         long collectedBefore = collectedMillis;
         collectedMillis = collectionMillis.getAsLong();
@@ -186,6 +209,14 @@ final class Prober {
             link.measurement.tick(nowNanos);
             // who is late itself has no doubts about others, and what is asked so often anyway needs no more
             boolean mayBoost = !health.isImpaired() && periodNanos > BoostProbes.EACH_NANOS;
+            boolean lost = link.measurement.takeLost();
+            if (!link.measurement.isAnswering()) {
+                if (boosts.isAwake()) {
+                    boosts.end(each.getKey());
+                }
+            } else if (mayBoost && lost) {
+                boosts.lost(each.getKey(), nowNanos, link.measurement.timeoutNanos());
+            }
             if (mayBoost && link.measurement.isInDoubt()) {
                 boosts.want(each.getKey(), nowNanos, link.measurement.timeoutNanos());
             }
@@ -193,13 +224,7 @@ final class Prober {
                 send(link, nowNanos);
             }
         }
-        if (boosts.isAwake()) {
-            boosts.tick(nowNanos, (peer, answered, lost, late) -> {
-                LinkMeasurement measurement = links.get(peer).measurement;
-                measurement.boosted(nowNanos, answered, lost, late);
-                return measurement.isInDoubt();
-            });
-        }
+        boosts.tick(nowNanos, periodNanos, boostListener);
         wire.flush();
         if (windows.isDue(nowNanos)) {
             closeWindow(nowNanos);
@@ -223,7 +248,7 @@ final class Prober {
     }
 
     /** Any thread. */
-    void useBaselines(Map<NodeId, Long> nanosByPeer) {
+    public void useBaselines(Map<NodeId, Long> nanosByPeer) {
         baselines = nanosByPeer;
     }
 
@@ -232,6 +257,7 @@ final class Prober {
         health = self.closeWindow(nowNanos);
         if (health.isImpaired()) {
             tally.count("windows_impaired");
+            boosts.forget();
         }
         if (health.isImpaired() != before.isImpaired()) {
             listener.onHealthChange(health);
@@ -251,7 +277,7 @@ final class Prober {
         sampleListener.accept(summaries, samples);
     }
 
-    void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
+    public void onSamples(BiConsumer<List<LinkSummary>, Map<NodeId, List<FlowSamples.Sample>>> receiver) {
         sampleListener = receiver;
     }
 
@@ -272,10 +298,10 @@ final class Prober {
     }
 
     /** @param receivedNanos T4, monotonic, and {@code stamp} by whom it was taken; {@code wallOffsetNanos} makes wall-clock time of it */
-    void receive(StampReply answer, long receivedNanos, ReceiveStamp stamp, long wallOffsetNanos) {
+    public void receive(StampReply answer, long receivedNanos, ReceiveStamp stamp, long wallOffsetNanos) {
         StampPacket.Reply reply = answer.packet();
         int sequence = reply.echo().sequence();
-        if (boosts.receive(reply.sessionId(), sequence)) {
+        if (boosts.receive(reply.sessionId(), sequence, reply.sequence())) {
             return;
         }
         // a stateless reflector copies the sender's number; with a random start a count of its own is never equal
@@ -338,7 +364,7 @@ final class Prober {
     }
 
     /** When to tick next, after the tick that was asked for at {@code askedNanos} and came at {@code nowNanos}. */
-    long nextTickNanos(long askedNanos, long nowNanos) {
+    public long nextTickNanos(long askedNanos, long nowNanos) {
         long slot = boosts.isAwake() ? Math.min(ProbeLoop.SHORT_SLOT_NANOS, slotNanos) : slotNanos;
         // a late one is not made up for by a volley
         return Math.max(askedNanos + slot, nowNanos + slot / 2);
