@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** Merges lists of ended sessions. Merging is idempotent, and a session stays ended until it would have expired. */
+@NullMarked
 public final class SignOutTable {
     /** About 35 bytes each. */
     public static final int RECORDS_MAX = 5000;

@@ -4,6 +4,7 @@ import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.proto.AddNoteRequest;
 import io.gossamer.proto.ChangeReply;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Parameters;
             "Add a note to the timeline of an alert's incident.",
             "Example: gossamer alerts note 3d57 'rolled payments back to 1.0.4'"
         })
+@NullMarked
 public final class NoteCommand extends ChangeVerb<ChangeReply> {
     @Parameters(
             index = "0",

@@ -12,8 +12,10 @@ import io.gossamer.proto.LinkedTracesRequest;
 import io.gossamer.proto.TraceLinksGrpc;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.text.Escape;
+import org.jspecify.annotations.NullMarked;
 
 /** The linked traces under a waterfall. */
+@NullMarked
 final class LinkedTracesTable {
     private LinkedTracesTable() {}
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "It is evaluated at --until. With --since, show how the result changed over time.",
             "Example: gossamer query 'sum by (job) (rate(http_requests_total[5m]))'"
         })
+@NullMarked
 public final class PromQlCommand extends ReadVerb<PromQlReply> {
     @Parameters(paramLabel = "QUERY", description = "A PromQL expression.")
     String query = "";

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
             "Covers the last day by default. Exit code 1: a rule could not be evaluated.",
             "Example: gossamer rules test node-rules.yml --since 7d"
         })
+@NullMarked
 public final class TestRulesCommand extends ReadVerb<TestRulesReply> {
     @Parameters(
             paramLabel = "FILE",

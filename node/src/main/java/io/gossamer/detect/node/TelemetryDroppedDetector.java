@@ -10,8 +10,10 @@ import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** A node reports that it keeps refusing or dropping telemetry. The alert stays open while the node is silent. */
+@NullMarked
 public final class TelemetryDroppedDetector implements Detector {
 
     private static final String ALL_REFUSED = "requests are refused (storage)";

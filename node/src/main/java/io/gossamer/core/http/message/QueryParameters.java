@@ -11,12 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Reads a request message from the parameters of a URL. Names are those of its fields, in snake_case or in the lowerCamelCase of the
  * JSON mapping; a bool without a value is true; a repeated field is given once per value. A time range has the same
  * {@link RangeParameters} in every request.
  */
+@NullMarked
 public final class QueryParameters {
     private final Message.Builder request;
     private final Descriptor type;
