@@ -10,6 +10,7 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Telemetry;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.codec.TraceFileReader;
+import io.gossamer.waiting.OutsideData;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,11 +128,10 @@ class TraceFilesTest {
         assertThat(traces(0, "pins").out()).isEmpty();
     }
 
-    /** {@code -Dtrace.samples=DIR} names a directory of real files, with Zipkin's under {@code zipkin/}. */
+    /** The data set holds real files, with Zipkin's under {@code zipkin/}. */
     @Test
     void realFilesImportAndReadBack() throws Exception {
-        Path samples = Path.of(System.getProperty("trace.samples", "../../shared/data/traces"));
-        Assumptions.assumeTrue(Files.isDirectory(samples));
+        Path samples = OutsideData.directory("traces");
         try (Stream<Path> tree = Files.walk(samples)) {
             assertThat(tree.filter(file -> file.toString().endsWith(".json")))
                     .isNotEmpty()

@@ -44,10 +44,11 @@ public final class RootCauseBench {
     public static boolean run(Call call) throws Exception {
         RootCauseBench bench = new RootCauseBench();
         String only = call.options().getOrDefault("only", "");
-        Path data = Path.of(call.options().getOrDefault("file", "../shared/data/faults"));
+        Path faults = Path.of(System.getenv().getOrDefault("TEST_DATA_DIR", ""), "faults");
+        Path data = Path.of(call.options().getOrDefault("file", faults.toString()));
         if (!only.equals("cost") && !Files.isDirectory(data)) {
             throw new IllegalArgumentException(
-                    "no labelled faults in " + data + "; give --file DIRECTORY or --only cost");
+                    "no labelled faults in " + data + "; set TEST_DATA_DIR, or give --file DIRECTORY or --only cost");
         }
         try (MeshProcesses mesh =
                 new MeshProcesses(call.launcher(), Files.createTempDirectory("gossamer-root-cause"))) {

@@ -1,7 +1,6 @@
 package io.gossamer.cluster.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -13,6 +12,7 @@ import io.gossamer.cluster.Command;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.Needs;
+import io.gossamer.cluster.OutsideData;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.RulesRequest;
@@ -38,9 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prometheus and Gossamer scrape the same node, PostgreSQL and Redis exporters, and evaluate the same unchanged rule files. The system
- * property {@code promql.rules} or the variable {@code PROMQL_RULES} names a directory with the files of awesome-prometheus-alerts for
- * these exporters; without either, the test is skipped.
+ * Prometheus and Gossamer scrape the same node, PostgreSQL and Redis exporters, and evaluate the same unchanged rule files. The data set
+ * holds the files of awesome-prometheus-alerts for these exporters.
  */
 @Tag("soak")
 class CommunityRulesIT extends ClusterTest {
@@ -70,8 +69,7 @@ class CommunityRulesIT extends ClusterTest {
 
     @Test
     void theSameFaultsFireTheSameAlerts() throws Exception {
-        String directory = System.getProperty("promql.rules", System.getenv("PROMQL_RULES"));
-        assumeTrue(directory != null, "promql.rules is not set");
+        Path directory = OutsideData.directory("promql/rules");
         Stream.of(
                         "prometheus",
                         "prometheus-node-exporter",
@@ -82,7 +80,7 @@ class CommunityRulesIT extends ClusterTest {
                 .forEach(name -> Needs.that(Files.isExecutable(Path.of("/usr/bin", name)), name + " is installed"));
         work = Files.createTempDirectory(Path.of("/tmp"), "gossamer-rules");
         Process database = startServers();
-        startMonitors(Path.of(directory).toAbsolutePath());
+        startMonitors(directory);
         Await.until("four scrapes of each", 60, () -> run("for api in " + prometheus + " " + gossamer.port(4)
                         + "/prometheus; do promtool query instant"
                         + " http://127.0.0.1:$api 'count(count_over_time(up{job!=\"gossamer\"}[1m]) > 3)'; done; true")

@@ -1,8 +1,8 @@
 package io.gossamer.metrics.promql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossamer.waiting.OutsideData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,17 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs Prometheus' own test scripts, from {@code promql/promqltest/testdata} of its source. The system property {@code promql.scripts}
- * or the variable {@code PROMQL_SCRIPTS} names their directory; without either, the test is skipped.
- */
+/** Runs Prometheus' own test scripts. The data set holds files from {@code promql/promqltest/testdata} of its source. */
 class PrometheusScriptsTest {
     @Test
     void everyCasePassesOrNamesTheFeatureThatItNeeds() throws IOException {
-        String directory = System.getProperty("promql.scripts", System.getenv("PROMQL_SCRIPTS"));
-        assumeTrue(directory != null, "promql.scripts is not set");
         List<Path> files;
-        try (Stream<Path> all = Files.list(Path.of(directory))) {
+        try (Stream<Path> all = Files.list(OutsideData.directory("promql"))) {
             files = all.filter(file -> file.toString().endsWith(".test"))
                     .sorted()
                     .toList();

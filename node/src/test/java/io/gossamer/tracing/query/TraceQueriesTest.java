@@ -30,6 +30,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.waiting.OutsideData;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Files;
@@ -43,7 +44,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,8 +191,7 @@ final class TraceQueriesTest {
 
     @Test
     void dependenciesOfRealTracesEqualZipkins() throws Exception {
-        Path directory = Path.of(System.getProperty("trace.samples", "../../shared/data/traces"), "zipkin");
-        Assumptions.assumeTrue(Files.isDirectory(directory), "no sample traces");
+        Path directory = OutsideData.directory("traces/zipkin");
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".json"))
                     .sorted()
