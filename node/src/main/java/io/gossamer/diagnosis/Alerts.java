@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Absent;
 import io.gossamer.diagnosis.group.NetworkAlerts;
 import io.gossamer.diagnosis.group.SymptomAlerts;
@@ -9,7 +10,6 @@ import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import io.gossamer.tracing.alerts.ServiceRule;
 import io.gossamer.tracing.alerts.Symptom;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
-import io.gossamer.tracing.query.TimeRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

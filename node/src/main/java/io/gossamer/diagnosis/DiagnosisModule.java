@@ -86,23 +86,23 @@ public final class DiagnosisModule implements NodeModule {
         readers = new WorkerPool(Niceness.threads("gossamer-diagnosis-sample"), 1, context.apiTally());
         urgentReaders = new WorkerPool(Niceness.threads("gossamer-diagnosis-urgent"), 1, context.apiTally());
         Supplier<ServiceAlertConfig> config = () -> context.config().section(ServiceAlertConfig.SECTION);
-        MeshNodes.Access nodes = new MeshNodes.Access(
+        AnalysisNodes.Access nodes = new AnalysisNodes.Access(
                 membership,
                 membership.relays().declare(CauseSampleGrpc.getReadCauseSampleMethod()),
                 this::readSample,
                 traces.queries()::nodeAt);
         Function<Duration, MeshEvidence> evidence =
-                timeout -> new MeshEvidence(new MeshNodes(nodes, timeout), traces.queries(), hosts, changes);
+                timeout -> new MeshEvidence(new AnalysisNodes(nodes, timeout), traces.queries(), hosts, changes);
         analysis = new RootCauseAnalysis(new RootCauseAnalysis.Sources(
                 context.clock(),
                 this::control,
                 config,
-                () -> evidence.apply(MeshNodes.QUERY_TIMEOUT),
+                () -> evidence.apply(AnalysisNodes.QUERY_TIMEOUT),
                 traces.queries().memory(),
                 probes::diagnose));
         analyst = new BackgroundAnalyst(
                 new LiveAnalysis(
-                        context.clock(), this::control, config, monitor, () -> evidence.apply(MeshNodes.ALERT_TIMEOUT)),
+                        context.clock(), this::control, config, monitor, () -> evidence.apply(AnalysisNodes.ALERT_TIMEOUT)),
                 context.clock(),
                 config,
                 background,

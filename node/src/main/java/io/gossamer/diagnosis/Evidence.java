@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Absent;
 import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.explain.Explanation;
@@ -10,7 +11,6 @@ import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.tracing.alerts.ServiceId;
 import io.gossamer.tracing.alerts.ServiceRule;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

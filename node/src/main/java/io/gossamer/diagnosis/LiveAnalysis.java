@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Sample;
 import io.gossamer.diagnosis.group.SymptomAlerts;
@@ -11,7 +12,6 @@ import io.gossamer.time.Clock;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import io.gossamer.tracing.alerts.ServiceMonitor;
 import io.gossamer.tracing.alerts.Symptom;
-import io.gossamer.tracing.query.TimeRange;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Explainer;
@@ -14,7 +15,6 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.QueryCoverage;
-import io.gossamer.tracing.query.TimeRange;
 import io.gossamer.tracing.query.TraceQueries;
 import java.time.Duration;
 import java.util.List;
@@ -29,13 +29,13 @@ final class MeshEvidence implements Evidence {
     private static final long CHANGES_TIMEOUT_SECONDS = 2;
     private static final long BEFORE_NANOS = Duration.ofMinutes(5).toNanos();
 
-    private final MeshNodes nodes;
+    private final AnalysisNodes nodes;
     private final TraceQueries queries;
     private final HostEvidence hosts;
     private final ChangeLog changes;
     private final Set<String> warnings = new TreeSet<>();
 
-    MeshEvidence(MeshNodes nodes, TraceQueries queries, HostEvidence hosts, ChangeLog changes) {
+    MeshEvidence(AnalysisNodes nodes, TraceQueries queries, HostEvidence hosts, ChangeLog changes) {
         this.nodes = nodes;
         this.queries = queries;
         this.hosts = hosts;
@@ -88,9 +88,9 @@ final class MeshEvidence implements Evidence {
     }
 
     /** Host samples are not thinned as spans are, so a long range is judged by its end. */
-    private static io.gossamer.history.series.TimeRange lastDay(TimeRange range) {
+    private static TimeRange lastDay(TimeRange range) {
         long end = range.toNanos() / 1_000_000 + 1;
-        return new io.gossamer.history.series.TimeRange(
+        return TimeRange.checkedMillis(
                 Math.max(range.fromNanos() / 1_000_000, end - Duration.ofDays(1).toMillis()), end);
     }
 

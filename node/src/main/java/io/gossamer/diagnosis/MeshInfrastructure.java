@@ -1,13 +1,13 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Infrastructure;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.diagnosis.group.NetworkAlerts;
 import io.gossamer.history.hosts.HostEvidence;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.CauseSuspect;

@@ -1,10 +1,10 @@
 package io.gossamer.diagnosis;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.List;
 
 /** An analysis sees only its range, so a fault that is there from the start may have begun at any earlier time. */

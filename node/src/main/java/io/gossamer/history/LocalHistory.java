@@ -1,7 +1,7 @@
 package io.gossamer.history;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;

@@ -18,7 +18,7 @@ import io.gossamer.core.http.message.QueryParameters;
 import io.gossamer.core.http.message.RangeParameters;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.HostHistoryRequest;
 import io.gossamer.proto.PromQlRequest;
 import io.gossamer.proto.SearchLogsRequest;

@@ -2,8 +2,8 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.sample.Period;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

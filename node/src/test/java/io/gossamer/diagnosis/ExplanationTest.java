@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explainer;
@@ -29,7 +30,6 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.tracing.alerts.ServiceId;
 import io.gossamer.tracing.alerts.Symptom;
-import io.gossamer.tracing.query.TimeRange;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;

@@ -3,10 +3,10 @@ package io.gossamer.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

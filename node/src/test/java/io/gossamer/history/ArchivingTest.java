@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.daemon.EmbeddedNode;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.timeline.IncidentArchive;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;

@@ -1,11 +1,11 @@
 package io.gossamer.bench.history;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.reports.ReportBuilder;
 import io.gossamer.history.reports.ReportsConfig;
 import io.gossamer.history.reports.export.Exporter;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.LocalSeries;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.HoldingsRequest;
 import io.gossamer.proto.NodeRef;

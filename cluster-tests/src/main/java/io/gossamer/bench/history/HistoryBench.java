@@ -9,7 +9,7 @@ import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Command;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
@@ -55,7 +55,7 @@ public final class HistoryBench {
     }
 
     private TimeRange lastDays(int days) {
-        return new TimeRange(endMillis - days * TimeRange.DAY_MILLIS, endMillis);
+        return TimeRange.checkedMillis(endMillis - days * TimeRange.DAY_MILLIS, endMillis);
     }
 
     private boolean run(DaemonProcess node, Path launcher, Path directory) throws Exception {

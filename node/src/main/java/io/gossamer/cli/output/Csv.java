@@ -6,7 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
-import io.gossamer.text.Escape;
+import io.gossamer.text.CsvLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,10 +83,9 @@ public final class Csv {
     }
 
     public String print() {
-        StringBuilder out = new StringBuilder();
-        line(columns, out);
+        StringBuilder out = new StringBuilder(CsvLine.of(columns));
         for (Map<String, String> row : rows) {
-            line(columns.stream().map(column -> row.getOrDefault(column, "")).toList(), out);
+            out.append(CsvLine.of(columns.stream().map(column -> row.getOrDefault(column, "")).toList()));
         }
         return out.toString();
     }
@@ -147,9 +146,5 @@ public final class Csv {
     /** A node: its name says enough in a list. */
     private static boolean isReference(Struct tree) {
         return tree.getFieldsCount() == 2 && tree.containsFields("id") && tree.containsFields("name");
-    }
-
-    private static void line(List<String> fields, StringBuilder out) {
-        out.append(String.join(",", fields.stream().map(Escape::csv).toList())).append("\r\n");
     }
 }

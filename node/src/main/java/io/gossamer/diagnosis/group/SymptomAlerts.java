@@ -2,12 +2,12 @@ package io.gossamer.diagnosis.group;
 
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.ControlView;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.tracing.alerts.ServiceId;
 import io.gossamer.tracing.alerts.ServiceRule;
 import io.gossamer.tracing.alerts.Symptom;
-import io.gossamer.tracing.query.TimeRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.sample;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.CauseSampleRequest;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,11 +1,11 @@
 package io.gossamer.diagnosis.sample;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Sample;
 import io.gossamer.diagnosis.explain.SampledSpan;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.query.TimeRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

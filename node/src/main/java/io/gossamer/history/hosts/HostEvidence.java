@@ -1,6 +1,6 @@
 package io.gossamer.history.hosts;
 
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.HostFindingsReply;
 import io.gossamer.proto.HostSample;

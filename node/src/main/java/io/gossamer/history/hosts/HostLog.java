@@ -2,7 +2,7 @@ package io.gossamer.history.hosts;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.HostSample;
 import io.gossamer.storage.archive.RecordLog;

@@ -6,7 +6,8 @@ import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
+import io.gossamer.history.series.HistorySteps;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
@@ -73,7 +74,7 @@ final class HostService implements HostEvidence {
     private CompletableFuture<HostHistoryReply> history(HostHistoryRequest request) {
         NodeRef node = members.resolveOrSelf(request.getNode());
         TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), DEFAULT_RANGE, clock.wallMillis());
-        long step = request.getStep().isEmpty() ? step(range, DEFAULT_STEPS) : TimeRange.parseStep(request.getStep());
+        long step = request.getStep().isEmpty() ? step(range, DEFAULT_STEPS) : HistorySteps.parse(request.getStep());
         if (range.steps(step) > STEPS_MAX) {
             throw CallFailure.invalid(
                     "the range has more than " + STEPS_MAX + " steps", "use a longer step or a shorter range");

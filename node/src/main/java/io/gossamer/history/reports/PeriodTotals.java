@@ -1,11 +1,12 @@
 package io.gossamer.history.reports;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.EndSelector;
+import io.gossamer.history.series.HistorySteps;
 import io.gossamer.history.series.MeshScan;
 import io.gossamer.history.series.SeriesFold;
 import io.gossamer.history.series.SeriesGroup;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.series.WorstLinks;
 import io.gossamer.proto.GroupSum;
 import io.gossamer.proto.HistorySumsGrpc;
@@ -54,7 +55,7 @@ final class PeriodTotals implements SeriesFold {
                         EndSelector.parse(objective.getTo()),
                         objective.getTargets()))
                 .toList();
-        overall = new SeriesGroup(range, range.chartStepMillis(), true);
+        overall = new SeriesGroup(range, HistorySteps.forChart(range), true);
         objectiveGroups = objectives.stream().map(objective -> newGroup()).toList();
         link = newGroup();
     }
@@ -69,7 +70,7 @@ final class PeriodTotals implements SeriesFold {
     }
 
     private SeriesGroup newGroup() {
-        return new SeriesGroup(range, range.chartStepMillis(), false);
+        return new SeriesGroup(range, HistorySteps.forChart(range), false);
     }
 
     @Override

@@ -1,15 +1,16 @@
 package io.gossamer.history.reports;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.reports.render.Figures;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.EndSelector;
+import io.gossamer.history.series.HistorySteps;
 import io.gossamer.history.series.MeshScan;
 import io.gossamer.history.series.PartialSums;
 import io.gossamer.history.series.SeriesFold;
 import io.gossamer.history.series.SeriesGroup;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.timeline.MeshTimeline;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.PastIncident;
@@ -55,8 +56,7 @@ public final class ReportBuilder {
     public ReportBuilder(ArchiveNodes nodes, ReportsConfig config, ReportRequest request, long nowMillis) {
         this.nodes = nodes;
         this.config = config;
-        range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), nowMillis)
-                .wholeWindows();
+        range = HistorySteps.wholeWindows(TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), nowMillis));
         from = EndSelector.parse(request.getFrom());
         to = EndSelector.parse(request.getTo());
         if (request.getTitle().length() > TITLE_MAX) {
@@ -70,7 +70,7 @@ public final class ReportBuilder {
                                         "from " + (from.isAll() ? "all" : from) + " to " + (to.isAll() ? "all" : to)))
                 .setStart(Timestamps.fromMillis(range.startMillis()))
                 .setEnd(Timestamps.fromMillis(range.endMillis()))
-                .setStepMillis(range.chartStepMillis());
+                .setStepMillis(HistorySteps.forChart(range));
     }
 
     public NetworkReport build(Services services) {
@@ -127,14 +127,14 @@ public final class ReportBuilder {
     /** The fold of one node's part of a period. */
     public static SeriesFold fold(SumSeriesRequest request) {
         TimeRange period = PartialSums.range(request);
-        if (request.getScan().getStepMillis() != period.chartStepMillis()) {
+        if (request.getScan().getStepMillis() != HistorySteps.forChart(period)) {
             throw new IllegalArgumentException("this node divides the period into other steps");
         }
         return new PeriodTotals(period, request);
     }
 
     private MeshScan scan(TimeRange period) {
-        return new MeshScan(nodes, new MeshScan.Query(period, period.chartStepMillis(), from, to, true, true));
+        return new MeshScan(nodes, new MeshScan.Query(period, HistorySteps.forChart(period), from, to, true, true));
     }
 
     /** The most detailed zone level that still gives a readable table. */

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.reports.render.HtmlReport;
 import io.gossamer.history.reports.render.PdfProcess;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.proto.NetworkReport;
 import java.io.IOException;
 import java.time.LocalDate;

@@ -1,8 +1,8 @@
 package io.gossamer.history.reports;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.reports.render.ReportLayout;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.notify.Mailer;
 import io.gossamer.notify.Notifier;
 import io.gossamer.proto.NetworkReport;

@@ -1,6 +1,6 @@
 package io.gossamer.history.reports;
 
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 
@@ -21,6 +21,6 @@ public enum ReportPeriod {
     }
 
     private static TimeRange range(LocalDate start, LocalDate end) {
-        return new TimeRange(start.toEpochDay() * TimeRange.DAY_MILLIS, end.toEpochDay() * TimeRange.DAY_MILLIS);
+        return TimeRange.checkedMillis(start.toEpochDay() * TimeRange.DAY_MILLIS, end.toEpochDay() * TimeRange.DAY_MILLIS);
     }
 }

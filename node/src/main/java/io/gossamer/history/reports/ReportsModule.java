@@ -11,10 +11,10 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.reports.export.Exporter;
 import io.gossamer.history.reports.export.FileSink;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.timeline.MeshTimeline;
 import io.gossamer.model.RaftView;
 import io.gossamer.notify.Mailer;
@@ -163,7 +163,7 @@ public final class ReportsModule implements NodeModule {
 
         @Override
         public boolean wasSent(String key, long sinceMillis) {
-            TimeRange since = new TimeRange(sinceMillis, context.clock().wallMillis() + TimeRange.DAY_MILLIS);
+            TimeRange since = TimeRange.checkedMillis(sinceMillis, context.clock().wallMillis() + TimeRange.DAY_MILLIS);
             Optional<Event> sent = new MeshTimeline(history.nodes())
                     .events(since, ReportMailer.SENT, 1000).getEntriesList().stream()
                             .map(TimelineEntry::getEvent)

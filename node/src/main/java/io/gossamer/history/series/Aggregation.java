@@ -1,6 +1,7 @@
 package io.gossamer.history.series;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AggregateGroup;
 import io.gossamer.proto.AggregateReply;
 import io.gossamer.proto.AggregateRequest;
@@ -32,12 +33,11 @@ public final class Aggregation {
 
     /** Blocks. Throws IllegalArgumentException for an invalid request or a result that is too large. */
     public static AggregateReply run(ArchiveNodes nodes, AggregateRequest request, long nowMillis) {
-        TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(1), nowMillis)
-                .wholeWindows();
+        TimeRange range = HistorySteps.wholeWindows(TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(1), nowMillis));
         boolean keepsSteps = !request.getStep().isEmpty();
         long step = keepsSteps
-                ? TimeRange.parseStep(request.getStep())
-                : Math.max(TieredHistory.HOUR_MILLIS, range.chartStepMillis());
+                ? HistorySteps.parse(request.getStep())
+                : Math.max(TieredHistory.HOUR_MILLIS, HistorySteps.forChart(range));
         if (range.steps(step) > PartialSums.STEPS_MAX) {
             throw new IllegalArgumentException("the range has more than " + PartialSums.STEPS_MAX
                     + " steps: use a longer step, or `gossamer export`");

@@ -1,5 +1,6 @@
 package io.gossamer.history.series;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.HoldingsReply;
@@ -48,7 +49,7 @@ public final class LocalSeries {
     }
 
     public ScanSeriesReply scan(ScanSeriesRequest request) throws StorageException {
-        TimeRange range = new TimeRange(request.getStartUnixMillis(), request.getEndUnixMillis());
+        TimeRange range = TimeRange.checkedMillis(request.getStartUnixMillis(), request.getEndUnixMillis());
         if (request.getStepMillis() < TieredHistory.WINDOW_MILLIS) {
             throw new IllegalArgumentException("step must be at least 10s");
         }

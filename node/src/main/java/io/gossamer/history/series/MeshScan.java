@@ -1,5 +1,6 @@
 package io.gossamer.history.series;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.HoldingsRequest;
 import io.gossamer.proto.NodeRef;

@@ -1,5 +1,6 @@
 package io.gossamer.history.series;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.GroupSum;
 import io.gossamer.proto.ScanSeriesReply;
 import io.gossamer.proto.ScanSeriesRequest;
@@ -29,7 +30,7 @@ public final class PartialSums {
     /** The period of a request. Throws IllegalArgumentException if its steps are invalid. */
     public static TimeRange range(SumSeriesRequest request) {
         ScanSeriesRequest scan = request.getScan();
-        TimeRange range = new TimeRange(scan.getStartUnixMillis(), scan.getEndUnixMillis());
+        TimeRange range = TimeRange.checkedMillis(scan.getStartUnixMillis(), scan.getEndUnixMillis());
         if (scan.getStepMillis() < TieredHistory.WINDOW_MILLIS || range.steps(scan.getStepMillis()) > STEPS_MAX) {
             throw new IllegalArgumentException("a sum has at most " + STEPS_MAX + " steps, of at least 10s");
         }

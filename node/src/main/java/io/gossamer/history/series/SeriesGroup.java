@@ -1,6 +1,7 @@
 package io.gossamer.history.series;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.GroupSum;
 import io.gossamer.proto.PeriodFigures;
 import io.gossamer.proto.SeriesEnd;

@@ -3,7 +3,7 @@ package io.gossamer.history.timeline;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.TimelineEntry;
 import io.gossamer.proto.TimelineReply;

@@ -1,8 +1,8 @@
 package io.gossamer.history.timeline;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.ArchiveNodes;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.proto.ArchiveGrpc;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.NodeRef;

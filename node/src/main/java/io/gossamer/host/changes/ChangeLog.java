@@ -7,7 +7,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.host.HostQuery;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.ChangeListGrpc;

@@ -2,7 +2,7 @@ package io.gossamer.host.changes;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.ChangeEvent;
 import io.gossamer.proto.ListChangesReply;

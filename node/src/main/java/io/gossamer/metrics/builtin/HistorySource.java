@@ -1,7 +1,7 @@
 package io.gossamer.metrics.builtin;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.history.series.TimeRange;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Matcher;
 import io.gossamer.metrics.model.Samples;
@@ -38,7 +38,7 @@ public abstract class HistorySource implements SeriesSource {
             long days = (to - from - 1) / TimeRange.DAY_MILLIS;
             stepMillis = days < 1 ? 10_000 : days < 6 ? 60_000 : 300_000;
             // A row is dated at its end.
-            range = new TimeRange(Math.max(0, (from / stepMillis - 2) * stepMillis), to + 1);
+            range = TimeRange.checkedMillis(Math.max(0, (from / stepMillis - 2) * stepMillis), to + 1);
             this.matchers = matchers;
             this.own = own;
             this.fromMillis = from;

@@ -2,9 +2,9 @@ package io.gossamer.tracing.api;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.membership.MemberDirectory;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.history.hosts.HostFindings;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
@@ -50,7 +50,7 @@ final class StoredLinkWindows implements LocalShard.LinkWindows {
             return List.of();
         }
         long from = minute.getMinute() * 60_000;
-        List<HostSample> samples = hosts.localSamples(new TimeRange(from, from + 70_000));
+        List<HostSample> samples = hosts.localSamples(TimeRange.checkedMillis(from, from + 70_000));
         ProbeWindow.Builder common = ProbeWindow.newBuilder().setTo(minute.getTo());
         instruments
                 .capacityAt(NodeId.parse(peer.get().getId()), from, CapacityWatch.REACH)

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.CallSample;
 import io.gossamer.proto.SpanTotalsRequest;
 import io.gossamer.storage.trace.Deployment;

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ServiceDependency;
 import io.gossamer.storage.trace.SpanGroup;
 import io.gossamer.tracing.tree.ServiceCalls;

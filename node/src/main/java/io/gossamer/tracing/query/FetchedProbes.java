@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.LinkMinute;
 import io.gossamer.proto.ProbeWindow;
 import io.gossamer.proto.ShardRequest;

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetricSeries.Point;
 import io.gossamer.storage.trace.MetricPoint;
 import java.util.ArrayList;

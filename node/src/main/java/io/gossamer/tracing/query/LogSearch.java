@@ -2,6 +2,7 @@ package io.gossamer.tracing.query;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.QueryCursor;
 import io.gossamer.proto.SearchLogsReply;

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetric;
 import io.gossamer.proto.AppMetricSeries;
 import io.gossamer.proto.AppMetricsReply;

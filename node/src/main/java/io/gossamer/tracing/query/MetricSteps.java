@@ -1,6 +1,7 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetricSeries.Point;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.MetricPoint;

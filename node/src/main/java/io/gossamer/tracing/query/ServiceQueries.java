@@ -1,6 +1,7 @@
 package io.gossamer.tracing.query;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.LinkImpactReply;
 import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.ServiceDependenciesReply;

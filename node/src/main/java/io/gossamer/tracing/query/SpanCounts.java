@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.tracing.tree.SpanTree;

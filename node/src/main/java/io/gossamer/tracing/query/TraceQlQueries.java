@@ -6,6 +6,7 @@ import com.google.common.collect.Multisets;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.TraceQlComparison;
 import io.gossamer.proto.TraceQlCompletionRequest;
 import io.gossamer.proto.TraceQlFieldsReply;

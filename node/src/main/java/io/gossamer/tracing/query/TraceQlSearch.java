@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.QueryCursor;
 import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.proto.TraceQlMatch;

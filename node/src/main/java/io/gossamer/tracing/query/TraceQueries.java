@@ -2,6 +2,7 @@ package io.gossamer.tracing.query;
 
 import com.google.protobuf.Timestamp;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetricsReply;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.CallAttribution;

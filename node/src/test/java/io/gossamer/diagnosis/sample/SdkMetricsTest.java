@@ -2,12 +2,12 @@ package io.gossamer.diagnosis.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.query.TimeRange;
 import io.opentelemetry.proto.metrics.v1.Gauge;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;

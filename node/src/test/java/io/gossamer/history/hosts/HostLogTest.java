@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.HistoryStore;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.HostSample;
@@ -26,7 +26,7 @@ class HostLogTest {
 
     private final ManualClock clock = new ManualClock();
     private final long start = clock.wallMillis() / HOUR * HOUR - 2 * HOUR;
-    private final TimeRange twoHours = new TimeRange(start, start + 2 * HOUR);
+    private final TimeRange twoHours = TimeRange.checkedMillis(start, start + 2 * HOUR);
 
     private HistoryStore open(Path directory) throws Exception {
         return HistoryStore.open(
@@ -61,7 +61,7 @@ class HostLogTest {
             HostLog log = log(archive);
             fill(log);
             assertThat(killsPerHour(log)).containsExactly(360L, 360L);
-            assertThat(log.read(new TimeRange(start + HOUR - 5_000, start + HOUR + 5_000), 10_000))
+            assertThat(log.read(TimeRange.checkedMillis(start + HOUR - 5_000, start + HOUR + 5_000), 10_000))
                     .hasSize(2);
 
             HistoryArchive restored = target.archive().orElseThrow();

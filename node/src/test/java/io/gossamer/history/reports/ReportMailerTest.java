@@ -2,8 +2,8 @@ package io.gossamer.history.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.EndSelector;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.notify.Mailer;
 import io.gossamer.notify.Notifier;
 import io.gossamer.proto.NetworkReport;

@@ -3,11 +3,11 @@ package io.gossamer.history.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.EndSelector;
 import io.gossamer.history.series.PartialSums;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.proto.AggregateReply;
 import io.gossamer.proto.AggregateRequest;
 import io.gossamer.proto.HistorySumsGrpc;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.LinkedTrace;
 import io.gossamer.proto.LinkedTracesRequest;
 import io.gossamer.proto.RequestStats;

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.SearchTracesRequest;

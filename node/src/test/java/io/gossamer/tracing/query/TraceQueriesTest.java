@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.GetTraceReply;

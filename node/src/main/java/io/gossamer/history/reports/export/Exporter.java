@@ -1,9 +1,10 @@
 package io.gossamer.history.reports.export;
 
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.EndSelector;
+import io.gossamer.history.series.HistorySteps;
 import io.gossamer.history.series.MeshScan;
-import io.gossamer.history.series.TimeRange;
 import io.gossamer.history.series.Totals;
 import io.gossamer.history.timeline.MeshTimeline;
 import io.gossamer.proto.NodeRef;
@@ -55,11 +56,11 @@ public final class Exporter {
 
     private void series(boolean targets) throws IOException {
         String fallback = range.lengthMillis() <= 2 * TimeRange.DAY_MILLIS ? "1m" : "1h";
-        long step = TimeRange.parseStep(request.getStep().isEmpty() ? fallback : request.getStep());
+        long step = HistorySteps.parse(request.getStep().isEmpty() ? fallback : request.getStep());
         MeshScan scan = new MeshScan(
                 nodes,
                 new MeshScan.Query(
-                        range.wholeWindows(),
+                        HistorySteps.wholeWindows(range),
                         step,
                         EndSelector.parse(request.getFrom()),
                         EndSelector.parse(request.getTo()),

@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The nodes as one analysis sees them. A node that fails or has no store is not asked again. Confined to one thread. */
-final class MeshNodes implements Sampler.Nodes {
+final class AnalysisNodes implements Sampler.Nodes {
     /** A silent node must leave time to name the cause of a page. */
     static final Duration ALERT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -52,7 +52,7 @@ final class MeshNodes implements Sampler.Nodes {
     private final Map<String, Optional<String>> places = new HashMap<>();
     private final int asked;
 
-    MeshNodes(Access access, Duration timeout) {
+    AnalysisNodes(Access access, Duration timeout) {
         this.timeout = timeout;
         this.access = access;
         for (Member member : access.membership().view().members()) {
