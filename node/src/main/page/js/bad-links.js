@@ -3,7 +3,7 @@ import { html } from "./ui.js";
 import { lossAt } from "./matrix-model.js";
 import { patterns } from "./patterns.js";
 import { linkTo, nodeTo } from "./route.js";
-import { Badge, State } from "./parts.js";
+import { Badge, State, Table, number } from "./parts.js";
 import { Term } from "./terms.js";
 import { count, duration, percent, span } from "./words.js";
 
@@ -37,18 +37,16 @@ export function BadLinks({ matrix: m }) {
 
 function Rows({ m, bad, label }) {
   return html`<div>
-    ${bad.length > 0 && html`<div class="scroll" tabindex="0" role="region" aria-label=${label}><table>
-      <thead><tr><th>Link</th><th>State</th><th class="number">Loss</th><th class="number"><${Term} name="RTT" /> p50</th><th class="number">Age</th></tr></thead>
-      <tbody>${bad.slice(0, SHOWN_MAX).map((at) => html`<${Line} key=${at} m=${m} at=${at} />`)}</tbody></table></div>`}
+    ${bad.length > 0 && html`<${Table} label=${label} rows=${bad.slice(0, SHOWN_MAX).map((at) => row(m, at))}
+      columns=${["Link", "State", number("Loss"), number(html`<${Term} name="RTT" /> p50`), number("Age")]} />`}
     ${bad.length > SHOWN_MAX && html`<p class="small soft">and ${bad.length - SHOWN_MAX} more, in the matrix</p>`}
   </div>`;
 }
 
-function Line({ m, at }) {
+function row(m, at) {
   const from = m.nodes[m.from[at]].name, to = m.nodes[m.to[at]].name;
-  return html`<tr>
-    <td><a href=${linkTo(from, to)}>${from} → ${to}</a> ${m.tier[at] === 1 && html`<${Badge}>estimate<//>`}</td>
-    <td><${State} name=${m.state[at] === 4 ? "LINK_DOWN" : "LINK_DEGRADED"} /></td>
-    <td class="number">${percent(lossAt(m, at))}</td><td class="number">${duration(m.p50[at])}</td>
-    <td class="number">${span(m.age[at])}</td></tr>`;
+  return { key: at, cells: [
+    html`<a href=${linkTo(from, to)}>${from} → ${to}</a> ${m.tier[at] === 1 && html`<${Badge}>estimate<//>`}`,
+    html`<${State} name=${m.state[at] === 4 ? "LINK_DOWN" : "LINK_DEGRADED"} />`,
+    percent(lossAt(m, at)), duration(m.p50[at]), span(m.age[at])] };
 }

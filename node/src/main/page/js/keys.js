@@ -1,7 +1,6 @@
 // The keyboard: keys of the whole page, keys of the view that is shown, and the dialog that explains them.
 import { html, useEffect, useRef, useState } from "./ui.js";
 import { go } from "./route.js";
-import { VIEWS } from "./views.js";
 
 const ofView = new Set();
 
@@ -16,10 +15,9 @@ export function onKeys(keys) {
   }, []);
 }
 
-const SHORTCUTS = VIEWS.filter((view) => view.key);
-const GO = Object.fromEntries(SHORTCUTS.map((view) => [view.key, view.name]));
-
-export function listen() {
+/** `shortcuts` are the views that a key opens. */
+export function listen(shortcuts) {
+  const viewByKey = Object.fromEntries(shortcuts.map((view) => [view.key, view.name]));
   addEventListener("keydown", (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const typing = event.target.closest("input, select, textarea, dialog");
@@ -29,14 +27,14 @@ export function listen() {
     if (own) own();
     else if (event.key === "/") document.getElementById("search")?.focus();
     else if (event.key === "?") dispatchEvent(new CustomEvent("show-keys"));
-    else if (GO[event.key]) go(GO[event.key]);
+    else if (viewByKey[event.key]) go(viewByKey[event.key]);
     else return;
     event.preventDefault();
   });
 }
 
-const KEYS = [
-  [SHORTCUTS.map((view) => view.key).join(" "), SHORTCUTS.map((view) => (view.tab ?? view.name).toLowerCase()).join(", ")],
+const describeKeys = (shortcuts) => [
+  [shortcuts.map((view) => view.key).join(" "), shortcuts.map((view) => (view.tab ?? view.name).toLowerCase()).join(", ")],
   ["/", "filter the view"],
   ["j k Enter", "select and open an alert or host"],
   ["a", "on an incident: acknowledge"],
@@ -47,7 +45,7 @@ const KEYS = [
   ["?", "this list"],
 ];
 
-export function Keys() {
+export function Keys({ shortcuts }) {
   const [open, setOpen] = useState(false);
   const dialog = useRef();
   useEffect(() => {
@@ -61,7 +59,7 @@ export function Keys() {
   if (!open) return null;
   return html`<dialog ref=${dialog} onClose=${() => setOpen(false)} aria-labelledby="keys-title">
     <h2 id="keys-title">Keyboard</h2>
-    <div class="keys">${KEYS.map(([keys, what]) => [html`<span key=${keys}>${keys.split(" ").map((key) => html`<kbd key=${key}>${key}</kbd> `)}</span>`, html`<span key=${what}>${what}</span>`])}</div>
+    <div class="keys">${describeKeys(shortcuts).map(([keys, what]) => [html`<span key=${keys}>${keys.split(" ").map((key) => html`<kbd key=${key}>${key}</kbd> `)}</span>`, html`<span key=${what}>${what}</span>`])}</div>
     <form method="dialog"><button class="main">Close</button></form>
   </dialog>`;
 }

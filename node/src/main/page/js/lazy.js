@@ -1,7 +1,6 @@
 // @ts-check
 // Loads registered views and panels on first use.
 import { html, useEffect, useErrorBoundary, useState } from "./ui.js";
-import { PANELS } from "./views.js";
 
 /** @typedef {import("./views.js").Part} Part */
 
@@ -29,9 +28,4 @@ export function Lazy({ part, props = {} }) {
   if (component && !crash) return html`<${component} ...${props} />`;
   if (!crash && outcome?.failed !== part) return null;
   return html`<div class="refused" role="alert">${crash ? "Failed to draw this view: " + crash.message : "Failed to load this view from the node"}. <button onClick=${() => location.reload()}>Reload</button></div>`;
-}
-
-/** @param {{slot: string, props?: object}} properties */
-export function Panels({ slot, props }) {
-  return PANELS.filter((panel) => panel.slot === slot).map((part, index) => html`<${Lazy} key=${slot + index} part=${part} props=${props} />`);
 }

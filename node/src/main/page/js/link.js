@@ -8,7 +8,7 @@ import { onKeys } from "./keys.js";
 import { currentMeasures, lossOf, useHistory } from "./link-charts.js";
 import { alerts, memberIndex } from "./live.js";
 import { Outlook } from "./outlook.js";
-import { Card, Empty, Refusal, SHAPES, State, Unreached } from "./parts.js";
+import { Card, Empty, Refusal, SHAPES, State, Table, Unreached, rowHeader } from "./parts.js";
 import { PathCard } from "./path.js";
 import { alertTo, go, href, linkTo, nodeTo } from "./route.js";
 import { StateStrip } from "./strip.js";
@@ -87,12 +87,11 @@ function Directions({ answers }) {
     [html`<${Term} name="IPDV" /> p50`, (l, m) => m && m.ipdvP50Seconds !== undefined && duration(m.ipdvP50Seconds)],
     ["Source", (l) => tier(l.tier) + (l.ageSeconds === undefined ? "" : ", " + span(l.ageSeconds) + " old")],
   ];
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="both directions now"><table>
-    <thead><tr><th>Now</th>${answers.map((one, n) => html`<th key=${n}><span class=${n ? "back" : "there"}>━</span> ${one.from} → ${one.to}</th>`)}</tr></thead>
-    <tbody>${rows.map(([name, of]) => {
-      const cells = answers.map((one) => one.now && of(one.now, currentMeasures(one.now)));
-      return cells.some(Boolean) && html`<tr><th scope="row">${name}</th>${cells.map((cell, n) => html`<td key=${n}>${cell || (answers[n].now ? "–" : html`<span class="soft">not probed</span>`)}</td>`)}</tr>`;
-    })}</tbody></table></div>`;
+  const directions = answers.map((one, n) => ({ label: html`<span class=${n ? "back" : "there"}>━</span> ${one.from} → ${one.to}` }));
+  return html`<${Table} label="both directions now" columns=${[rowHeader("Now"), ...directions]} rows=${rows.flatMap(([name, of]) => {
+    const cells = answers.map((one) => one.now && of(one.now, currentMeasures(one.now)));
+    return cells.some(Boolean) ? [{ cells: [name, ...cells.map((cell, n) => cell || (answers[n].now ? "–" : html`<span class="soft">not probed</span>`))] }] : [];
+  })} />`;
 }
 
 function Histories({ answers, range }) {

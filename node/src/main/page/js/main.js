@@ -4,17 +4,20 @@ import { html, render, useEffect, useRef, useSignals } from "./ui.js";
 import * as live from "./live.js";
 import { Icon } from "./icons.js";
 import { Keys, listen } from "./keys.js";
-import { Lazy, Panels } from "./lazy.js";
+import { Lazy } from "./lazy.js";
 import { Login, loadSession, session, signOut, userName } from "./login.js";
 import { Empty, Facts, Menu, SHAPES } from "./parts.js";
 import { href, route } from "./route.js";
 import { TimePicker } from "./time-picker.js";
-import { SECTIONS, VIEWS, viewNamed } from "./views.js";
+import { defaultRanges } from "./time-range.js";
+import { PANELS, SECTIONS, VIEWS, viewNamed } from "./views.js";
 import { clock, count, span } from "./words.js";
 import { judge } from "./incidents/summary.js";
 // Someone who was just paged opens one of these two, so they load with the shell.
 import "./home.js";
 import "./incidents/page.js";
+
+const SHORTCUTS = VIEWS.filter((view) => view.key);
 
 function Page() {
   useSignals(route, session, live.overview, live.failure, live.staleSince, live.staleParts, live.loaded);
@@ -43,7 +46,7 @@ function Page() {
       ${live.staleParts.value.map((/** @type {string} */ text) => html`<p class="partial" role="status">◐ ${text}</p>`)}
       <${Content} key=${[view, ...args].join("/")} entry=${entry} />
     </main>
-    <${Keys} />
+    <${Keys} shortcuts=${SHORTCUTS} />
     <${Login} />
   </div>`;
 }
@@ -58,6 +61,11 @@ function Content({ entry }) {
   if (waiting && !shown.current) return live.failure.value ? html`<p class="partial">◐ ${live.failure.value.message}; retrying every few seconds.</p>` : html`<p class="soft">Loading…</p>`;
   shown.current = true;
   return html`<${Lazy} part=${entry} props=${{ args, query }} /><${Panels} slot=${view} props=${{ args, query }} />`;
+}
+
+/** @param {{slot: string, props?: object}} properties */
+function Panels({ slot, props }) {
+  return PANELS.filter((panel) => panel.slot === slot).map((part, index) => html`<${Lazy} key=${slot + index} part=${part} props=${props} />`);
 }
 
 /** @param {{section?: string, level?: string}} props */
@@ -100,7 +108,8 @@ function Stale() {
     ${live.failure.value?.message ?? "this node is not responding"}. Showing the last data received. Any other host serves the same pages.</div>`;
 }
 
-listen();
+VIEWS.filter((view) => view.range).forEach((view) => defaultRanges.set(view.name, view.range));
+listen(SHORTCUTS);
 loadSession();
 live.need(viewNamed(route.value.view)?.needs ?? []);
 live.start();

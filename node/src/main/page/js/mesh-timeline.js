@@ -4,7 +4,7 @@ import { html } from "./ui.js";
 import { useGet } from "./api.js";
 import { EventLine } from "./events.js";
 import { Severity, summaryOf } from "./incidents/summary.js";
-import { Heading, Refusal, Unreached } from "./parts.js";
+import { Heading, Refusal, Table, Unreached, unbroken, wrapping } from "./parts.js";
 import { Choice } from "./reports.js";
 import { alertTo, setQuery } from "./route.js";
 import { rangeOf, sinceUntil } from "./time-range.js";
@@ -22,13 +22,11 @@ function lasted({ firingAt, resolvedAt, resolveReason }) {
 /** @param {{incidents: any[]}} props */
 function Incidents({ incidents }) {
   if (!incidents.length) return html`<p class="soft">No alerts in this period.</p>`;
-  return html`<div class="scroll" tabindex="0"><table id="incidents">
-    <thead><tr><th>Start</th><th>Duration</th><th>Severity</th><th>Subject</th><th class="optional">Summary</th></tr></thead>
-    <tbody>${incidents.map((each) => html`<tr key=${each.id} class=${each.inhibited ? "soft" : ""}>
-      <td class="nowrap">${clock(each.firingAt)}</td><td class="nowrap">${lasted(each)}</td><td><${Severity} severity=${each.severity} /></td>
-      <td class="nowrap"><a href=${alertTo(each.id)}>${each.subject}</a></td>
-      <td class="wrap optional">${summaryOf(each)}${each.inhibited ? " (inhibited)" : ""}</td></tr>`)}</tbody>
-  </table></div>`;
+  return html`<${Table} id="incidents" label="Alerts in this period"
+    columns=${[unbroken("Start"), unbroken("Duration"), "Severity", unbroken("Subject"), wrapping("Summary", "optional")]}
+    rows=${incidents.map((each) => ({ key: each.id, class: each.inhibited ? "soft" : "", cells: [
+      clock(each.firingAt), lasted(each), html`<${Severity} severity=${each.severity} />`, html`<a href=${alertTo(each.id)}>${each.subject}</a>`,
+      html`${summaryOf(each)}${each.inhibited ? " (inhibited)" : ""}`] }))} />`;
 }
 
 /** @param {{query: Record<string, string>}} props */

@@ -47,17 +47,23 @@ export function Card({ title, aside, id, children }) {
   return html`<section class="card stack" id=${id}>${title && html`<div class="bar apart"><h2>${title}</h2>${aside}</div>`}${children}</section>`;
 }
 
-/** A column is a label, or {label, class}; the class is "number" or "optional", which a phone leaves out. A row is {key, cells} and attributes. */
+/**
+ * A column is a label, or {label, class, header}. The class is for example "number", or "optional", which a phone leaves out. The cells of
+ * a header column name their rows. A row is {key, cells} and attributes.
+ */
 export function Table({ label, id, columns, rows }) {
+  const cell = (content, at) => (columns[at].header ? html`<th scope="row">${content}</th>` : html`<td class=${columns[at].class}>${content}</td>`);
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table id=${id}>
     <thead><tr>${columns.map((column) => html`<th class=${column.class}>${column.label ?? column}</th>`)}</tr></thead>
-    <tbody>${rows.map(({ cells, ...attributes }) => html`<tr ...${attributes}>${cells.map((cell, at) => html`<td class=${columns[at].class}>${cell}</td>`)}</tr>`)}</tbody>
+    <tbody>${rows.map(({ cells, ...attributes }) => html`<tr ...${attributes}>${cells.map(cell)}</tr>`)}</tbody>
   </table></div>`;
 }
 
 export const number = (label, more = "") => ({ label, class: "number " + more });
 export const optional = (label) => ({ label, class: "optional" });
 export const wrapping = (label, more = "") => ({ label, class: "wrap " + more });
+export const unbroken = (label) => ({ label, class: "nowrap" });
+export const rowHeader = (label) => ({ label, header: true });
 export const ACTIONS = number(html`<span class="hidden">Actions</span>`);
 
 /** Large figures in a row: [label, value, note?]. */

@@ -1,7 +1,7 @@
 // Which routers a link's packets pass, as its first end last traced them, and where they get lost.
 import { html, useEffect, useRef, useState } from "./ui.js";
 import { get } from "./api.js";
-import { Refusal } from "./parts.js";
+import { Refusal, Table, rowHeader } from "./parts.js";
 import { duration, span } from "./words.js";
 
 const LOOK_MILLIS = 300;
@@ -46,11 +46,9 @@ function Known({ path, from }) {
     ${path.refused && !path.busy && html`<p class="small warn">◐ not traced: ${path.refused}</p>`}
     ${!latest && !path.unreached.length && html`<p class="soft">${from} has not traced it yet; links are traced automatically, one at a time.</p>`}
     ${latest && html`<p class="small soft">traced ${span(latest.ageSeconds)} ago from port ${latest.sourcePort}</p>
-      <div class="scroll" tabindex="0" role="region" aria-label="path hops"><table>
-        <thead><tr><th>Hop</th><th>Router</th><th>Answered</th><th>RTT</th></tr></thead>
-        <tbody>${latest.hops.map((hop) => html`<tr key=${hop.ttl}><th scope="row">${hop.ttl}</th>
-          <td>${hop.from.length ? hop.from.join(", ") : html`<span class="soft">silent</span>`}${hop.target ? " (target)" : ""}</td>
-          <td>${hop.answered} of ${hop.sent}</td><td>${hop.rttSeconds === undefined ? "" : duration(hop.rttSeconds)}</td></tr>`)}</tbody></table></div>
+      <${Table} label="path hops" columns=${[rowHeader("Hop"), "Router", "Answered", "RTT"]} rows=${latest.hops.map((hop) => ({ key: hop.ttl, cells: [
+        hop.ttl, html`${hop.from.length ? hop.from.join(", ") : html`<span class="soft">silent</span>`}${hop.target ? " (target)" : ""}`,
+        `${hop.answered} of ${hop.sent}`, hop.rttSeconds === undefined ? "" : duration(hop.rttSeconds)] }))} />
       ${path.suspect ? html`<p class="warn">▲ loss begins ${path.suspect}</p>`
         : html`<p class="soft">${latest.end === "PATH_REACHED" ? "no loss on this path"
           : latest.hops.at(-1)?.target ? "its host answers, but no daemon listens there" : "the target did not answer"}</p>`}`}

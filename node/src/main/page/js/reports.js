@@ -2,7 +2,7 @@
 // Availability over a past period, with links to the report and the exports of the same selection.
 import { html } from "./ui.js";
 import { url, useGet } from "./api.js";
-import { Heading, Refusal, Unreached } from "./parts.js";
+import { Heading, Refusal, Table, Unreached, number } from "./parts.js";
 import { setQuery } from "./route.js";
 import { Term } from "./terms.js";
 import { rangeOf, sinceUntil } from "./time-range.js";
@@ -42,12 +42,10 @@ export function share(ratio, decimals) {
 function Groups({ groups }) {
   if (!groups.length) return html`<p class="soft">No measurements match in this period.</p>`;
   const worst = [...groups].sort((a, b) => (a.total.availabilityRatio ?? 0) - (b.total.availabilityRatio ?? 0)).slice(0, ROWS_MAX);
-  return html`<div class="scroll" tabindex="0"><table id="availability">
-    <thead><tr><th>From</th><th>To</th>${["Links", "Availability", "Loss", html`<${Term} name="RTT" /> p50`, "RTT p99", html`<${Term} name="coverage">Coverage<//>`].map((text) => html`<th class="number">${text}</th>`)}</tr></thead>
-    <tbody>${worst.map(({ from, to, links, total }) => html`<tr key=${from + " " + to}><td>${from}</td><td>${to}</td>
-      ${[links, share(total.availabilityRatio, 3), share(total.lossRatio, 3), duration(total.rttP50Seconds), duration(total.rttP99Seconds), share(total.coverageRatio, 1)]
-        .map((text) => html`<td class="number">${text}</td>`)}</tr>`)}</tbody>
-  </table></div>
+  const figures = ["Links", "Availability", "Loss", html`<${Term} name="RTT" /> p50`, "RTT p99", html`<${Term} name="coverage">Coverage<//>`];
+  return html`<${Table} id="availability" label="Availability" columns=${["From", "To", ...figures.map((label) => number(label))]}
+    rows=${worst.map(({ from, to, links, total }) => ({ key: from + " " + to, cells: [from, to, links, share(total.availabilityRatio, 3),
+      share(total.lossRatio, 3), duration(total.rttP50Seconds), duration(total.rttP99Seconds), share(total.coverageRatio, 1)] }))} />
   <p class="soft small">Lowest availability first${groups.length > ROWS_MAX ? `, ${ROWS_MAX} of ${groups.length}` : ""}. Time without measurements lowers coverage and never counts as uptime.</p>`;
 }
 
@@ -74,9 +72,9 @@ export default function Reports({ query }) {
     </section>
     <section class="card stack">
       <h2>Export this period</h2>
-      <table><tbody>${Object.entries(tables).map(([table, parameters]) => html`<tr><td>${table}</td>
-        ${Object.entries(FORMATS).map(([extension, text]) => html`<td>
-          <a href=${url(`export/${table.toLowerCase()}.${extension}`, parameters)} download="" aria-label=${`${table} as ${text}`}>${text}</a></td>`)}</tr>`)}</tbody></table>
+      <${Table} label="Exports" columns=${["Data", ...Object.values(FORMATS)]} rows=${Object.entries(tables).map(([table, parameters]) => ({ cells: [
+        table, ...Object.entries(FORMATS).map(([extension, text]) => html`
+          <a href=${url(`export/${table.toLowerCase()}.${extension}`, parameters)} download="" aria-label=${`${table} as ${text}`}>${text}</a>`)] }))} />
     </section>
   </div>`;
 }

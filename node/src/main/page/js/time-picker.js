@@ -4,8 +4,7 @@ import { html, useState } from "./ui.js";
 import { Icon } from "./icons.js";
 import { Menu } from "./parts.js";
 import { route, setQuery } from "./route.js";
-import { COMPARISONS, PRESETS, describeRange, isFixed, presetOf, rangeOf, zoomTo } from "./time-range.js";
-import { viewNamed } from "./views.js";
+import { COMPARISONS, PRESETS, defaultRanges, describeRange, isFixed, presetOf, rangeOf, zoomTo } from "./time-range.js";
 import { day } from "./words.js";
 
 /** @param {number} seconds Unix time @returns {string} the value of a datetime-local input */
@@ -35,7 +34,7 @@ function Panel({ query, close }) {
     zoomTo(from, to);
     return close();
   };
-  const presets = viewNamed(route.value.view)?.range === "onset" ? { onset: "Around the onset", ...PRESETS } : PRESETS;
+  const presets = defaultRanges.get(route.value.view) === "onset" ? { onset: "Around the onset", ...PRESETS } : PRESETS;
   return html`<div class="presets">${Object.entries(presets).map(([name, text]) => html`
       <button key=${name} data-range=${name} aria-pressed=${String(!isFixed(query) && presetOf(query) === name)} onClick=${() => choose(name)}>${text}</button>`)}</div>
     <form class="stack" onSubmit=${apply}>

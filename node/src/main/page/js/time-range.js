@@ -2,7 +2,6 @@
 // The time range that all views share. It lives in the URL: `range=6h` or `start` and `end` in Unix seconds, and `compare`.
 import { useGet } from "./api.js";
 import { route, setQuery } from "./route.js";
-import { viewNamed } from "./views.js";
 import { clock, span } from "./words.js";
 
 /** @typedef {import("./views.js").Query} Query */
@@ -34,8 +33,11 @@ function secondsOf(text) {
 /** @param {Query} query */
 export const isFixed = ({ start, end }) => Number(start) > 0 && Number(end) > Number(start) && Number(end) < 1e11;
 
+/** The default range of each view that has its own, by the view's name. The shell fills it. @type {Map<string, string>} */
+export const defaultRanges = new Map();
+
 /** The URL's relative range, or the view's default. @param {Query} query */
-export const presetOf = (query) => (secondsOf(query.range) ? query.range : (viewNamed(route.value.view)?.range ?? "1h"));
+export const presetOf = (query) => (secondsOf(query.range) ? query.range : (defaultRanges.get(route.value.view) ?? "1h"));
 
 /** @param {Query} query @returns {Range} */
 export function rangeOf(query) {

@@ -1,5 +1,6 @@
 // @ts-check
 // The registry of views and panels. A feature adds one line here; its script loads on first use.
+// Only the shell imports this file, because it imports every view.
 
 /**
  * @typedef {object} Part A lazily loaded component.

@@ -3,10 +3,13 @@
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
 import { memberIndex } from "../live.js";
+import { Table, number } from "../parts.js";
 import { href } from "../route.js";
 import { rangeOf, startEnd } from "../time-range.js";
 import { duration } from "../words.js";
 import { Outcome, Service, TraceLink, whole } from "./shared.js";
+
+const COLUMNS = ["Call", "Hosts", number("Calls"), number("Errors"), number("Median transit"), number("Longest transit"), "Example traces"];
 
 /** @param {import("./shared.js").ViewProps} properties */
 export default function LinkImpact({ args, query }) {
@@ -17,11 +20,10 @@ export default function LinkImpact({ args, query }) {
     <div class="row apart"><h2>Services that use this link</h2>
       <a href=${href("explore", [], { link: from + "," + to, verdict: "network" })}>Traces slowed by this link</a></div>
     <${Outcome} of=${result} />
-    <div class="scroll" tabindex="0"><table><thead><tr><th>Call</th><th>Hosts</th>${["Calls", "Errors", "Median transit", "Longest transit"].map((label) => html`<th class="number">${label}</th>`)}<th>Example traces</th></tr></thead>
-      <tbody>${result.data.calls.map((/** @type {any} */ row) => html`<tr>
-        <td><${Service} name=${row.caller} /><span class="arrow">→</span><${Service} name=${row.callee} /></td><td>${row.from} → ${row.to}</td>
-        ${[(result.data.estimate ? "≈ " : "") + whole(row.calls), whole(row.errors), duration(row.transitP50Seconds), duration(row.transitMaxSeconds)].map((text) => html`<td class="number">${text}</td>`)}
-        <td>${row.exampleTraceIds.map((/** @type {string} */ id) => html`<${TraceLink} id=${id} />${" "}`)}</td></tr>`)}</tbody></table></div>
+    <${Table} label="Calls over this link" columns=${COLUMNS} rows=${result.data.calls.map((/** @type {any} */ row) => ({ cells: [
+      html`<${Service} name=${row.caller} /><span class="arrow">→</span><${Service} name=${row.callee} />`, `${row.from} → ${row.to}`,
+      (result.data.estimate ? "≈ " : "") + whole(row.calls), whole(row.errors), duration(row.transitP50Seconds), duration(row.transitMaxSeconds),
+      row.exampleTraceIds.map((/** @type {string} */ id) => html`<${TraceLink} id=${id} />${" "}`)] }))} />
     <p class="soft small">Transit is the client span's duration minus the server span's.</p>
   </section>`;
 }

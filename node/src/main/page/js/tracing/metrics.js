@@ -2,6 +2,7 @@
 // Application metrics: a list, and a plot of the selected metric's series.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
+import { Table, number } from "../parts.js";
 import { TimeChart } from "../time-chart.js";
 import { rangeOf, useRanged } from "../time-range.js";
 import { href, setQuery } from "../route.js";
@@ -27,11 +28,10 @@ export default function Metrics({ query }) {
       ${query.name && html`<${Field} label="Series contains" name="series" query=${query} />`}</div>
     <${Outcome} of=${query.name ? plot : list} />
     ${plot.data && html`<${Plot} reply=${plot.data} earlier=${plot.earlier?.series ?? []} range=${range} query=${query} />`}
-    ${list.data && (all.length === 0 ? html`<${GettingStarted} signal="metrics" />` : html`<section class="card scroll" tabindex="0"><table id="app-metrics">
-      <thead><tr><th>Metric</th><th>Type</th><th>Unit</th><th class="number">Series</th><th>Services</th><th>Description</th></tr></thead>
-      <tbody>${shown.map((metric) => html`<tr key=${metric.name}><td><a href=${href("metrics", [], { ...query, name: metric.name, series: "" })}>${metric.name}</a></td>
-        <td>${metric.type}</td><td>${metric.unit}</td><td class="number">${metric.series}</td><td>${metric.services.join(", ")}</td><td class="soft">${metric.description}</td></tr>`)}</tbody>
-    </table></section>`)}
+    ${list.data && (all.length === 0 ? html`<${GettingStarted} signal="metrics" />` : html`<section class="card">
+      <${Table} id="app-metrics" label="Application metrics" columns=${["Metric", "Type", "Unit", number("Series"), "Services", { label: "Description", class: "soft" }]}
+        rows=${shown.map((metric) => ({ key: metric.name, cells: [html`<a href=${href("metrics", [], { ...query, name: metric.name, series: "" })}>${metric.name}</a>`,
+          metric.type, metric.unit, metric.series, metric.services.join(", "), metric.description] }))} /></section>`)}
   </div>`;
 }
 
