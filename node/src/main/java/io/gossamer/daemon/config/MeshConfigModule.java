@@ -3,7 +3,6 @@ package io.gossamer.daemon.config;
 import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlState;
-import io.gossamer.control.MeshConfigTable;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -31,6 +30,7 @@ public final class MeshConfigModule implements NodeModule {
     private final ReplicationModule replication;
     private final MeshConfigReplica replica;
     private final Function<GossamerConfig, String> reload;
+    private final KeptSections kept = new KeptSections();
     private final MeshConfigService service;
     private volatile GossamerConfig local;
     private volatile InForce inForce;
@@ -51,7 +51,7 @@ public final class MeshConfigModule implements NodeModule {
         this.local = local;
         this.reload = reload;
         this.inForce = new InForce(replica.current(), MeshConfigReplica.view(replica.current(), local));
-        this.service = new MeshConfigService(context, replication, replica, () -> this.local, this::catchUp);
+        this.service = new MeshConfigService(context, replication, replica, kept, () -> this.local, this::catchUp);
     }
 
     @Override
@@ -94,7 +94,7 @@ public final class MeshConfigModule implements NodeModule {
         ControlState control = replication.control();
         long index = control.view().index();
         return replica.offer(
-                MeshConfigTable.current(control.meshConfig()),
+                kept.current(control.meshConfig()),
                 index,
                 replication.consensus().view());
     }
@@ -111,6 +111,7 @@ public final class MeshConfigModule implements NodeModule {
         InForce now = inForce;
         List<String> missing = unavailable(now.view());
         update(!missing.isEmpty() && !missing.equals(unavailable(MeshConfigReplica.view(now.record(), local))));
+        service.rewriteIfDue();
     }
 
     private static List<String> unavailable(HostView view) {
@@ -124,6 +125,7 @@ public final class MeshConfigModule implements NodeModule {
     private void catchUp() {
         offer();
         update(false);
+        service.rewriteIfDue();
     }
 
     private synchronized void update(boolean filesChanged) {

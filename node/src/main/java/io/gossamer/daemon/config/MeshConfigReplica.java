@@ -60,7 +60,7 @@ public final class MeshConfigReplica {
         }
         String group = raft.groupId().map(NodeId::toString).orElse(copy.getGroupId());
         boolean caughtUp = raft.quorum() && index > 0 && raft.appliedIndex() >= raft.commitIndex();
-        boolean newer = offered.getVersion() > current().getVersion() || (caughtUp && !group.equals(copy.getGroupId()));
+        boolean newer = KeptSections.supersedes(offered, current()) || (caughtUp && !group.equals(copy.getGroupId()));
         if (newer) {
             copy = MeshConfigCopy.newBuilder()
                     .setGroupId(group)

@@ -17,6 +17,7 @@ import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
+import io.gossamer.control.ControlView;
 import io.gossamer.control.MeshConfigTable;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
@@ -33,6 +34,7 @@ import io.gossamer.proto.ConfigHistoryReply;
 import io.gossamer.proto.MeshConfigRecord;
 import io.gossamer.proto.MeshConfigReply;
 import io.gossamer.proto.MeshConfigRequest;
+import io.gossamer.proto.MeshConfigState;
 import io.gossamer.proto.MeshConfigurationGrpc;
 import io.gossamer.proto.ReceiverTypeInfo;
 import io.gossamer.proto.RollbackConfigRequest;
@@ -55,6 +57,7 @@ final class MeshConfigService {
     private final NodeContext context;
     private final ReplicationModule replication;
     private final MeshConfigReplica replica;
+    private final KeptSections kept;
     private final Supplier<GossamerConfig> local;
     private final Runnable catchUp;
 
@@ -63,11 +66,13 @@ final class MeshConfigService {
             NodeContext context,
             ReplicationModule replication,
             MeshConfigReplica replica,
+            KeptSections kept,
             Supplier<GossamerConfig> local,
             Runnable catchUp) {
         this.context = context;
         this.replication = replication;
         this.replica = replica;
+        this.kept = kept;
         this.local = local;
         this.catchUp = catchUp;
     }
@@ -91,8 +96,8 @@ final class MeshConfigService {
     }
 
     private MeshConfigRecord current() {
-        MeshConfigRecord applied = MeshConfigTable.current(replication.control().meshConfig());
-        return applied.getVersion() > replica.current().getVersion() ? applied : replica.current();
+        MeshConfigRecord applied = kept.current(replication.control().meshConfig());
+        return KeptSections.supersedes(applied, replica.current()) ? applied : replica.current();
     }
 
     private MeshConfigReply show(MeshConfigRequest request) {
@@ -290,15 +295,10 @@ final class MeshConfigService {
         }
         MeshConfigRecord next = record.setVersion(base.getVersion() + 1)
                 .setDocument(document)
+                .setFormat(KeptSections.FORMAT)
                 .addAllChanged(changed)
                 .build();
-        return replication
-                .decisions()
-                .decide(stamp -> Command.newBuilder()
-                        .setVersion(ControlState.VERSION)
-                        .setStamp(stamp)
-                        .setMeshConfig(next)
-                        .build())
+        return commit(next)
                 .thenApplyAsync(
                         view -> {
                             if (!replication
@@ -320,6 +320,31 @@ final class MeshConfigService {
                         context.scheduler().files());
     }
 
+    private CompletableFuture<ControlView> commit(MeshConfigRecord next) {
+        return replication.decisions().decide(stamp -> Command.newBuilder()
+                .setVersion(ControlState.VERSION)
+                .setStamp(stamp)
+                .setMeshConfig(next)
+                .build());
+    }
+
+    /**
+     * Writes the configuration in force as a new version, before changes through older nodes push its only whole copy out of the
+     * history. Every voter tries, since the leader may be an older node; the first one wins. After a failure, the next call tries again.
+     */
+    void rewriteIfDue() {
+        if (replication.consensus().view().voterNodes().contains(context.self())) {
+            kept.dueForRewrite(replication.control().meshConfig())
+                    .ifPresent(whole -> commit(whole.toBuilder()
+                            .setVersion(whole.getVersion() + 1)
+                            .setUnixMillis(context.clock().wallMillis())
+                            .setBy(local.get().node().name())
+                            .setComment("keeps the sections that older nodes do not know")
+                            .clearChanged()
+                            .build()));
+        }
+    }
+
     private static List<String> diff(SharedConfig before, SharedConfig after) {
         List<String> old = Credentials.masked(before).yaml().lines().toList();
         List<String> next = Credentials.masked(after, before).yaml().lines().toList();
@@ -337,9 +362,11 @@ final class MeshConfigService {
     }
 
     private MeshConfigRecord version(long version) {
-        return replication.control().meshConfig().getVersionsList().stream()
+        MeshConfigState history = replication.control().meshConfig();
+        return history.getVersionsList().stream()
                 .filter(record -> record.getVersion() == version)
                 .findFirst()
+                .map(record -> KeptSections.complete(record, history))
                 .orElseThrow(() -> new CallFailure(
                         CallFailure.Kind.NOT_FOUND,
                         "version " + version + " is not in the history",

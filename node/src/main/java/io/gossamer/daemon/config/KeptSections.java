@@ -1,0 +1,86 @@
+package io.gossamer.daemon.config;
+
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.RuleFiles;
+import io.gossamer.config.SharedConfig;
+import io.gossamer.control.MeshConfigTable;
+import io.gossamer.proto.MeshConfigRecord;
+import io.gossamer.proto.MeshConfigState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Restores the sections that a node of release 0.3 leaves out of the versions that it writes. A section that such a version does not
+ * list as changed keeps its earlier value. This happens on reading, so the replicated state stays the same on voters of both releases.
+ * Thread-safe.
+ */
+final class KeptSections {
+    /** The format of the records that this release writes. */
+    static final int FORMAT = 1;
+
+    /** The last result, because the current version is asked for at every change of the replicated state. */
+    private MeshConfigState lastHistory = MeshConfigState.getDefaultInstance();
+
+    private MeshConfigRecord lastCurrent = MeshConfigRecord.getDefaultInstance();
+
+    /** The newest version, completed. */
+    synchronized MeshConfigRecord current(MeshConfigState history) {
+        if (!history.equals(lastHistory)) {
+            lastCurrent = complete(MeshConfigTable.current(history), history);
+            lastHistory = history;
+        }
+        return lastCurrent;
+    }
+
+    /** A version with the sections that its writer left out, or the same record if none is known to be missing. */
+    static MeshConfigRecord complete(MeshConfigRecord record, MeshConfigState history) {
+        List<MeshConfigRecord> versions = sinceLastComplete(history, record.getVersion());
+        if (versions.size() < 2) {
+            return record;
+        }
+        List<String> changed = versions.stream()
+                .skip(1)
+                .flatMap(version -> version.getChangedList().stream())
+                .toList();
+        try {
+            SharedConfig kept = SharedConfig.stored(versions.get(0).getDocument()).without(changed);
+            SharedConfig written = SharedConfig.stored(record.getDocument());
+            SharedConfig whole = written.with(kept);
+            return whole.yaml().equals(written.yaml())
+                    ? record
+                    : record.toBuilder()
+                            .setDocument(RuleFiles.pack(whole))
+                            .setFormat(FORMAT)
+                            .build();
+        } catch (ConfigException unreadable) {
+            return record;
+        }
+    }
+
+    /** The newest version, completed, if the history will soon lose the version that holds its missing sections. */
+    Optional<MeshConfigRecord> dueForRewrite(MeshConfigState history) {
+        MeshConfigRecord newest = MeshConfigTable.current(history);
+        return Optional.of(current(history))
+                .filter(whole -> whole.getFormat() > newest.getFormat()
+                        && MeshConfigTable.fillsHalf(sinceLastComplete(history, newest.getVersion())));
+    }
+
+    /** A node that has just been upgraded holds the current version without the missing sections. */
+    static boolean supersedes(MeshConfigRecord offered, MeshConfigRecord held) {
+        return offered.getVersion() > held.getVersion()
+                || (offered.getVersion() == held.getVersion() && offered.getFormat() > held.getFormat());
+    }
+
+    /** The versions up to the given one, from the last that this release wrote; empty if it wrote none of them. */
+    private static List<MeshConfigRecord> sinceLastComplete(MeshConfigState history, long version) {
+        List<MeshConfigRecord> versions = history.getVersionsList().stream()
+                .filter(record -> record.getVersion() <= version)
+                .toList();
+        for (int first = versions.size() - 1; first >= 0; first--) {
+            if (versions.get(first).getFormat() >= FORMAT) {
+                return versions.subList(first, versions.size());
+            }
+        }
+        return List.of();
+    }
+}
