@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades a mesh of release 0.3 one node at a time. What the release stored must read the same at every step, and after a rollback. */
-@Tag("soak")
+@Tag("extended")
 class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
 
     /** Three nodes then hold more than the 50,000 spans above which statistics come from the stored summaries. */
@@ -70,11 +70,14 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
         }
         assertThat(stored.values()).allMatch(answer -> answer.lines().count() > 1, "has rows");
         assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
+        ReleasedMetrics metrics = new ReleasedMetrics(exposition());
 
         for (DaemonProcess node : nodes) {
             restart(node, launcher());
             assertReadsTheSame(node, stored);
         }
+        assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
+        metrics.awaitAllIn(this::exposition);
         restart(n1, released);
         assertReadsTheSame(n1, stored);
 
@@ -119,6 +122,14 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
         return answer.lines()
                 .map(row -> query.startsWith("incidents") ? row.replaceAll(",[^,]*$", "") : row)
                 .toList();
+    }
+
+    private String exposition() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (DaemonProcess node : mesh.daemons()) {
+            all.append(Cli.program("curl", "-fsS", "--noproxy", "*", "http://127.0.0.1:" + node.port(4) + "/metrics"));
+        }
+        return all.toString();
     }
 
     private Path receivers(String name) throws IOException {
