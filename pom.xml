@@ -83,9 +83,11 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
 
-    <!-- Parallel JVMs for unit tests, and for integration tests, which mostly wait (at most four: see FreePorts). -->
-    <test.jvms>2</test.jvms>
-    <it.jvms>3</it.jvms>
+    <!-- Parallel JVMs for unit tests, and for integration tests, which mostly wait (at most six: see FreePorts). -->
+    <test.jvms>3</test.jvms>
+    <it.jvms>4</it.jvms>
+    <!-- Daemons of parallel tests end too soon to repay the optimising compiler. The other tiers keep the launcher's options. -->
+    <it.daemon.jvm>-XX:TieredStopAtLevel=1</it.daemon.jvm>
     <!-- The unit tests to leave out, as a JUnit tag expression. -->
     <unit.skip>soak</unit.skip>
     <!-- The integration tests to run, as JUnit tag expressions. The profiles below select other tiers. -->
@@ -545,13 +547,14 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <runOrder>alphabetical</runOrder>
             <properties>
               <configurationParameters>
                 jqwik.reporting.onlyfailures = true
               </configurationParameters>
             </properties>
             <excludedGroups>${unit.skip}</excludedGroups>
-            <!-- Two JVMs, each with every other class: most of a test's time is waiting. They share no file. -->
+            <!-- More JVMs than cores, because many tests wait. They share no file. -->
             <forkCount>${test.jvms}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -568,6 +571,8 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- The same on every machine, and it starts the long upgrade tests early. -->
+            <runOrder>alphabetical</runOrder>
             <argLine>${test.jvm} -Dtest.jvm.number=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
           </configuration>
           <executions>
@@ -589,6 +594,9 @@
               <configuration>
                 <forkCount>${it.jvms}</forkCount>
                 <groups>(${it.tier}) &amp; any() &amp; !(${it.serial})</groups>
+                <environmentVariables>
+                  <GOSSAMER_JAVA_OPTS>${it.daemon.jvm}</GOSSAMER_JAVA_OPTS>
+                </environmentVariables>
                 <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
               </configuration>
             </execution>

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Blocks of five neighbouring ports that nobody uses: below the kernel's ephemeral range, so that no outgoing connection
- * takes one between the look and the use, and never the shipped 7401–7405, where a real mesh may run. Each of up to four parallel test
+ * takes one between the look and the use, and never the shipped 7401–7405, where a real mesh may run. Each of up to six parallel test
  * JVMs has its own range, so that two never pick the same block at once.
  */
 public final class FreePorts {
-    private static final int RANGE = 4_750;
+    private static final int RANGE = 2_500;
     private static final int FIRST =
-            12_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 4) * RANGE;
+            12_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 6) * RANGE;
     private static final int LAST = FIRST + RANGE;
     private static final AtomicInteger NEXT =
             new AtomicInteger(FIRST + (int) (ProcessHandle.current().pid() * 397 % (RANGE / 5)) * 5);

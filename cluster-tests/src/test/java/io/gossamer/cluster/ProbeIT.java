@@ -27,11 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** A live probe that a third node is asked for. */
 class ProbeIT extends ClusterTest {
-    /** Without a class archive: making one takes longer than all of this. */
     private DaemonProcess start(String name, List<String> join) throws IOException {
-        DaemonProcess daemon = mesh.add(name, join, Map.of());
-        daemon.addVariable("GOSSAMER_CDS", "off");
-        return daemon.start();
+        return mesh.add(name, join, Map.of()).start();
     }
 
     private static InstrumentsBlockingStub instruments(DaemonProcess daemon) {

@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Ports for servers that must be told theirs and may be down for a while. Below the kernel's ephemeral range: a port out
  * of it can be taken by any outgoing connection meanwhile, even by one that is trying to reach that very port. Each of up to
- * four parallel test JVMs has its own range.
+ * six parallel test JVMs has its own range.
  */
 public final class FreePort {
-    private static final int RANGE = 425;
+    private static final int RANGE = 950;
     private static final int FIRST =
-            31_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 4) * RANGE;
+            27_000 + (Integer.parseInt(System.getProperty("test.jvm.number", "0")) % 6) * RANGE;
     private static final int LAST = FIRST + RANGE;
     private static final AtomicInteger NEXT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 37 % (LAST - FIRST)));

@@ -46,7 +46,6 @@ class MetricsUpgradeIT extends ClusterTest {
     @EnumSource(names = {"V0_2", "V0_3"})
     void answersStayTheSameAndPromQlHasEveryPoint(PreviousRelease release) throws Exception {
         node = mesh.add("n1", List.of(), Map.of());
-        node.addVariable("GOSSAMER_CDS", "off");
         http = new LocalHttp(node.port(4));
         start(release.launcher());
         for (int minute = 1; minute <= MINUTES; minute++) {

@@ -31,7 +31,6 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
         mesh.add("n2", List.of(n1.gossipAddress()), settings);
         mesh.add("n3", List.of(n1.gossipAddress()), settings);
         for (DaemonProcess node : mesh.daemons()) {
-            node.addVariable("GOSSAMER_CDS", "off");
             node.useLauncher(released).start();
         }
         awaitMesh();
@@ -64,7 +63,7 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
     String oldCli(DaemonProcess node, String arguments) throws IOException {
         String line = " " + arguments + " --timeout 60s --at 127.0.0.1:" + node.port(3);
         Command.Outcome outcome = Command.run(
-                System.getenv(), WAIT_SECONDS, List.of(("env GOSSAMER_CDS=off " + released + line).split(" ")));
+                System.getenv(), WAIT_SECONDS, List.of((released + line).split(" ")));
         assertThat(outcome.code()).as("%s: %s", arguments, outcome.text()).isZero();
         return outcome.text();
     }

@@ -113,7 +113,6 @@ class RollingUpgradeIT extends ClusterTest {
         mesh.add("n2", List.of(n1.gossipAddress()), settings);
         mesh.add("n3", List.of(n1.gossipAddress()), settings);
         for (DaemonProcess node : mesh.daemons()) {
-            node.addVariable("GOSSAMER_CDS", "off");
             node.useLauncher(released).start();
         }
         mesh.awaitVoters(3, WAIT_SECONDS);

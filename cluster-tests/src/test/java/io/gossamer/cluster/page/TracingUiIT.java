@@ -197,16 +197,7 @@ final class TracingUiIT {
         List<String> command = new ArrayList<>(List.of(ClusterTest.launcher().toString()));
         command.addAll(List.of(words));
         command.addAll(List.of("--at", "127.0.0.1:" + first.port(3)));
-        Command.Outcome outcome = Command.run(
-                Map.of(
-                        "PATH",
-                        System.getenv("PATH"),
-                        "JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "GOSSAMER_CDS",
-                        "off"),
-                120,
-                command);
+        Command.Outcome outcome = Command.run(System.getenv(), 120, command);
         assertThat(outcome.code()).as(outcome.text()).isZero();
         return outcome.text();
     }

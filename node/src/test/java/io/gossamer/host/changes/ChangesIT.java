@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("daemons")
+@Tag("extended")
 class ChangesIT {
     private static Change deploy(String id, long atMillis) {
         return Change.newBuilder()

@@ -21,10 +21,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What comes back after crashes, lost disks and damaged logs: real Raft servers and gRPC on loopback. */
-class RecoveryTest extends OnLoopback {
+@Tag("extended")
+class RecoveryIT extends OnLoopback {
     private void decide() throws Exception {
         LoopbackMesh.propose(mesh.leader(), "decided");
         mesh.awaitEverywhere("decided");
@@ -214,7 +216,7 @@ class RecoveryTest extends OnLoopback {
         decide();
         mesh.crashAll();
         Host survivor = mesh.hosts.get("n1");
-        Path meta = EmptiedFilesTest.find(survivor, "raft-meta");
+        Path meta = EmptiedFilesIT.find(survivor, "raft-meta");
         Path away = Files.move(meta, meta.resolveSibling("away"));
         Files.createDirectory(meta);
         survivor.seat = java.util.Optional.empty();

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two epochs of one mesh that meet: real Raft servers and gRPC on loopback. */
-class TwoGroupsTest extends OnLoopback {
+@Tag("extended")
+class TwoGroupsIT extends OnLoopback {
     @Test
-    @Tag("soak")
     void aMajorityThatReturnsAfterARecoveryJoinsTheNewerGroup() throws Exception {
         mesh.meshOf(5);
         mesh.awaitVoters(5);
@@ -83,7 +83,6 @@ class TwoGroupsTest extends OnLoopback {
     }
 
     @Test
-    @Tag("soak")
     void aFalseClaimOfANewerEpochMovesNobody() throws Exception {
         mesh.meshOf(4);
         mesh.awaitVoters(3);

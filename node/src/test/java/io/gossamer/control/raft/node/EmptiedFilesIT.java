@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Ratis leaves of its small files when a disk is full: nothing. Real Raft servers on loopback. */
-class EmptiedFilesTest extends OnLoopback {
+@Tag("extended")
+class EmptiedFilesIT extends OnLoopback {
     @Test
     void whileTheProcessLivesTheVoterGoesOnInAHigherTerm() throws Exception {
         Host alone = mesh.host("n1", false).start();
