@@ -69,6 +69,9 @@ class ReportsPageIT extends ClusterTest {
             assertThat(browser.violations()).isEmpty();
             assertThat(browser.consoleErrors()).isEmpty();
 
+            assertThat(browser.text("[aria-label=Exports] tbody tr")).containsSubsequence("Links", "CSV");
+            keysOpenViewsWithTheirOwnRange(browser);
+
             browser.go("#/incident/a");
             browser.awaitText("#incident", "<b>Link</b> is down");
             browser.go("#/reports?range=7d");
@@ -82,5 +85,17 @@ class ReportsPageIT extends ClusterTest {
             browser.size(1100, 2000);
             browser.screenshot(shots.resolve("report.png"));
         }
+    }
+
+    private static void keysOpenViewsWithTheirOwnRange(Browser browser) {
+        browser.go("#/reports");
+        browser.awaitText("#time-range", "Last 30 days");
+        browser.type("body", "i");
+        browser.awaitText("#time-range", "Last 7 days");
+        assertThat(browser.script("return location.hash")).isEqualTo("#/incidents");
+
+        browser.type("body", "?");
+        browser.awaitText("dialog .keys", "home, incidents, alerts");
+        browser.click("dialog button");
     }
 }
