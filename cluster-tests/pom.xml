@@ -81,7 +81,7 @@
     <!-- A name without the version, which the start script of the checkout can know. -->
     <finalName>gossamer-cluster-tests</finalName>
     <plugins>
-      <!-- Writes the daemon's class archive before the tests, so that the first of them does not wait for it. -->
+      <!-- Writes the class archives of the daemon and the command line before the tests, so that none of them waits for that. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -95,10 +95,16 @@
             <configuration>
               <skip>${skipITs}</skip>
               <target>
-                <exec executable="${project.basedir}/../node/target/gossamer/bin/gossamer">
-                  <env key="GOSSAMER_CDS" value="train"/>
-                  <arg value="agent"/>
-                </exec>
+                <parallel>
+                  <exec executable="${project.basedir}/../node/target/gossamer/bin/gossamer">
+                    <env key="GOSSAMER_CDS" value="train"/>
+                    <arg value="agent"/>
+                  </exec>
+                  <exec executable="${project.basedir}/../node/target/gossamer/bin/gossamer">
+                    <env key="GOSSAMER_CDS" value="train"/>
+                    <arg value="version"/>
+                  </exec>
+                </parallel>
               </target>
             </configuration>
           </execution>

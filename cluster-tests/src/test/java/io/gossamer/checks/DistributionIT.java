@@ -126,8 +126,9 @@ class DistributionIT {
     @Test
     void aShortVerbTakesEveryClassFromTheArchive() throws Exception {
         Path loaded = directory.resolve("loaded");
-        Map<String, String> environment = new TreeMap<>(
-                with("GOSSAMER_CACHE_DIR", directory.resolve("cache").toString()));
+        // The user's own cache, where the build has usually written the archive already.
+        Map<String, String> environment = new TreeMap<>(System.getenv());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
         writeArchive(environment);
         environment.put("GOSSAMER_JAVA_OPTS", "-Xlog:class+load:file=" + loaded);
         Outcome nobody =
