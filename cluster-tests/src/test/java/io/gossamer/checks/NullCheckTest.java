@@ -28,7 +28,8 @@ class NullCheckTest {
         Map<String, List<String>> unmarked = unmarkedFilesByPackage();
 
         unmarked.entrySet()
-                .removeIf(files -> files.getValue().size() <= Integer.parseInt(allowed.getProperty(files.getKey(), "0")));
+                .removeIf(
+                        files -> files.getValue().size() <= Integer.parseInt(allowed.getProperty(files.getKey(), "0")));
 
         assertThat(unmarked)
                 .as("packages with a new file that needs @NullMarked on its class or in its package-info.java")

@@ -39,7 +39,9 @@ class WebUiModulesTest {
     }
 
     private static void assertNoCycle(Path module, List<Path> importers, Set<Path> checked) {
-        assertThat(importers).as("a chain of imports that returns to its own module").doesNotContain(module);
+        assertThat(importers)
+                .as("a chain of imports that returns to its own module")
+                .doesNotContain(module);
         if (checked.add(module)) {
             importers.add(module);
             imports(module).forEach(imported -> assertNoCycle(imported, importers, checked));

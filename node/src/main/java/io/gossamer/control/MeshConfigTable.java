@@ -26,7 +26,8 @@ public final class MeshConfigTable {
 
     /** Whether these versions take at least half of the history's room. */
     public static boolean fillsHalf(List<MeshConfigRecord> versions) {
-        int bytes = versions.stream().mapToInt(MeshConfigRecord::getSerializedSize).sum();
+        int bytes =
+                versions.stream().mapToInt(MeshConfigRecord::getSerializedSize).sum();
         return 2 * versions.size() >= VERSIONS_MAX || 2 * bytes >= HISTORY_BYTES_MAX;
     }
 

@@ -102,7 +102,11 @@ public final class DiagnosisModule implements NodeModule {
                 probes::diagnose));
         analyst = new BackgroundAnalyst(
                 new LiveAnalysis(
-                        context.clock(), this::control, config, monitor, () -> evidence.apply(AnalysisNodes.ALERT_TIMEOUT)),
+                        context.clock(),
+                        this::control,
+                        config,
+                        monitor,
+                        () -> evidence.apply(AnalysisNodes.ALERT_TIMEOUT)),
                 context.clock(),
                 config,
                 background,

@@ -30,7 +30,10 @@ class NamesCompatibilityIT {
 
         assertThat(rows(released, "routes"))
                 .hasSizeGreaterThan(100)
-                .allMatch(row -> current.stream().anyMatch(route -> route.matcher(row).matches()), "is still served");
+                .allMatch(
+                        row -> current.stream()
+                                .anyMatch(route -> route.matcher(row).matches()),
+                        "is still served");
     }
 
     @Test

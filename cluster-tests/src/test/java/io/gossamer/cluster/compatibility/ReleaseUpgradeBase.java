@@ -62,8 +62,7 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
 
     String oldCli(DaemonProcess node, String arguments) throws IOException {
         String line = " " + arguments + " --timeout 60s --at 127.0.0.1:" + node.port(3);
-        Command.Outcome outcome = Command.run(
-                System.getenv(), WAIT_SECONDS, List.of((released + line).split(" ")));
+        Command.Outcome outcome = Command.run(System.getenv(), WAIT_SECONDS, List.of((released + line).split(" ")));
         assertThat(outcome.code()).as("%s: %s", arguments, outcome.text()).isZero();
         return outcome.text();
     }

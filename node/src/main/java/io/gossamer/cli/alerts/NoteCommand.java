@@ -5,6 +5,7 @@ import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.proto.AddNoteRequest;
 import io.gossamer.proto.ChangeReply;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +29,7 @@ public final class NoteCommand extends ChangeVerb<ChangeReply> {
     String text = "";
 
     @Option(names = "--by", paramLabel = "NAME", description = "Author (default: $USER).")
+    @Nullable
     String by;
 
     @Override

@@ -85,7 +85,8 @@ public final class Csv {
     public String print() {
         StringBuilder out = new StringBuilder(CsvLine.of(columns));
         for (Map<String, String> row : rows) {
-            out.append(CsvLine.of(columns.stream().map(column -> row.getOrDefault(column, "")).toList()));
+            out.append(CsvLine.of(
+                    columns.stream().map(column -> row.getOrDefault(column, "")).toList()));
         }
         return out.toString();
     }

@@ -43,7 +43,8 @@ final class KeptSections {
                 .flatMap(version -> version.getChangedList().stream())
                 .toList();
         try {
-            SharedConfig kept = SharedConfig.stored(versions.get(0).getDocument()).without(changed);
+            SharedConfig kept =
+                    SharedConfig.stored(versions.get(0).getDocument()).without(changed);
             SharedConfig written = SharedConfig.stored(record.getDocument());
             SharedConfig whole = written.with(kept);
             return whole.yaml().equals(written.yaml())

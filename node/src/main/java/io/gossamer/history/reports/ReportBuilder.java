@@ -56,7 +56,8 @@ public final class ReportBuilder {
     public ReportBuilder(ArchiveNodes nodes, ReportsConfig config, ReportRequest request, long nowMillis) {
         this.nodes = nodes;
         this.config = config;
-        range = HistorySteps.wholeWindows(TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), nowMillis));
+        range = HistorySteps.wholeWindows(
+                TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), nowMillis));
         from = EndSelector.parse(request.getFrom());
         to = EndSelector.parse(request.getTo());
         if (request.getTitle().length() > TITLE_MAX) {

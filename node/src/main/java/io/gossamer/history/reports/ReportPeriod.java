@@ -21,6 +21,7 @@ public enum ReportPeriod {
     }
 
     private static TimeRange range(LocalDate start, LocalDate end) {
-        return TimeRange.checkedMillis(start.toEpochDay() * TimeRange.DAY_MILLIS, end.toEpochDay() * TimeRange.DAY_MILLIS);
+        return TimeRange.checkedMillis(
+                start.toEpochDay() * TimeRange.DAY_MILLIS, end.toEpochDay() * TimeRange.DAY_MILLIS);
     }
 }

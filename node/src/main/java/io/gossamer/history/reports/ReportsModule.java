@@ -163,7 +163,8 @@ public final class ReportsModule implements NodeModule {
 
         @Override
         public boolean wasSent(String key, long sinceMillis) {
-            TimeRange since = TimeRange.checkedMillis(sinceMillis, context.clock().wallMillis() + TimeRange.DAY_MILLIS);
+            TimeRange since =
+                    TimeRange.checkedMillis(sinceMillis, context.clock().wallMillis() + TimeRange.DAY_MILLIS);
             Optional<Event> sent = new MeshTimeline(history.nodes())
                     .events(since, ReportMailer.SENT, 1000).getEntriesList().stream()
                             .map(TimelineEntry::getEvent)

@@ -33,7 +33,8 @@ public final class Aggregation {
 
     /** Blocks. Throws IllegalArgumentException for an invalid request or a result that is too large. */
     public static AggregateReply run(ArchiveNodes nodes, AggregateRequest request, long nowMillis) {
-        TimeRange range = HistorySteps.wholeWindows(TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(1), nowMillis));
+        TimeRange range = HistorySteps.wholeWindows(
+                TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(1), nowMillis));
         boolean keepsSteps = !request.getStep().isEmpty();
         long step = keepsSteps
                 ? HistorySteps.parse(request.getStep())

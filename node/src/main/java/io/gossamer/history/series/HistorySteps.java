@@ -12,7 +12,9 @@ public final class HistorySteps {
     /** Parses a step, which must be a whole number of windows. */
     public static long parse(String text) {
         long millis = Durations.parse(text).toMillis();
-        if (millis <= 0 || millis % TieredHistory.WINDOW_MILLIS != 0 || millis > TimeRange.DAYS_MAX * TimeRange.DAY_MILLIS) {
+        if (millis <= 0
+                || millis % TieredHistory.WINDOW_MILLIS != 0
+                || millis > TimeRange.DAYS_MAX * TimeRange.DAY_MILLIS) {
             throw new IllegalArgumentException("step must be a multiple of 10s, such as 1m, 1h or 1d");
         }
         return millis;

@@ -48,8 +48,11 @@ class KeptSectionsTest {
         add(0, TIMERS, "timers");
 
         assertThat(inForce()).isEqualTo(parse(TIMERS + NEW_SECTIONS).yaml());
-        assertThat(SharedConfig.stored(KeptSections.complete(second, history.build()).getDocument()).yaml())
-                .isEqualTo(parse("alerting: {repeat_after: 1h}\n" + NEW_SECTIONS).yaml());
+        assertThat(SharedConfig.stored(
+                                KeptSections.complete(second, history.build()).getDocument())
+                        .yaml())
+                .isEqualTo(
+                        parse("alerting: {repeat_after: 1h}\n" + NEW_SECTIONS).yaml());
     }
 
     @Test
