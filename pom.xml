@@ -84,7 +84,7 @@
     <skipITs>${skipTests}</skipITs>
 
     <!-- Parallel JVMs for unit tests, and for integration tests, which mostly wait (at most six: see FreePorts). -->
-    <test.jvms>3</test.jvms>
+    <test.jvms>2</test.jvms>
     <it.jvms>4</it.jvms>
     <!-- Daemons of parallel tests end too soon to repay the optimising compiler. The other tiers keep the launcher's options. -->
     <it.daemon.jvm>-XX:TieredStopAtLevel=1</it.daemon.jvm>
@@ -554,7 +554,7 @@
               </configurationParameters>
             </properties>
             <excludedGroups>${unit.skip}</excludedGroups>
-            <!-- More JVMs than cores, because many tests wait. They share no file. -->
+            <!-- These tests mostly compute, so more JVMs than cores gain little. They share no file. -->
             <forkCount>${test.jvms}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code diagnose} and its API on imported traces. */
+@Tag("daemons")
 class RootCauseCommandTest {
     private final HttpClient http = HttpClient.newHttpClient();
 

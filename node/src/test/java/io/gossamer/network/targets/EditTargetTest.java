@@ -11,9 +11,11 @@ import io.gossamer.proto.TargetAdminGrpc;
 import io.gossamer.proto.TargetRecord;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("daemons")
 final class EditTargetTest {
     @Test
     void anEditKeepsCredentialsButNeverSendsThemToAnotherUrl(@TempDir Path directory) throws Exception {

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gossamer raft bootstrap}: real Raft servers and gRPC on loopback. */
+@Tag("daemons")
 class BootstrapTest {
     @TempDir
     Path root;
