@@ -31,4 +31,11 @@ public record Grouping(
         }
         return labels;
     }
+
+    /** Voters compare their routes by a digest of this text, so it stays as release 0.3 writes it, without {@code prompt}. */
+    @Override
+    public String toString() {
+        return "Grouping[by=%s, groupWait=%s, groupInterval=%s, repeatInterval=%s]"
+                .formatted(by, groupWait, groupInterval, repeatInterval);
+    }
 }
