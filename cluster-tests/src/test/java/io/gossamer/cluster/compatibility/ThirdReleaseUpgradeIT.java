@@ -77,6 +77,7 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
             assertReadsTheSame(node, stored);
         }
         assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
+        sendLiveSpan(n1);
         metrics.awaitAllIn(this::exposition);
         restart(n1, released);
         assertReadsTheSame(n1, stored);
@@ -162,6 +163,14 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
             post(node, "traces", """
                     {"resourceSpans":[{%s,"scopeSpans":[{"spans":[%s]}]}]}""".formatted(RESOURCE, spans));
         }
+    }
+
+    /** A daemon exports a service's metrics only after it has received one of its spans. */
+    private void sendLiveSpan(DaemonProcess node) throws IOException {
+        long now = System.currentTimeMillis() * 1_000_000;
+        post(node, "traces", """
+                {"resourceSpans":[{%s,"scopeSpans":[{"spans":[{"traceId":"%032x","spanId":"%2$016x","name":"buy","kind":2,
+                "startTimeUnixNano":"%d","endTimeUnixNano":"%d"}]}]}]}""".formatted(RESOURCE, 1, now - 1_000_000, now));
     }
 
     private void sendMetrics(DaemonProcess node) throws IOException {
