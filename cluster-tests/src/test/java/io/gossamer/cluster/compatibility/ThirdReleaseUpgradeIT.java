@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Cli;
 import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.PreviousRelease;
+import io.gossamer.cluster.Witness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades a mesh of release 0.3 one node at a time. What the release stored must read the same at every step, and after a rollback. */
-@Tag("soak")
+@Tag("extended")
 class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
 
     /** Three nodes then hold more than the 50,000 spans above which statistics come from the stored summaries. */
@@ -68,16 +70,43 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
         }
         assertThat(stored.values()).allMatch(answer -> answer.lines().count() > 1, "has rows");
         assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
+        ReleasedMetrics metrics = new ReleasedMetrics(exposition());
 
         for (DaemonProcess node : nodes) {
             restart(node, launcher());
             assertReadsTheSame(node, stored);
         }
+        assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
+        sendLiveSpan(n1);
+        metrics.awaitAllIn(this::exposition);
         restart(n1, released);
         assertReadsTheSame(n1, stored);
 
         Cli.ok(nodes.get(1), "config apply " + receivers("second"));
         Cli.awaitOutput(n1, "config show", "second");
+        assertNewSectionsOutlastChangesThrough(n1, nodes.get(1));
+    }
+
+    /** The release leaves these sections out of each version that it writes, and the history holds 20 versions. */
+    private void assertNewSectionsOutlastChangesThrough(DaemonProcess old, DaemonProcess upgraded) throws IOException {
+        Path sections = Files.writeString(work.resolve("sections.yaml"), """
+                api: {oidc: {issuer: 'https://127.0.0.1:%1$d', client_id: kept-client, client_secret: s, roles: {admin: [sre]}}}
+                metrics:
+                  rule_groups: [{name: kept-group, rules: [{record: kept, expr: sum(up)}]}]
+                  scrape_configs: [{job_name: kept-job, static_configs: [{targets: ['127.0.0.1:%1$d']}]}]
+                """.formatted(FreePorts.block()));
+        Cli.ok(upgraded, "config apply " + sections);
+
+        for (int change = 1; change <= 21; change++) {
+            String receiver = "receiver-" + change;
+            // A change is refused if a voter adds its own version at the same moment.
+            String apply = "config apply " + receivers(receiver);
+            Await.until(apply, WAIT_SECONDS, () -> Cli.at(old, apply).code() == 0);
+            Cli.awaitOutput(upgraded, "config show", receiver);
+            assertThat(Cli.ok(upgraded, "config show")).contains("kept-client", "kept-group", "kept-job");
+        }
+        assertThat(Cli.ok(old, "config history")).contains("keeps the sections");
+        assertThat(Witness.status(upgraded).getMeshConfig()).contains("oidc", "rule_groups", "scrape_configs");
     }
 
     /** Restarts may add incidents, so answers may have more lines than before. */
@@ -94,6 +123,14 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
         return answer.lines()
                 .map(row -> query.startsWith("incidents") ? row.replaceAll(",[^,]*$", "") : row)
                 .toList();
+    }
+
+    private String exposition() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (DaemonProcess node : mesh.daemons()) {
+            all.append(Cli.program("curl", "-fsS", "--noproxy", "*", "http://127.0.0.1:" + node.port(4) + "/metrics"));
+        }
+        return all.toString();
     }
 
     private Path receivers(String name) throws IOException {
@@ -126,6 +163,14 @@ class ThirdReleaseUpgradeIT extends ReleaseUpgradeBase {
             post(node, "traces", """
                     {"resourceSpans":[{%s,"scopeSpans":[{"spans":[%s]}]}]}""".formatted(RESOURCE, spans));
         }
+    }
+
+    /** A daemon exports a service's metrics only after it has received one of its spans. */
+    private void sendLiveSpan(DaemonProcess node) throws IOException {
+        long now = System.currentTimeMillis() * 1_000_000;
+        post(node, "traces", """
+                {"resourceSpans":[{%s,"scopeSpans":[{"spans":[{"traceId":"%032x","spanId":"%2$016x","name":"buy","kind":2,
+                "startTimeUnixNano":"%d","endTimeUnixNano":"%d"}]}]}]}""".formatted(RESOURCE, 1, now - 1_000_000, now));
     }
 
     private void sendMetrics(DaemonProcess node) throws IOException {

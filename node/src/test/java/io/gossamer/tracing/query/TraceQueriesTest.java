@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.GetTraceReply;
@@ -30,6 +31,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.waiting.OutsideData;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Files;
@@ -43,7 +45,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,8 +192,7 @@ final class TraceQueriesTest {
 
     @Test
     void dependenciesOfRealTracesEqualZipkins() throws Exception {
-        Path directory = Path.of(System.getProperty("trace.samples", "../../shared/data/traces"), "zipkin");
-        Assumptions.assumeTrue(Files.isDirectory(directory), "no sample traces");
+        Path directory = OutsideData.directory("traces/zipkin");
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".json"))
                     .sorted()
