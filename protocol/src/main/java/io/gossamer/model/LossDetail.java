@@ -1,5 +1,7 @@
 package io.gossamer.model;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * What voters need for a quick verdict on one window's loss. Extra probes are sent only after a loss, so they are kept apart from {@link
  * ProbeCounts} and from every loss ratio of the history.
@@ -9,6 +11,7 @@ package io.gossamer.model;
  * @param extraLostReverse of those, how many replies did not come back
  * @param lossySeconds bit i is set if a run of lost probes, regular or extra, was noticed in second i of the window. An outage is one run
  */
+@NullMarked
 public record LossDetail(int extraSent, int extraLostForward, int extraLostReverse, int lossySeconds) {
     public static final LossDetail NONE = new LossDetail(0, 0, 0, 0);
 

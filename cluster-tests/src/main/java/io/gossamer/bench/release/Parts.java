@@ -224,7 +224,7 @@ final class Parts {
                         .atMost(1.02),
                 figure("Memory that 10,000 series add to an idle node", "more_mb_with_10000_series", MEGABYTES)
                         .atMost(30)));
-        return Part.of("metrics", "Metrics", BENCH + "metrics --minutes 120", 9, figures.toArray(Figure[]::new))
+        return Part.of("metrics", "Metrics", BENCH + "metrics", 16, figures.toArray(Figure[]::new))
                 .needing("prometheus", "victoria-metrics");
     }
 

@@ -3,8 +3,10 @@ package io.gossamer.bench.report;
 import com.google.gson.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
 
 /** Prints a benchmark's results as they come, and all of them as JSON on the last line. */
+@NullMarked
 public final class Figures {
     private final JsonObject json = new JsonObject();
     private boolean met = true;
