@@ -87,6 +87,17 @@ final class VirtualLabTest {
         passes(SITES + "expect zone1->zone3 delay within 30s\ndelay zone1->zone3 100ms\nwait 60s\nheal\nwait 30s");
     }
 
+    @Test
+    void aLargeSharedRiseBelowTheThresholdIsReportedWithinAMinute() throws ConfigException {
+        passes(SITES + "expect zone1<->zone2 delay within 65s\ndelay zone1<->zone2 25ms\nwait 100s\nheal\nwait 60s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25ms, 25s", "14ms, 50s"})
+    void aPassingRiseStaysQuiet(String delay, String length) throws ConfigException {
+        passes(SITES + "delay zone1<->zone2 %s\nwait %s\nheal\nwait 90s".formatted(delay, length));
+    }
+
     /** A window that is half slow has a slow median on only some links. One of these starts and ends falls in the middle of a window. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})

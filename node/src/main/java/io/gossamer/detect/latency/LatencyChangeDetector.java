@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  */
 public final class LatencyChangeDetector implements Detector {
     private static final double SINGLE_PAIR_PATIENCE = 1.5;
+    private static final double LARGE_RISE_PATIENCE = 0.5;
     private static final int WITNESSES_MAX = 8;
     private static final long HOLD_BACK_MILLIS = 90_000;
 
@@ -92,8 +93,11 @@ public final class LatencyChangeDetector implements Detector {
                 superseded.add(component.key());
                 continue;
             }
-            boolean sustained = fault.symptom().excursion().getSustainedSeconds()
-                    >= limits.sustainSeconds() * (component.isSingle() ? SINGLE_PAIR_PATIENCE : 1);
+            double patience = component.isSingle()
+                    ? SINGLE_PAIR_PATIENCE
+                    : limits.isFarExceededBy(fault.symptom()) ? LARGE_RISE_PATIENCE : 1;
+            boolean sustained =
+                    fault.symptom().excursion().getSustainedSeconds() >= limits.sustainSeconds() * patience;
             found.add(new Detection(
                     finding(picture, fault),
                     sustained,

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
  * @param ratio the least rise of RTT, as a share of its baseline
  * @param floorSeconds the least rise of RTT
  * @param jitterFloorSeconds the least rise of jitter, which must also triple
- * @param sustainSeconds how long it must last; half as long again if only one pair shows it
+ * @param sustainSeconds how long it must last; half as long again if only one pair shows it, and half as long if several show a large rise
  * @param forecastSeconds a ramp alerts when it will reach its threshold within this time; 0 turns that off
  */
 public record LatencyLimits(
@@ -71,6 +71,13 @@ public record LatencyLimits(
             return Optional.of(new Symptom(Symptom.Type.RAMP, rtt));
         }
         return slow ? Optional.of(new Symptom(Symptom.Type.DELAY, rtt)) : Optional.empty();
+    }
+
+    /** Whether the RTT has risen by twice as much as these limits require. */
+    boolean isFarExceededBy(Symptom symptom) {
+        Excursion rtt = symptom.excursion();
+        double least = Math.max(floorSeconds, NOISE_MULTIPLE * rtt.getNoiseSeconds());
+        return symptom.type() == Symptom.Type.DELAY && rise(rtt) >= 2 * Math.max(least, ratio * rtt.getBeforeSeconds());
     }
 
     private static boolean exceeds(Excursion excursion, double floor) {
