@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A mesh that fell into sides. Seen in two ways:
@@ -57,6 +58,9 @@ public final class PartitionDetector implements Detector {
 
     /** Two windows and a row: after that, every state of a returned node's links has been told anew. */
     static final long SETTLED_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private static final long STRAGGLER_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final double LOST_ZONE_SHARE = 0.9;
 
     private static final int SIDE_MIN = 2;
     private static final long SEARCH_NANOS = Duration.ofSeconds(5).toNanos();
@@ -177,8 +181,35 @@ public final class PartitionDetector implements Detector {
             groups.add(undated);
         }
         addGroups(bySilence, groups);
+        addStragglers(picture, bySilence, groups);
         addGroups(byDeafness, groups);
         return groups;
+    }
+
+    /** A node whose observers were lost with it is missed late. It joins the side that took nearly all of its zone shortly before. */
+    private void addStragglers(
+            MeshPicture picture, NavigableMap<Long, SortedSet<NodeId>> alone, List<SortedSet<NodeId>> groups) {
+        if (groups.isEmpty() || alone.values().stream().allMatch(Set::isEmpty)) {
+            return;
+        }
+        Map<String, Long> zoneSizes = picture.members().stream()
+                .collect(Collectors.groupingBy(member -> picture.zoneOf(member.id()), Collectors.counting()));
+        for (SortedSet<NodeId> group : groups) {
+            Map<String, Long> lost =
+                    group.stream().collect(Collectors.groupingBy(picture::zoneOf, Collectors.counting()));
+            group.stream()
+                    .flatMap(node -> silentSince.getOrDefault(node, Optional.empty()).stream())
+                    .max(Long::compare)
+                    .ifPresent(last -> alone.subMap(last, last + STRAGGLER_NANOS).values().stream()
+                            .flatMap(Set::stream)
+                            .filter(node -> {
+                                String zone = picture.zoneOf(node);
+                                return !zone.isEmpty()
+                                        && lost.getOrDefault(zone, 0L)
+                                                >= LOST_ZONE_SHARE * zoneSizes.getOrDefault(zone, 0L);
+                            })
+                            .forEach(group::add));
+        }
     }
 
     private static void addGroups(NavigableMap<Long, SortedSet<NodeId>> byTime, List<SortedSet<NodeId>> groups) {
