@@ -104,6 +104,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("soak")
     void aNewArchiveReplacesThoseOfDistributionsThatAreGone() throws Exception {
         Path cache = Files.createDirectory(directory.resolve("cache"));
         Path other = Files.createDirectories(directory.resolve("gossamer-other/lib"));

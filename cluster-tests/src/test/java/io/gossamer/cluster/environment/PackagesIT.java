@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * alert. System directories are overlaid in a mount namespace, so nothing is installed on the host.
  */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class PackagesIT {
     private static final String SETUP = """
             overlay() {
@@ -60,7 +60,6 @@ class PackagesIT {
     }
 
     @Test
-    @Tag("soak")
     void tarball() throws Exception {
         needPackages();
         asRoot("cp \"$CHECKOUT\"/node/target/gossamer-*.tar.gz /mnt");
