@@ -96,8 +96,7 @@ public final class LatencyChangeDetector implements Detector {
             double patience = component.isSingle()
                     ? SINGLE_PAIR_PATIENCE
                     : limits.isFarExceededBy(fault.symptom()) ? LARGE_RISE_PATIENCE : 1;
-            boolean sustained =
-                    fault.symptom().excursion().getSustainedSeconds() >= limits.sustainSeconds() * patience;
+            boolean sustained = fault.symptom().excursion().getSustainedSeconds() >= limits.sustainSeconds() * patience;
             found.add(new Detection(
                     finding(picture, fault),
                     sustained,

@@ -208,7 +208,7 @@ public final class PartitionDetector implements Detector {
                                         && lost.getOrDefault(zone, 0L)
                                                 >= LOST_ZONE_SHARE * zoneSizes.getOrDefault(zone, 0L);
                             })
-                            .forEach(group::add));
+                            .forEach(node -> group.add(node)));
         }
     }
 

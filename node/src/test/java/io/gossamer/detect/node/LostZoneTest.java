@@ -38,6 +38,7 @@ class LostZoneTest {
 
         mesh.state(late, MemberState.UNREACHABLE, "n0", "n1", "n2");
 
-        assertThat(lookAfter(seconds).get(0).lostNodes().contains(mesh.id(late))).isEqualTo(joins);
+        assertThat(lookAfter(seconds).get(0).lostNodes().contains(mesh.id(late)))
+                .isEqualTo(joins);
     }
 }
