@@ -81,8 +81,11 @@ class TargetIT extends ClusterTest {
             leader.kill();
             server = webServer(port);
             DaemonProcess survivor = mesh.running().get(0);
-            Await.until("the next leader resolves it", 90, () -> told(survivor).stream()
-                    .allMatch(alert -> alert.getState() == AlertState.RESOLVED));
+            // A follower may learn only from the next leader that the alert was committed.
+            Await.until("the next leader resolves it", 90, () -> {
+                List<Alert> alerts = told(survivor);
+                return !alerts.isEmpty() && alerts.stream().allMatch(alert -> alert.getState() == AlertState.RESOLVED);
+            });
             assertThat(told(survivor)).as("one alert, and no second one").hasSize(1);
             Await.until(
                     "the two that are left get an answer",
