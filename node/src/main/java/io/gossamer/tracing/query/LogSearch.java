@@ -146,7 +146,7 @@ final class LogSearch {
         String pattern = request.getPattern();
         return entry -> (request.getAttributes().isEmpty() || attributes.test(entry))
                 && (pattern.isEmpty()
-                        || pattern.equals(Templates.idOf(Templates.ofLog(entry.severity(), body(entry.log())))));
+                        || pattern.equals(LogPatterns.idOf(entry.severity(), LogPatterns.of(body(entry.log())))));
     }
 
     static String body(LogRecord log) {

@@ -11,7 +11,6 @@ import io.gossamer.proto.SummarizeLogsReply;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.text.Escape;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +30,6 @@ final class LogSummary {
     private static final int PATTERNS_MAX = 5_000;
 
     private static final int STEPS_MAX = 120;
-    private static final int TEXT_MAX = 300;
     private static final long[] STEP_SECONDS = {5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 86_400};
 
     private record Key(String service, String id) {}
@@ -41,7 +39,7 @@ final class LogSummary {
         long firstNanos = Long.MAX_VALUE;
         long lastNanos = -1;
         String severity = "";
-        String newest = "";
+        String pattern = "";
 
         void add(long count, long first, long last, String itsSeverity, String text) {
             records += count;
@@ -49,7 +47,7 @@ final class LogSummary {
             if (last > lastNanos) {
                 lastNanos = last;
                 severity = itsSeverity;
-                newest = text;
+                pattern = text;
             }
         }
     }
@@ -125,11 +123,11 @@ final class LogSummary {
                 1,
                 severity >= Templates.WARNING && severity < Templates.ERROR ? 1 : 0,
                 severity >= Templates.ERROR ? 1 : 0);
-        String body = LogSearch.body(entry.log());
-        Key key = new Key(entry.service(), Templates.idOf(Templates.ofLog(severity, body)));
+        String pattern = LogPatterns.of(LogSearch.body(entry.log()));
+        Key key = new Key(entry.service(), LogPatterns.idOf(severity, pattern));
         if (patterns.size() < PATTERNS_MAX || patterns.containsKey(key)) {
             patterns.computeIfAbsent(key, first -> new Tally())
-                    .add(1, nanos, nanos, LogSearch.severity(entry.log()), Escape.truncate(body, 2 * TEXT_MAX));
+                    .add(1, nanos, nanos, LogSearch.severity(entry.log()), pattern);
         }
     }
 
@@ -184,7 +182,7 @@ final class LogSummary {
                 .setId(key.id())
                 .setService(key.service())
                 .setSeverity(tally.severity)
-                .setText(Escape.truncate(Templates.masked(tally.newest), TEXT_MAX))
+                .setText(tally.pattern)
                 .setRecords(tally.records)
                 .setFirst(Timestamps.fromNanos(tally.firstNanos))
                 .setLast(Timestamps.fromNanos(tally.lastNanos))

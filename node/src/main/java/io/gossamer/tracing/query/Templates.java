@@ -1,13 +1,10 @@
 package io.gossamer.tracing.query;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gossamer.text.Escape;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,10 +58,8 @@ public final class Templates {
     private static final List<String> MESSAGE_KEYS = List.of("msg=", "message=", "event=");
 
     /** Scripts from here on, such as Chinese and Japanese, put no spaces around a number. */
-    private static final char FIRST_UNSPACED = 0x2E80;
+    static final char FIRST_UNSPACED = 0x2E80;
 
-    private static final Pattern VARIABLE = Pattern.compile("(?U)(?<==)(?<!%2$s)%1$s++|(?<!%1$s)(?=%1$s*\\d)%1$s++"
-            .formatted("[\\w.\\-&&[\\x00-\\u2E7F]]", String.join("|", MESSAGE_KEYS)));
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]{0,20}m");
     private static final String PLACE = "@";
 
@@ -115,11 +110,6 @@ public final class Templates {
                 : COLOUR.matcher(Escape.truncate(line, 2 * CHARACTERS_MAX)).replaceAll("");
     }
 
-    /** A short name for a template, which fits in a URL. */
-    static String idOf(String template) {
-        return UUID.nameUUIDFromBytes(template.getBytes(UTF_8)).toString().substring(0, 18);
-    }
-
     public static String withoutPlace(String template) {
         int place = template.indexOf(PLACE);
         return place < 0 ? template : template.substring(0, place);
@@ -134,7 +124,7 @@ public final class Templates {
         return template.substring(0, end);
     }
 
-    private static boolean isWordPart(char c) {
+    static boolean isWordPart(char c) {
         return Character.isLetterOrDigit(c) || c == '-' || c == '_' || c == '.';
     }
 
@@ -143,12 +133,6 @@ public final class Templates {
         String start = Escape.truncate(withoutColours(line), CHARACTERS_MAX);
         String message = HEADER.matcher(start).replaceFirst("");
         return message.isBlank() ? start : message;
-    }
-
-    /** The message of a line with an asterisk for each part that {@link #ofLog} takes to be variable. */
-    static String masked(String line) {
-        return VARIABLE.matcher(withoutHeader(line).lines().findFirst().orElse(""))
-                .replaceAll("*");
     }
 
     public static String ofOperation(String name) {
