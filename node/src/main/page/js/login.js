@@ -65,7 +65,7 @@ function SingleSignOn() {
   // A person who was refused may have another account.
   const refused = failure.value?.status === 403;
   return external.origin === location.origin
-    ? html`<button id="single-sign-on" class="main" onClick=${() => attempt(() => visitProvider(refused))}>Sign in with ${provider}</button>`
+    ? html`<button id="single-sign-on" class="main" onClick=${() => attempt(() => visitProvider(refused))}>Sign in with ${refused ? "another account at " : ""}${provider}</button>`
     : html`<a id="single-sign-on" class="button main" href=${externalUrl + location.hash}>Sign in at ${external.host}</a>`;
 }
 

@@ -53,14 +53,19 @@ const Signature = () => html`<${Name} /><${Input} label="Comment (optional)" nam
 
 /** @param {{alertId: string, onChange: () => void}} props */
 export function AddNote({ alertId, onChange }) {
-  // Signing in again reloads the page.
-  const draft = "gossamer.note." + alertId;
+  return html`<${DialogButton} role="operator" id="add-note" label="Add a note" dialog=${(/** @type {() => void} */ close) => html`
+    <${NoteDialog} alertId=${alertId} onChange=${onChange} close=${close} />`} />`;
+}
+
+/** @param {{alertId: string, onChange: () => void, close: () => void}} props */
+function NoteDialog({ alertId, onChange, close }) {
+  // Signing in again reloads the page, and someone else may do that in this tab.
+  const [draft] = useState(`gossamer.note.${alertId}.${userName()}`);
   const send = (/** @type {Fields} */ fields) => post("add-note", { alertId, by: signature(fields).by, text: fields.text })
     .then(() => sessionStorage.removeItem(draft)).then(onChange);
-  return html`<${DialogButton} role="operator" id="add-note" label="Add a note" dialog=${(/** @type {() => void} */ close) => html`
-    <${FormDialog} title="Add a note to the timeline" action="Add" send=${send} close=${close}>
-      <${Name} /><${Input} label="Note" name="text" multiline required maxlength="2000" value=${sessionStorage.getItem(draft) ?? ""}
-        onInput=${(/** @type {any} */ event) => sessionStorage.setItem(draft, event.target.value)} /><//>`} />`;
+  return html`<${FormDialog} title="Add a note to the timeline" action="Add" send=${send} close=${close}>
+    <${Name} /><${Input} label="Note" name="text" multiline required maxlength="2000" value=${sessionStorage.getItem(draft) ?? ""}
+      onInput=${(/** @type {any} */ event) => sessionStorage.setItem(draft, event.target.value)} /><//>`;
 }
 
 /** @param {{alerts: any[], close: () => void}} props */

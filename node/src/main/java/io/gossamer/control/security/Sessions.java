@@ -87,13 +87,19 @@ final class Sessions {
         long now = wallMillis.getAsLong();
         for (String group : before.roles().keySet()) {
             if (sameClient.flatMap(settings -> settings.role(group)).isEmpty()) {
-                signOuts.end(BrowserSession.newBuilder()
-                        .setOwner(hash(OF_GROUP + group))
-                        .setOpenedUnixMillis(now)
-                        .setExpiresUnixMillis(now + PERSON_SESSION_LIFETIME_MAX.toMillis())
-                        .build());
+                endGroup(group, now);
+            } else if (!sameClient.orElseThrow().sessionLifetime().equals(before.sessionLifetime())) {
+                endGroup(group, now - before.sessionLifetime().toMillis());
             }
         }
+    }
+
+    private void endGroup(String group, long openedUntilUnixMillis) {
+        signOuts.end(BrowserSession.newBuilder()
+                .setOwner(hash(OF_GROUP + group))
+                .setOpenedUnixMillis(openedUntilUnixMillis)
+                .setExpiresUnixMillis(wallMillis.getAsLong() + PERSON_SESSION_LIFETIME_MAX.toMillis())
+                .build());
     }
 
     /** The cookie's session, unless it has expired or was ended. The caller checks its token or group. Does not block. */

@@ -108,7 +108,7 @@ public record SignInConfig(Optional<Url> externalUrl, Optional<SingleSignOn> sin
         if (!values.find(SecurityConfig.AUTHENTICATION).orElse(false)) {
             context.warn("api.oidc has no effect unless api.authentication is true");
         } else if (page.isEmpty()) {
-            context.warn("api.oidc has no effect unless alerting.external_url is an https:// URL");
+            context.warn("api.oidc has no effect unless alerting.external_url is an https:// URL, here or mesh-wide");
         } else {
             return new SignInConfig(externalUrl, Optional.of(settings));
         }

@@ -175,7 +175,7 @@ final class SingleSignOnService implements AutoCloseable {
                 CallFailure.Kind.FORBIDDEN,
                 person.name() + " is in no group that has a role in Gossamer",
                 person.groups().isEmpty()
-                        ? "the provider sent no groups in " + claim
+                        ? claim + " is missing, empty or not a list of names"
                                 + "; ask an administrator to check your groups and api.oidc.groups_claim"
                         : claim + " lists " + Escape.truncate(Escape.line(String.join(", ", person.groups())), 300)
                                 + "; ask an administrator to add one of them to api.oidc.roles");

@@ -132,6 +132,12 @@ class SessionsTest {
         assertThat(sessions.find(cookie)).isPresent();
         singleSignOn = Optional.of(new SingleSignOn(usual.client(), "", usual.roles(), Duration.ofMinutes(1)));
         assertThat(sessions.find(cookie)).isEmpty();
+
+        String young = sessions.openForPerson(usual, "id-2", "bo", "sre").value();
+        sessions.endUnadmitted(singleSignOn.orElseThrow(), Optional.of(usual));
+        singleSignOn = Optional.of(usual);
+        assertThat(sessions.find(cookie)).as("stays ended").isEmpty();
+        assertThat(sessions.find(young)).isPresent();
     }
 
     @Test

@@ -29,8 +29,9 @@ record Claims(Map<String, ?> values) {
         });
     }
 
+    /** The parser rounds a number beyond 64 bits to a double, which could stand for several people. */
     private static boolean isScalar(Object value) {
-        return value instanceof String || value instanceof Number;
+        return value instanceof String || value instanceof Long || value instanceof Integer;
     }
 
     /** Whether the provider only points to this claim, as Microsoft Entra does for a person with over 200 groups. */

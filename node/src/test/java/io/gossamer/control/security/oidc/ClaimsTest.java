@@ -15,4 +15,10 @@ class ClaimsTest {
         assertThat(claims.groups("groups")).contains(List.of("12", "sre"));
         assertThat(claims.groups("roles")).contains(List.of("admin"));
     }
+
+    @Test
+    void aRoundedNumberIsNoName() {
+        assertThat(new Claims(Map.of("employee", 1.0823456789012346E20)).name("employee"))
+                .isEmpty();
+    }
 }
