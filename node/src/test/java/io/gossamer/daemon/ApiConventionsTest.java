@@ -254,6 +254,9 @@ class ApiConventionsTest {
         assertThat(paths.get("/api/v1/logs").toString())
                 .contains("Matching log records", "\"name\":\"since\"", "at least trace, debug")
                 .doesNotContain("\"name\":\"start\"");
+        assertThat(paths.get("/api/v1/add-note").toString()).contains("\"required\":[\"alertId\",\"text\"]");
+        assertThat(paths.get("/api/v1/traceql-values").toString()).contains("\"required\":true");
+        assertThat(paths.get("/api/v1/traceql-fields").toString()).doesNotContain("\"required\":true");
         assertThat(paths.get("/api/v1/session").toString()).contains("\"security\":[]");
     }
 

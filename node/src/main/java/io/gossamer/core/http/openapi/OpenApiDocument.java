@@ -96,7 +96,7 @@ final class OpenApiDocument {
         }
         boolean hasBody = route.method().equals(HttpMethod.POST) && operation.reply() == Operation.Reply.MESSAGE;
         if (hasBody) {
-            JsonObject schema = schemas.request(rpc.orElseThrow().getInputType());
+            JsonObject schema = body(rpc.orElseThrow());
             put(json, "requestBody", put(response("", "application/json", schema), "required", true));
         }
         List<FieldDescriptor> fields = rpc.filter(method -> !hasBody)
@@ -108,6 +108,23 @@ final class OpenApiDocument {
                 "403", object("$ref", "#/components/responses/Forbidden"),
                 "default", object("$ref", "#/components/responses/Failure"));
         return put(json, "parameters", parameters(route, operation, fields), "responses", responses);
+    }
+
+    private JsonObject body(MethodDescriptor rpc) {
+        List<String> required = rpc.getInputType().getFields().stream()
+                .filter(field -> isRequired(field, rpc))
+                .map(FieldDescriptor::getJsonName)
+                .toList();
+        JsonObject schema = schemas.request(rpc.getInputType());
+        return required.isEmpty() ? schema : put(schema, "type", "object", "required", required);
+    }
+
+    /** A field's comment begins with "required", or with "required by" and one of the RPCs that share its message. */
+    private boolean isRequired(FieldDescriptor field, MethodDescriptor rpc) {
+        String comment = comments.of(field);
+        return comment.startsWith("required by ")
+                ? comment.equals("required by " + rpc.getName())
+                : comment.startsWith("required");
     }
 
     private static MethodDescriptor descriptor(io.grpc.MethodDescriptor<?, ?> rpc) {
@@ -134,11 +151,11 @@ final class OpenApiDocument {
                 .filter(field -> !variables.contains(field.getName())
                         && !operation.omitted().contains(field.getName())
                         && !RangeParameters.isLookback(field))
-                .forEach(field -> parameters.add(parameter(field)));
+                .forEach(field -> parameters.add(parameter(field, descriptor(operation.rpc().orElseThrow()))));
         return parameters;
     }
 
-    private JsonObject parameter(FieldDescriptor field) {
+    private JsonObject parameter(FieldDescriptor field, MethodDescriptor rpc) {
         String name = QueryParameters.name(field);
         boolean ofRange = RangeParameters.name(field).isPresent();
         boolean isText = ofRange || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
@@ -156,7 +173,7 @@ final class OpenApiDocument {
                         : schemas.field(field);
         JsonObject parameter =
                 object("name", name, "in", "query", "description", description.strip(), "schema", schema);
-        return description.startsWith("required") ? put(parameter, "required", true) : parameter;
+        return isRequired(field, rpc) ? put(parameter, "required", true) : parameter;
     }
 
     private JsonObject success(Operation operation, Optional<MethodDescriptor> rpc) {

@@ -26,7 +26,7 @@ final class Schemas {
         this.comments = comments;
     }
 
-    /** The schema of a request body. Clients may leave out any field, also of a type that replies share. */
+    /** The schema of a request body. It requires no field, even if replies share the type. */
     JsonObject request(Descriptor type) {
         JsonObject schema = message(type);
         makeOptional(type);
