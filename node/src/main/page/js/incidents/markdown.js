@@ -30,6 +30,7 @@ export function markdownOf(incident, entries, address) {
     resolvedAt ? ["Resolved", `${utc(resolvedAt)} UTC, after ${lasted(incident)}`] : ["Open for", lasted(incident)],
     ["Cause", cause && (cause.kind === "unknown" ? "unclear" : `${cause.subject} (${cause.kind}, ${cause.confidence} confidence)`)],
     ["Users", cause?.loss],
+    ["Suggested first step", incident.firstStep],
     ["Affected", servicesOf(incident).join(", ")],
   ].filter(([, value]) => value).map(([name, value]) => `- **${name}:** ${escaped(value)}`);
   /** @type {any[]} */

@@ -98,6 +98,7 @@ function Head({ incident, time, entries, onChange }) {
     <h1>${titleOf(incident)}</h1>
     ${!incident.archived && html`<${Actions} alerts=${alerts} onChange=${onChange} />`}
     ${!titleOf(incident).endsWith(reasonOf(incident)) && (cause?.headline || !(lead.rule === "root_cause" && cause)) && html`<p class="soft wrap">${reasonOf(incident)}</p>`}
+    ${incident.firstStep && html`<p class="wrap" id="first-step"><b>First step:</b> ${incident.firstStep}</p>`}
     <div class="incident-facts"><dl class="answers">
       ${answer("Cause", cause && (cause.kind === "unknown" ? "unclear" : html`${cause.subject} <span class="badge">${cause.kind}</span>`))}
       ${answer("Users", cause?.loss)}

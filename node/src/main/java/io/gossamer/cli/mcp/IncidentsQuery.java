@@ -84,6 +84,9 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
                             ? ", resolved " + Units.time(Units.instant(incident.getResolvedAt()), page.now())
                             : ""));
             page.line("   " + incident.getSummary());
+            if (!incident.getFirstStep().isEmpty()) {
+                page.line("   Suggested first step: " + incident.getFirstStep());
+            }
             if (incident.hasCause()) {
                 CauseSuspect cause = incident.getCause();
                 page.line("   Cause: " + cause.getSubject() + " (" + cause.getKind() + ", " + cause.getConfidence()
@@ -123,9 +126,10 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
             page.line("   Alert " + alert.getRule() + " on " + alert.getSubject() + ", "
                     + Words.state(alert.getState()).text()
                     + (alert.getAcknowledged() ? ", acknowledged by " + alert.getAcknowledgedBy() : "")
+                    + (alert.getAcknowledgeComment().isEmpty() ? "" : " (" + alert.getAcknowledgeComment() + ")")
                     + (alert.getSilenced() ? ", silenced" : "")
                     + (leads ? "" : ": " + alert.getSummary()));
-            alert.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getStatement()));
+            alert.getEvidenceList().forEach(evidence -> page.line("   - " + (evidence.hasReporter() ? Words.name(evidence.getReporter()) + ": " : "") + evidence.getStatement()));
         }
         if (shown < alerts.size()) {
             page.line("   " + (alerts.size() - shown) + " more alerts belong to it"

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.detect.FirstStep;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
@@ -114,6 +115,8 @@ public final class Incidents {
                     .map(Alert::getResolvedAt)
                     .max(Timestamps.comparator())
                     .ifPresent(incident::setResolvedAt);
+        } else if (lead.getState() == AlertState.FIRING) {
+            incident.setFirstStep(FirstStep.of(lead.getRule(), lead.getSubject(), incident.getCause()));
         }
         return incident.build();
     }

@@ -64,11 +64,9 @@ final class IncidentModel {
                 "headline",
                 headline(alert),
                 "description",
-                !incident
-                        ? alert.getSummary()
-                        : cause.getHeadline().endsWith(cause.getDescription()) ? "" : cause.getDescription() + ".",
+                description(alert),
                 "affected",
-                incident ? affected(cause) : "",
+                hasHeadline(alert) ? affected(cause) : "",
                 "changes",
                 cause.getChangesList().stream()
                         .limit(Math.min(LISTED_MAX, evidenceMax))
@@ -87,6 +85,17 @@ final class IncidentModel {
                                 "url",
                                 webUrl + "/#/trace/" + MessageTemplate.percentEncode(id)))
                         .toList());
+    }
+
+    private static String description(AlertNotification alert) {
+        CauseSuspect cause = alert.getCause();
+        if (isIncident(alert)) {
+            return cause.getHeadline().endsWith(cause.getDescription()) ? "" : cause.getDescription() + ".";
+        }
+        // Such a summary ends with the affected services and the loss, which have their own places.
+        return leadsIncident(alert)
+                ? alert.getSummary().replace("; " + cause.getLoss(), "").split("; affects ", 2)[0] + "."
+                : alert.getSummary();
     }
 
     private static String affected(CauseSuspect cause) {

@@ -1,5 +1,6 @@
 package io.gossamer.notify.template;
 
+import io.gossamer.detect.FirstStep;
 import io.gossamer.notify.Message;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Durations;
@@ -167,7 +168,7 @@ public final class MessageModel {
         variables.put("lasted", lasted(alert));
         variables.put("escalatedFrom", String.join(", ", alert.getEscalatedFromList()));
         variables.put(
-                "firstStep", Message.isFiring(alert) && message.kind() != Message.Kind.TEST ? FirstStep.of(alert) : "");
+                "firstStep", Message.isFiring(alert) && message.kind() != Message.Kind.TEST ? FirstStep.of(alert.getRule(), alert.getSubject(), alert.getCause()) : "");
         variables.put("resolveReason", alert.getResolveReason());
         variables.put("link", link(webUrl, alert.getAlertId()));
         return variables;

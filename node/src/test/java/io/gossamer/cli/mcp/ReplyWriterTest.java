@@ -68,8 +68,11 @@ class ReplyWriterTest {
 
     @Test
     void invisibleTextIsReplaced() {
-        assertThat(write("logs", logs(List.of("a" + Character.toString(0xE0041) + "b"))))
-                .contains("a\uFFFDb");
+        for (int hidden : List.of(0xE0041, 0xE0100, 0x200B, 0x200D, 0x2060, 0xAD, 0x34F, 0x180E, 0x3164, 0xFE0F)) {
+            assertThat(write("logs", logs(List.of("a" + Character.toString(hidden) + "b"))))
+                    .contains("a\uFFFDb");
+        }
+        assertThat(write("logs", logs(List.of("⚠\uFE0F\uFE0F")))).contains("⚠\uFE0F\uFFFD");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.Incident;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,9 @@ class LostHostIncidentTest {
                 Alert.class);
         CauseSuspect seen = TextFormat.parse(
                 "kind: 'dependency' subject: 'pay:80' chain { from: 'pay:80' to: 'shop' }", CauseSuspect.class);
-        CauseSuspect cause =
-                Incidents.of(List.of(lost), id -> Optional.of(seen)).get(0).getCause();
+        Incident incident = Incidents.of(List.of(lost), id -> Optional.of(seen)).get(0);
+        assertThat(incident.getFirstStep()).startsWith("Check the power and the network of h2");
+        CauseSuspect cause = incident.getCause();
         assertThat(cause.getKind() + " " + cause.getSubject()).isEqualTo("host h2");
         assertThat(cause.getChainList())
                 .map(step -> step.getFrom() + " > " + step.getTo())

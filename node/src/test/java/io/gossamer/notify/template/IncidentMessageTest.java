@@ -56,10 +56,14 @@ class IncidentMessageTest {
         AlertNotification.Builder alert = incident()
                 .setRule("program_stuck")
                 .setSubject("Redis on h2")
-                .setSummary("Redis on h2 is frozen: its process is suspended; used by shop");
+                .setSummary("Redis on h2 is frozen: its process is suspended; affects storefront;"
+                        + " 100% of requests to shop fail");
         alert.getCauseBuilder().clearHeadline().setLoss("100% of requests to shop fail");
         assertThat(model(alert).title()).isEqualTo("[FIRING] 100% of requests to shop fail: Redis on h2 is frozen");
-        assertThat(text(alert)).contains("First step: Resume or restart Redis on h2.");
+        assertThat(text(alert))
+                .contains("its process is suspended.\nFirst step: Resume or restart Redis on h2.")
+                .containsOnlyOnce("100% of requests")
+                .containsOnlyOnce("storefront");
     }
 
     @Test

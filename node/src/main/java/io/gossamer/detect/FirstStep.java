@@ -1,19 +1,20 @@
-package io.gossamer.notify.template;
+package io.gossamer.detect;
 
-import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.CauseSuspect;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** Suggests what to do first about a firing alert. The text holds no command, because names in it come from telemetry. */
-final class FirstStep {
+@NullMarked
+public final class FirstStep {
     /** Begins the key of a suspect's attribute that is a feature flag. */
     private static final String FLAG = "flag ";
 
     private FirstStep() {}
 
     /** One sentence, or empty if the alert's own text says all that is known. */
-    static String of(AlertNotification alert) {
-        return IncidentModel.isIncident(alert) ? ofCause(alert.getCause()) : ofRule(alert);
+    public static String of(String rule, String subject, CauseSuspect cause) {
+        return rule.equals("root_cause") && !cause.getHeadline().isEmpty() ? ofCause(cause) : ofRule(rule, subject);
     }
 
     private static String ofCause(CauseSuspect cause) {
@@ -48,9 +49,8 @@ final class FirstStep {
         };
     }
 
-    private static String ofRule(AlertNotification alert) {
-        String subject = alert.getSubject();
-        return switch (alert.getRule()) {
+    private static String ofRule(String rule, String subject) {
+        return switch (rule) {
             case "node_unreachable" ->
                 "Check the power and the network of " + subject + ", and then its Gossamer daemon.";
             case "link_down", "shared_down", "partition" -> "Check the firewalls and routes between these hosts.";
@@ -59,7 +59,13 @@ final class FirstStep {
             case "program_down", "program_crash_loop" -> "Read the log of " + subject + " to see why it ended.";
             case "program_stuck" -> "Resume or restart " + subject + ".";
             case "program_descriptors" -> "Restart " + subject + ", or raise its limit of open files.";
-            case "host_disk_full" -> "Free space on " + subject + ".";
+            case "host_disk_full", "host_disk_filling" -> "Free space on " + subject + ".";
+            case "target_down" -> "Check that " + subject + " is running, and read its logs.";
+            case "target_unreachable_from" ->
+                "Check the firewalls, routes and DNS of the hosts that cannot reach " + subject + ".";
+            case "certificate_expiring" -> "Renew the certificate of " + subject + ".";
+            case "job_failed" -> "Read the output of " + subject + ", and run it again.";
+            case "job_missed" -> "Check the scheduler and the host that run " + subject + ".";
             default -> "";
         };
     }
