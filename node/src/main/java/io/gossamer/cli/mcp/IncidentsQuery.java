@@ -129,7 +129,10 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
                     + (alert.getAcknowledgeComment().isEmpty() ? "" : " (" + alert.getAcknowledgeComment() + ")")
                     + (alert.getSilenced() ? ", silenced" : "")
                     + (leads ? "" : ": " + alert.getSummary()));
-            alert.getEvidenceList().forEach(evidence -> page.line("   - " + (evidence.hasReporter() ? Words.name(evidence.getReporter()) + ": " : "") + evidence.getStatement()));
+            alert.getEvidenceList()
+                    .forEach(evidence -> page.line(
+                            "   - " + (evidence.hasReporter() ? Words.name(evidence.getReporter()) + ": " : "")
+                                    + evidence.getStatement()));
         }
         if (shown < alerts.size()) {
             page.line("   " + (alerts.size() - shown) + " more alerts belong to it"

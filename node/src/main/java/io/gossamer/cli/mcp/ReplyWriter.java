@@ -32,11 +32,12 @@ final class ReplyWriter {
      * Characters that Unicode does not display can spell text that a model reads and its user does not see. One joiner or emoji selector
      * behind a letter or symbol outside ASCII is ordinary writing.
      */
-    private static final Pattern INVISIBLE = Pattern.compile("(?!(?<=[\\p{L}\\p{M}\\p{So}&&[^%1$s\\p{ASCII}]])[%2$s])[%1$s]"
-            .formatted(
-                    "\\p{Cf}\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{3164}\\x{FE00}-\\x{FE0F}\\x{FFA0}"
-                            + "\\x{E0000}-\\x{E0FFF}",
-                    "\\x{200C}\\x{200D}\\x{FE0F}"));
+    private static final Pattern INVISIBLE =
+            Pattern.compile("(?!(?<=[\\p{L}\\p{M}\\p{So}&&[^%1$s\\p{ASCII}]])[%2$s])[%1$s]"
+                    .formatted(
+                            "\\p{Cf}\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{3164}\\x{FE00}-\\x{FE0F}\\x{FFA0}"
+                                    + "\\x{E0000}-\\x{E0FFF}",
+                            "\\x{200C}\\x{200D}\\x{FE0F}"));
 
     private static final ItemList UNREACHED = ItemList.first("unreached", "");
 

@@ -168,7 +168,10 @@ public final class MessageModel {
         variables.put("lasted", lasted(alert));
         variables.put("escalatedFrom", String.join(", ", alert.getEscalatedFromList()));
         variables.put(
-                "firstStep", Message.isFiring(alert) && message.kind() != Message.Kind.TEST ? FirstStep.of(alert.getRule(), alert.getSubject(), alert.getCause()) : "");
+                "firstStep",
+                Message.isFiring(alert) && message.kind() != Message.Kind.TEST
+                        ? FirstStep.of(alert.getRule(), alert.getSubject(), alert.getCause())
+                        : "");
         variables.put("resolveReason", alert.getResolveReason());
         variables.put("link", link(webUrl, alert.getAlertId()));
         return variables;

@@ -151,7 +151,8 @@ final class OpenApiDocument {
                 .filter(field -> !variables.contains(field.getName())
                         && !operation.omitted().contains(field.getName())
                         && !RangeParameters.isLookback(field))
-                .forEach(field -> parameters.add(parameter(field, descriptor(operation.rpc().orElseThrow()))));
+                .forEach(field -> parameters.add(
+                        parameter(field, descriptor(operation.rpc().orElseThrow()))));
         return parameters;
     }
 
