@@ -205,6 +205,10 @@ final class IncidentPlan {
                 .flatMap(symptom -> mesh.leadOf(symptom).stream())
                 .filter(lead -> !lead.getRule().equals(CausePlan.RULE))
                 .filter(lead -> mesh.reports(lead, cause)
+                        || (lead.hasResolvedAt()
+                                && lead.getCause()
+                                        .getIdentity()
+                                        .equals(cause.suspect().getIdentity()))
                         || cause.suspect().getNodesList().stream()
                                 .anyMatch(node -> NetworkAlerts.isOutageOf(lead, node)));
         return Stream.concat(

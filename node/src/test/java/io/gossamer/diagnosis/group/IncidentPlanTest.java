@@ -452,6 +452,20 @@ class IncidentPlanTest {
         assertThat(links.causes()).isEqualTo(Map.of("shop", "n9"));
     }
 
+    @Test
+    void whatALostHostDidIsNoNewIncidentWhenItReturns() throws Exception {
+        Cause address = cause("dispatch:8082", 1, "shop");
+        alert("n9", "node_unreachable")
+                .setKey(new NodeId(9, 9).toString())
+                .putLabels("node", "n9")
+                .setCause(address.suspect())
+                .setPhase(AlertPhase.PHASE_RESOLVED)
+                .getResolvedAtBuilder();
+        slow("shop").setCauseId("n9");
+        assertThat(evaluate(100, twice(address))).isEmpty();
+        assertThat(evaluate(100, twice(cause("database", 1, "shop")))).containsExactly("database");
+    }
+
     private void crashed(String program) {
         alerts.remove("crash");
         alert("crash", "program_down")
