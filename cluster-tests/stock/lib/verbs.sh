@@ -2,7 +2,8 @@
 # shellcheck disable=SC2154 # the settings come from ../lab, and the tables from an application's app.sh
 # The verbs of scenarios. README.md describes them.
 
-mark() { date +%s%3N >"$state/mark"; }
+# The runner may read the mark while a background step writes it.
+mark() { date +%s%3N >"$state/mark.$BASHPID" && mv "$state/mark.$BASHPID" "$state/mark"; }
 took_effect() { [ -e "$state/mark" ] || mark; }
 
 start() { each start_instance "$@"; }
