@@ -70,6 +70,7 @@ class DistributionIT {
 
     /** The cache is named by a link, as systemd does for a unit with DynamicUser. */
     @Test
+    @Tag("soak")
     void startsWithAndWithoutItsClassArchive() throws Exception {
         Path real = Files.createDirectories(directory.resolve("private/a cache"));
         Path link = Files.createSymbolicLink(directory.resolve("gossamer"), real);
@@ -156,6 +157,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("soak")
     void whoStopsItWhileItPreparesItsClassesFindsNothingLeft() throws Exception {
         Path cache = directory.resolve("cache");
         Path temporary = Files.createDirectory(directory.resolve("tmp"));

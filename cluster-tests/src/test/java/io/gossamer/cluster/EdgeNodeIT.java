@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that never vote, and ephemeral nodes. */
-@Tag("extended")
+@Tag("soak")
 class EdgeNodeIT extends ClusterTest {
     private static final Map<String, String> SETTINGS = Map.of("membership.forget_ephemeral_after", "12s");
 

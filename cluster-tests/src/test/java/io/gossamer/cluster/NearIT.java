@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Estimates where nobody measures. */
-@Tag("extended")
+@Tag("soak")
 class NearIT extends ClusterTest {
     /** So few links a node that some pairs of seven are measured by nobody. */
     private static final Map<String, String> FEW_LINKS = Map.of(

@@ -59,6 +59,7 @@ class InterruptedDemoIT {
     }
 
     @Test
+    @Tag("soak")
     void whenTheMeshRuns() throws Exception {
         Await.until("the demo has a mesh", 150, () -> said().contains("the mesh is complete") || !demo.isAlive());
         awaitChildren(4);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Seeds given as names: several addresses behind one, some of them dead; and a name that comes later than the daemon. */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class SeedNamesIT {
     private static final Path HOSTS = Path.of("/mnt/etc/hosts");
 

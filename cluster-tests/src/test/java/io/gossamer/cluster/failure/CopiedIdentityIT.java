@@ -41,6 +41,7 @@ class CopiedIdentityIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void twinsStartedInOneSecondAreToldApartAndTheResetOneIsANodeOfItsOwn() throws Exception {
         threeNodes();
         String id = Witness.member(n1, "n3").getId();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two of three voters lost for good: what a person is told, and the way back. */
-@Tag("extended")
+@Tag("soak")
 class LostQuorumIT extends ClusterTest {
     @Test
     void recoverGivesTheSurvivorItsAlertsBackAndTheWipedOnesReturnAsNewPeers() throws Exception {

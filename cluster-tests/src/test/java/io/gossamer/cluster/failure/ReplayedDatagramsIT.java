@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Genuine gossip, recorded on its way from daemon to daemon and sent again. */
-@Tag("extended")
+@Tag("soak")
 class ReplayedDatagramsIT extends ClusterTest {
     private static final int RECORDED = 100;
     private static final String DROPPED = "gossamer_gossip_datagrams_dropped_total";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The wall clock of one host steps: whatever of the daemon asks the C library for it, the JVM and Ratis too, gets the stepped
  * one, while the monotonic clock goes on. libfaketime cannot do that: it stands in every timed wait of the JVM, too.
  */
-@Tag("extended")
+@Tag("soak")
 class SteppedClockIT extends ClusterTest {
     private static final Duration STEP = Duration.ofHours(1);
     private static final Map<String, String> SETTINGS = Map.of("probe.window", "2s", "probe.period", "200ms");

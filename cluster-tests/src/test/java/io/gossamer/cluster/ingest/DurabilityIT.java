@@ -67,6 +67,7 @@ class DurabilityIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void keptTracesReadWholeAfterRetentionAndAHostsDeath() throws Exception {
         Map<String, String> settings =
                 Map.of("tracing.retention", "20s", "tracing.directory_from_nodes", "3", "api.fanout_timeout", "20s");
@@ -129,6 +130,7 @@ class DurabilityIT extends ClusterTest {
 
     /** {@code -Doutage.seconds=60} lengthens the outage beyond the time that Zipkin needs to start. */
     @Test
+    @Tag("soak")
     void zipkinReceivesEverySpanAfterItsOutageAndOurCrash() throws Exception {
         Needs.that(Files.exists(TracingTools.ZIPKIN), "cluster-tests/tracing-tools has been run");
         int port = FreePorts.block();

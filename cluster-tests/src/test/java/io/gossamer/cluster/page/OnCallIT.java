@@ -19,9 +19,8 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** From an empty mesh to an acknowledged page and its failing span, on a desktop and a phone, with authentication on. */
 @NeedsBrowser
@@ -57,10 +56,18 @@ class OnCallIT extends ClusterTest {
     private final SoftAssertions softly = new SoftAssertions();
     private Browser browser;
 
-    @ParameterizedTest
-    @CsvSource({"1440, 900, light", "390, 664, dark"})
-    void anEmptyMeshIsSetUpAndItsFirstPageIsAnswered(int width, int height, String scheme, @TempDir Path directory)
-            throws Exception {
+    @Test
+    void anEmptyMeshIsSetUpAndItsFirstPageIsAnsweredOnAPhone(@TempDir Path directory) throws Exception {
+        setUpAndAnswer(390, 664, "dark", directory);
+    }
+
+    @Test
+    @Tag("soak")
+    void anEmptyMeshIsSetUpAndItsFirstPageIsAnsweredOnADesktop(@TempDir Path directory) throws Exception {
+        setUpAndAnswer(1440, 900, "light", directory);
+    }
+
+    private void setUpAndAnswer(int width, int height, String scheme, Path directory) throws Exception {
         int ports = FreePorts.block();
         String origin = "https://127.0.0.1:" + (ports + 4);
         Map<String, String> settings = Map.of(

@@ -232,6 +232,7 @@ class PageIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void deepLinksRestoreTheirViewAndEveryViewIsAccessible() throws Exception {
         List<DaemonProcess> nodes = startFive();
         try (Browser browser = new Browser(nodes.get(1).port(4))) {

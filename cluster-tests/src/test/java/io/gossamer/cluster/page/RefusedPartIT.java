@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** One of the page's questions is refused, as it may be when a mesh is in trouble, and the others are answered. */
 @NeedsBrowser
-@Tag("extended")
+@Tag("soak")
 class RefusedPartIT extends ClusterTest {
     private static final String REFUSE_ALERTS = """
             const ask = window.fetch;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Reports and Timeline views and the HTML report, in a real browser. */
-@Tag("extended")
+@Tag("soak")
 @NeedsBrowser
 class ReportsPageIT extends ClusterTest {
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a mesh with a secret from the previous release to enforced TLS, and one node back again. */
-@Tag("extended")
+@Tag("soak")
 class TlsUpgradeIT extends ClusterTest {
     @TempDir
     Path directory;
