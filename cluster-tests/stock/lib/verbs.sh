@@ -3,7 +3,10 @@
 # The verbs of scenarios. README.md describes them.
 
 # The runner may read the mark while a background step writes it.
-mark() { date +%s%3N >"$state/mark.$BASHPID" && mv "$state/mark.$BASHPID" "$state/mark"; }
+mark() {
+    local new=$state/mark.$BASHPID
+    date +%s%3N >"$new" && mv "$new" "$state/mark"
+}
 took_effect() { [ -e "$state/mark" ] || mark; }
 
 start() { each start_instance "$@"; }
