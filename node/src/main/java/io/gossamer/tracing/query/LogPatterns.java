@@ -3,6 +3,7 @@ package io.gossamer.tracing.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.text.Escape;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 
@@ -16,10 +17,10 @@ final class LogPatterns {
 
     private static final int LENGTH_MAX = 300;
 
-    /** The keys of a structured line whose value is a message. */
-    private static final Set<String> MESSAGE_KEYS = Set.of("msg", "message", "event", "err", "error");
+    /** The keys of a structured line whose value is a message, in lower case and behind their last dot. */
+    private static final Set<String> MESSAGE_KEYS = Set.of("msg", "message", "event", "err", "error", "log", "body");
 
-    private static final String VALUE_ENDS = " \t,;&)]}\"";
+    private static final String VALUE_ENDS = " \t,;&)]}\"，、。；）";
 
     private final String line;
     private final StringBuilder pattern = new StringBuilder();
@@ -40,9 +41,9 @@ final class LogPatterns {
                 .read();
     }
 
-    /** A short name for a pattern, which fits in a URL. */
+    /** A short name for a pattern, which fits in a URL. Each level, such as INFO, has four severity numbers. */
     static String idOf(int severity, String pattern) {
-        return UUID.nameUUIDFromBytes((severity + ":" + pattern).getBytes(UTF_8))
+        return UUID.nameUUIDFromBytes(((severity + 3) / 4 + ":" + pattern).getBytes(UTF_8))
                 .toString()
                 .substring(0, 18);
     }
@@ -50,7 +51,7 @@ final class LogPatterns {
     private String read() {
         while (position < line.length()) {
             if (!Character.isLetterOrDigit(line.charAt(position))) {
-                pattern.append(line.charAt(position++));
+                appendPunctuation(line.charAt(position++));
             } else if (words == WORDS_MAX) {
                 pattern.append('…');
                 break;
@@ -59,6 +60,14 @@ final class LogPatterns {
             }
         }
         return Escape.truncate(pattern.toString().stripTrailing(), LENGTH_MAX);
+    }
+
+    private void appendPunctuation(char c) {
+        if (!Character.isWhitespace(c)) {
+            pattern.append(c);
+        } else if (!pattern.isEmpty() && pattern.charAt(pattern.length() - 1) != ' ') {
+            pattern.append(' ');
+        }
     }
 
     private void readWord() {
@@ -71,7 +80,7 @@ final class LogPatterns {
             hasDigit |= Character.isDigit(line.charAt(position++));
         }
         String word = line.substring(start, position);
-        String separator = line.startsWith("=", position) ? "=" : line.startsWith("\":", position) ? "\":" : "";
+        String separator = line.startsWith("=", position) ? "=" : isJsonKey(start) ? "\":" : "";
         if (hasDigit) {
             appendVariable();
         } else {
@@ -81,9 +90,23 @@ final class LogPatterns {
         }
         pattern.append(separator);
         position += separator.length();
-        if (!separator.isEmpty() && !MESSAGE_KEYS.contains(word)) {
+        if (!separator.isEmpty()
+                && !MESSAGE_KEYS.contains(
+                        word.substring(word.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT))) {
             maskValue(separator.length() > 1);
         }
+    }
+
+    /** A quoted name before a colon is also common in plain messages, so a key must follow a brace or a comma. */
+    private boolean isJsonKey(int start) {
+        if (!line.startsWith("\":", position)) {
+            return false;
+        }
+        int before = line.lastIndexOf('"', start) - 1;
+        while (before >= 0 && line.charAt(before) == ' ') {
+            before--;
+        }
+        return before >= 0 && "{,".indexOf(line.charAt(before)) >= 0;
     }
 
     /** Variables with only punctuation between them become one, so that the length of a list does not matter. */
@@ -122,6 +145,7 @@ final class LogPatterns {
 
     /** Thai, Lao, Tibetan, Myanmar, Khmer, Chinese and Japanese put no spaces around a number. */
     private static boolean isUnspaced(char c) {
-        return (c >= 0x0E00 && c <= 0x109F) || (c >= 0x1780 && c <= 0x17FF) || c >= Templates.FIRST_UNSPACED;
+        return ((c >= 0x0E00 && c <= 0x109F) || (c >= 0x1780 && c <= 0x17FF) || c >= Templates.FIRST_UNSPACED)
+                && !Character.isDigit(c);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogPatternsTest {
     @ParameterizedTest
@@ -17,6 +18,9 @@ class LogPatternsTest {
             ディスク1がいっぱいです | ディスク2がいっぱいです | ディスク*がいっぱいです
             คำสั่ง17ล้มเหลว | คำสั่ง2048ล้มเหลว | คำสั่ง*ล้มเหลว
             a b c d e f g h i j k l succeeded | a b c d e f g h i j k l failed | a b c d e f g h i j k l …
+            orderId=12，支付成功 | orderId=13，支付成功 | orderId=*，支付成功
+            用户１２登录 | 用户3登录 | 用户*登录
+            got 5 rows | got  6 \t rows | got * rows
             key="never closed\\ | key=x | key=*
             """)
     void linesFromOnePlaceShareAPattern(String line, String same, String pattern) {
@@ -25,7 +29,17 @@ class LogPatternsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"drive C is full", "状态: 开", "msg=\"plan A chosen\"", "health ❌", "err=\"connection refused\""})
+    @ValueSource(
+            strings = {
+                "Get \"http://x/y\": EOF",
+                "Login failed: \"ann\": locked out",
+                "{\"error.Message\":\"up\"}",
+                "drive C is full",
+                "状态: 开",
+                "msg=\"plan A chosen\"",
+                "health ❌",
+                "err=\"connection refused\""
+            })
     void whatIsNotVariableStays(String line) {
         assertThat(LogPatterns.of(line)).isEqualTo(line);
     }
