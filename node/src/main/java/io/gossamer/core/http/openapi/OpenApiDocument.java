@@ -97,7 +97,7 @@ final class OpenApiDocument {
         boolean hasBody = route.method().equals(HttpMethod.POST) && operation.reply() == Operation.Reply.MESSAGE;
         if (hasBody) {
             JsonObject schema = body(rpc.orElseThrow());
-            put(json, "requestBody", put(response("", "application/json", schema), "required", true));
+            put(json, "requestBody", put(response("", "application/json", schema), "required", schema.has("required")));
         }
         List<FieldDescriptor> fields = rpc.filter(method -> !hasBody)
                 .map(method -> QueryParameters.fields(method.getInputType()))
@@ -119,11 +119,11 @@ final class OpenApiDocument {
         return required.isEmpty() ? schema : put(schema, "type", "object", "required", required);
     }
 
-    /** A field's comment begins with "required", or with "required by" and one of the RPCs that share its message. */
+    /** A field's comment begins with "required", or with "required by" and those of its message's RPCs that need it. */
     private boolean isRequired(FieldDescriptor field, MethodDescriptor rpc) {
         String comment = comments.of(field);
         return comment.startsWith("required by ")
-                ? comment.equals("required by " + rpc.getName())
+                ? List.of(comment.split(":", 2)[0].split(" ")).contains(rpc.getName())
                 : comment.startsWith("required");
     }
 
