@@ -36,7 +36,7 @@ final class ReplyWriter {
             Pattern.compile("(?!(?<=[\\p{L}\\p{M}\\p{So}&&[^%1$s\\p{ASCII}]])[%2$s])[%1$s]"
                     .formatted(
                             "\\p{Cf}\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{3164}\\x{FE00}-\\x{FE0F}\\x{FFA0}"
-                                    + "\\x{E0000}-\\x{E0FFF}",
+                                    + "\\x{890}\\x{891}\\x{2065}\\x{FFF0}-\\x{FFF8}\\x{13430}-\\x{1343F}\\x{E0000}-\\x{E0FFF}",
                             "\\x{200C}\\x{200D}\\x{FE0F}"));
 
     private static final ItemList UNREACHED = ItemList.first("unreached", "");

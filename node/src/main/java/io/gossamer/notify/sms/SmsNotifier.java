@@ -54,7 +54,7 @@ public final class SmsNotifier extends AddressedNotifier {
 
     private static final String DEFAULT_TEXT =
             "{{title}}{{#escalatedFrom}}, unacknowledged by {{escalatedFrom}}{{/escalatedFrom}}"
-                    + "{{#firing}} ({{sinceTime}}). {{description}}{{#firstStep}} First step: {{firstStep}}{{/firstStep}}{{/firing}}"
+                    + "{{#firing}} ({{sinceTime}}). {{#firstStep}}{{firstStep}} {{/firstStep}}{{description}}{{/firing}}"
                     + "{{#resolved}} after {{lasted}} ({{resolveReason}}){{/resolved}} {{link}}";
     private static final int RENDERED_MAX = 2_000;
 
