@@ -97,7 +97,7 @@ final class OpenApiDocument {
         boolean hasBody = route.method().equals(HttpMethod.POST) && operation.reply() == Operation.Reply.MESSAGE;
         if (hasBody) {
             JsonObject schema = body(rpc.orElseThrow());
-            put(json, "requestBody", put(response("", "application/json", schema), "required", schema.has("required")));
+            put(json, "requestBody", put(response("", "application/json", schema), "required", true));
         }
         List<FieldDescriptor> fields = rpc.filter(method -> !hasBody)
                 .map(method -> QueryParameters.fields(method.getInputType()))
