@@ -741,6 +741,8 @@
       <id>extended</id>
       <properties>
         <it.tier>(extended | alone) &amp; !soak</it.tier>
+        <!-- These tests keep two cores busy, and with a fourth they starve each other's daemons. -->
+        <it.jvms>3</it.jvms>
       </properties>
     </profile>
     <profile>
