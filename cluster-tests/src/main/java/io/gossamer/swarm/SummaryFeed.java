@@ -106,6 +106,7 @@ final class SummaryFeed implements AutoCloseable {
         private final SwarmMember member;
         private final WindowReporter judge;
         private final long upSince;
+        private final Map<NodeId, LossyLink> lossy = new HashMap<>();
         private long windowStart;
         private long sequence;
 
@@ -166,8 +167,9 @@ final class SummaryFeed implements AutoCloseable {
         private LinkSummary measure(NodeId peer, LinkSummary.Window window) {
             LinkId link = new LinkId(member.id(), peer);
             boolean down = faults.isDown(peer);
-            int forward = lost(PROBES, faults.loss(link));
-            int reverse = lost(PROBES - forward, faults.loss(link));
+            LossyLink.Window losses = down ? LossyLink.Window.HEALTHY : losses(link);
+            int forward = losses.lostForward();
+            int reverse = losses.lostReverse();
             int lost = down ? PROBES : forward + reverse;
             boolean directed = !down && lost > 0;
             long extra = delay(peer).roundTripNanos();
@@ -193,16 +195,21 @@ final class SummaryFeed implements AutoCloseable {
                     upSince,
                     false,
                     true,
-                    extra > 0 ? new PathTraits(DelayRise.BOTH, Optional.empty()) : PathTraits.NONE,
+                    new PathTraits(
+                            extra > 0 ? DelayRise.BOTH : DelayRise.UNKNOWN,
+                            false,
+                            Optional.empty(),
+                            List.of(),
+                            losses.detail()),
                     LinkDetail.NONE);
         }
 
-        private int lost(int packets, double ratio) {
-            int lost = 0;
-            for (int i = 0; i < packets; i++) {
-                lost += random.nextDouble() < ratio ? 1 : 0;
-            }
-            return lost;
+        private LossyLink.Window losses(LinkId link) {
+            double ratio = faults.loss(link);
+            return ratio == 0
+                    ? LossyLink.Window.HEALTHY
+                    : lossy.computeIfAbsent(link.to(), peer -> new LossyLink(peer, member.targets(), ratio, random))
+                            .nextWindow(PROBES);
         }
 
         /** What a member's change detection says of its delayed links. */

@@ -38,7 +38,6 @@ public final class LargeMeshBench {
     private static final int PREVIOUS_SIZE_MAX = 500;
     private static final int WARM_UP_SECONDS = 40;
 
-    /** Random loss of 5% at ten probes a window becomes significant within this time in 99 of 100 runs. */
     private static final int FAULT_SECONDS_MAX = 240;
 
     private static final int ZONE_LOSS_SECONDS = 45;
