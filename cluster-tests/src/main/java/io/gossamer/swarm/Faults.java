@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Faults {
     /** Of all packets, so that the leader never sees a mesh without any loss. */
-    private static final double BACKGROUND_LOSS = 0.0001;
+    static final double BACKGROUND_LOSS = 0.0001;
 
     private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
     private final Map<LinkId, Double> losses = new ConcurrentHashMap<>();

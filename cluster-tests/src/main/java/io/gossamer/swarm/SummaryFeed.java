@@ -9,6 +9,7 @@ import io.gossamer.model.LinkDetail;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.model.LossDetail;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.PathTraits;
 import io.gossamer.model.ProbeCounts;
@@ -204,12 +205,23 @@ final class SummaryFeed implements AutoCloseable {
                     LinkDetail.NONE);
         }
 
+        /** Only a link with a fault gets extra probes: a loss test for every link would cost the swarm more than the leader. */
         private LossyLink.Window losses(LinkId link) {
             double ratio = faults.loss(link);
-            return ratio == 0
-                    ? LossyLink.Window.HEALTHY
-                    : lossy.computeIfAbsent(link.to(), peer -> new LossyLink(peer, member.targets(), ratio, random))
-                            .nextWindow(PROBES);
+            if (ratio > Faults.BACKGROUND_LOSS) {
+                return lossy.computeIfAbsent(link.to(), peer -> new LossyLink(peer, member.targets(), ratio, random))
+                        .nextWindow(PROBES);
+            }
+            int forward = lost(PROBES, ratio);
+            return new LossyLink.Window(forward, lost(PROBES - forward, ratio), LossDetail.NONE);
+        }
+
+        private int lost(int packets, double ratio) {
+            int lost = 0;
+            for (int i = 0; i < packets; i++) {
+                lost += random.nextDouble() < ratio ? 1 : 0;
+            }
+            return lost;
         }
 
         /** What a member's change detection says of its delayed links. */
