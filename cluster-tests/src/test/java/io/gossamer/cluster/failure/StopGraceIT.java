@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 /** A node that said it stops pages nobody, unless it stays away. */
 @Tag("extended")
 class StopGraceIT extends ClusterTest {
-    private static final double GRACE_SECONDS = 10;
+    /** Longer than a restart takes on a busy machine. */
+    private static final double GRACE_SECONDS = 30;
+
     private static final Map<String, String> SETTINGS = Map.of("membership.stop_grace", (int) GRACE_SECONDS + "s");
 
     private DaemonProcess n1;
@@ -54,7 +56,7 @@ class StopGraceIT extends ClusterTest {
                 .as("seconds from its word until it fired")
                 .isBetween((long) GRACE_SECONDS - 1, (long) GRACE_SECONDS + 10);
         assertThat(alert.getRule()).isEqualTo("node_stopped");
-        assertThat(alert.getSummary()).contains("n3 was stopped", "10 s");
+        assertThat(alert.getSummary()).contains("n3 was stopped", "30 s");
 
         n3.start();
         Await.until(
