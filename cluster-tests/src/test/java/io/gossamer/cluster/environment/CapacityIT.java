@@ -29,10 +29,17 @@ class CapacityIT {
             connect(one, two);
 
             CapacityReply.Builder capacity = CapacityReply.newBuilder();
-            // asked of the receiving node: the sending one is told under its signature
-            Command.Outcome asked = two.run(Sandbox.lean(), Sandbox.LAUNCHER, "capacity", "n1", "n2", "-o", "json");
-            JsonFormat.parser().merge(asked.text(), capacity);
-            assertThat(capacity.getCapacity().getRefused()).isEmpty();
+            // A stall of this machine disturbs the shaper. The daemon then gives no figure, and pauses for 10 s.
+            Await.untilEmpty("a conclusive measurement", 120, () -> {
+                // asked of the receiving node: the sending one is told under its signature
+                Command.Outcome asked = gossamer(two, "capacity", "n1", "n2", "-o", "json");
+                if (capacity.hasCapacity() && asked.text().contains("measured recently")) {
+                    return List.of(capacity.getCapacity().getRefused());
+                }
+                JsonFormat.parser().merge(asked.text(), capacity.clear());
+                String refusal = capacity.getCapacity().getRefused();
+                return refusal.isEmpty() ? List.of() : List.of(refusal);
+            });
             assertThat(capacity.getCapacity().getAtLeast()).isFalse();
             assertThat(capacity.getCapacity().getBitsPerSecond()).isCloseTo(SHAPED, Percentage.withPercentage(5));
 

@@ -68,12 +68,7 @@ final class Browser implements AutoCloseable {
     void open(String hash) {
         driver.get("about:blank");
         driver.get(base + hash);
-        try {
-            await("#connection");
-        } catch (IllegalStateException notStarted) {
-            throw new IllegalStateException(
-                    "the UI did not start: " + text("body") + " " + consoleErrors(), notStarted);
-        }
+        await("#connection");
         await("main h1");
     }
 
@@ -192,7 +187,14 @@ final class Browser implements AutoCloseable {
     }
 
     void await(String selector) {
-        Await.until(selector + " to be there", SECONDS_MAX, () -> has(selector));
+        try {
+            Await.until(selector + " to be there", SECONDS_MAX, () -> has(selector));
+        } catch (IllegalStateException missing) {
+            throw new IllegalStateException(
+                    "%s at %s; console: %s; page: %s"
+                            .formatted(missing.getMessage(), driver.getCurrentUrl(), consoleErrors(), text("body")),
+                    missing);
+        }
     }
 
     void click(String selector) {
