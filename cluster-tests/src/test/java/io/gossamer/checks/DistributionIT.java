@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,6 +89,16 @@ class DistributionIT {
                         && !Files.exists(real.resolve(archivesIn(real).get(0) + ".lock")));
         assertSaysItsVersionOnly(run(cache, version(HOME)));
         assertSaysItsVersionOnly(run(with("GOSSAMER_CDS", "off"), version(HOME)));
+
+        Path archive = real.resolve(archivesIn(real).get(0));
+        byte[] half = Arrays.copyOf(Files.readAllBytes(archive), (int) Files.size(archive) / 2);
+        Files.delete(archive);
+        Files.write(archive, half);
+        assertSaysItsVersionOnly(run(cache, version(HOME)));
+        writeArchive(cache);
+        assertThat(Files.size(archive))
+                .as("a truncated archive is written again")
+                .isGreaterThan(half.length);
     }
 
     private void writeArchive(Map<String, String> environment) throws Exception {
