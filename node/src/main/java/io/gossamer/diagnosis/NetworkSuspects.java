@@ -20,20 +20,27 @@ import java.util.stream.Stream;
 final class NetworkSuspects {
     private static final double OUTAGE_SCORE = 2;
     private static final double DEGRADATION_SCORE = 1;
+    private static final double ENDED_SCORE = 0.9;
     private static final int ADDED_MAX = 10;
 
     private NetworkSuspects() {}
 
-    /** Returns all suspects, best first, leaving out new ones that the traces have already named. */
+    /**
+     * Returns all suspects, best first, leaving out new ones that the traces have already named.
+     *
+     * @param endMillis the end of the range; an alert that was resolved by then ranks below the faults that last
+     */
     static List<CauseSuspect> merge(
             List<CauseSuspect> fromTraces,
             List<AlertRecord> alerts,
             DiagnoseReply probes,
-            List<HostFinding> shortages) {
+            List<HostFinding> shortages,
+            long endMillis) {
         Stream<CauseSuspect> outages = alerts.stream()
                 .filter(alert -> alert.getInhibitedBy().isEmpty()
                         && (NetworkAlerts.isOutage(alert) || alert.getRule().equals(Rules.NODE_IMPAIRED)))
-                .map(NetworkSuspects::of);
+                .map(alert -> of(alert, endMillis))
+                .sorted(Comparator.comparingDouble(CauseSuspect::getScore).reversed());
         List<CauseSuspect> all = new ArrayList<>(fromTraces);
         Stream.of(
                         outages,
@@ -61,13 +68,17 @@ final class NetworkSuspects {
                         || (known.getNodesCount() > 0 && words.containsAll(known.getNodesList())));
     }
 
-    private static CauseSuspect of(AlertRecord alert) {
+    private static CauseSuspect of(AlertRecord alert, long endMillis) {
         String kind = alert.containsLabels("node") ? Cause.HOST : Cause.NETWORK;
         CauseSuspect.Builder suspect = suspect(kind, alert.getSubject(), alert.getSummary())
                 .setScore(NetworkAlerts.isOutage(alert) ? OUTAGE_SCORE : DEGRADATION_SCORE)
                 .setConfidence(NetworkAlerts.isOutage(alert) ? Cause.HIGH : Cause.MEDIUM)
                 .setOnset(Timestamps.fromMillis(alert.getPendingAt().getWallUnixMillis()))
                 .addAllNodes(NetworkAlerts.nodes(alert));
+        if (alert.hasResolvedAt() && alert.getResolvedAt().getWallUnixMillis() < endMillis) {
+            String when = Phrases.at(Timestamps.fromMillis(alert.getResolvedAt().getWallUnixMillis()));
+            suspect.setScore(ENDED_SCORE).setSummary(Phrases.sentence("Resolved" + when + ": " + alert.getSummary()));
+        }
         alert.getEvidenceList().stream()
                 .filter(each -> !each.getClears())
                 .limit(3)

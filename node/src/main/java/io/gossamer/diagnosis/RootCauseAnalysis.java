@@ -138,7 +138,8 @@ final class RootCauseAnalysis {
                     suspects,
                     firing,
                     await(probes, warnings),
-                    sample.traces().isEmpty() ? evidence.shortages(range, period) : List.of());
+                    sample.traces().isEmpty() ? evidence.shortages(range, period) : List.of(),
+                    range.toNanos() / 1_000_000);
         }
         RootCauseReply.Builder reply = RootCauseReply.newBuilder()
                 .addAllSuspects(suspects)
