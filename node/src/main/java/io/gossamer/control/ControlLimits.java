@@ -73,6 +73,11 @@ public record ControlLimits(
         return shortened(text, TEXT_MAX / 2);
     }
 
+    /** Whether {@link #ending} keeps all of it. */
+    public static boolean fitsAsEnding(String text) {
+        return text.length() <= TEXT_MAX / 2;
+    }
+
     private static String shortened(String text, int room) {
         if (text.length() <= room) {
             return text;

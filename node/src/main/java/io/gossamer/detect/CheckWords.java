@@ -2,6 +2,8 @@ package io.gossamer.detect;
 
 import io.gossamer.aggregate.CheckEvidence;
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.model.Finding;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -42,10 +44,8 @@ public final class CheckWords {
             case Rules.NODE_UNREACHABLE ->
                 detection.saying(
                         ofNode(picture, NodeId.parse(detection.finding().key())));
-            case Rules.LINK_DOWN ->
-                detection.saying(ofLink(picture, Pair.parse(detection.finding().key()), true));
-            case Rules.LINK_LOSS, Rules.LINK_RTT ->
-                detection.saying(ofLink(picture, Pair.parse(detection.finding().key()), false));
+            case Rules.LINK_DOWN -> detection.saying(ofLink(picture, detection.finding(), true));
+            case Rules.LINK_LOSS, Rules.LINK_RTT -> detection.saying(ofLink(picture, detection.finding(), false));
             default -> detection;
         };
     }
@@ -185,7 +185,8 @@ public final class CheckWords {
     }
 
     /** @param down nothing of UDP gets through, so that it is worth saying what of TCP does */
-    private static String ofLink(MeshPicture picture, Pair pair, boolean down) {
+    private static String ofLink(MeshPicture picture, Finding finding, boolean down) {
+        Pair pair = Pair.parse(finding.key());
         List<String> parts = new ArrayList<>();
         for (LinkId link : List.of(pair.forward(), pair.reverse())) {
             Optional<CheckEvidence> evidence = of(picture, link);
@@ -198,11 +199,20 @@ public final class CheckWords {
                 ofTcp(picture, link.to(), facts.tcp()).ifPresent(words -> parts.add(way + " " + words));
             }
             String path = evidence.get().check().getPath().getConclusion();
-            if (!path.isEmpty()) {
+            if (!path.isEmpty() && isFaulty(picture, finding, link)) {
                 parts.add(way + ": " + path);
             }
         }
+        while (parts.size() > 1 && !ControlLimits.fitsAsEnding("; " + String.join("; ", parts))) {
+            parts.remove(parts.size() - 1);
+        }
         return String.join("; ", parts);
+    }
+
+    /** A traceroute in the healthy direction loses its replies, and so finds a loss that is not there. */
+    private static boolean isFaulty(MeshPicture picture, Finding finding, LinkId link) {
+        return !"one_way".equals(finding.labels().get("direction"))
+                || picture.nameOf(link.from()).equals(finding.labels().get("from"));
     }
 
     private static Optional<String> ofTcp(MeshPicture picture, NodeId to, CheckOutcome tcp) {

@@ -16,6 +16,7 @@ import io.gossamer.alerting.state.PaperMesh;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.CheckWords.Facts;
 import io.gossamer.detect.node.NodeUnreachableDetector;
+import io.gossamer.model.Finding;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CheckAnswer;
@@ -23,11 +24,13 @@ import io.gossamer.proto.CheckOutcome;
 import io.gossamer.proto.PeerCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CheckWordsTest {
     /** What one witness found out by TCP and ICMP, and the sentence. */
@@ -105,6 +108,22 @@ class CheckWordsTest {
         mesh.lossyWindows = OptionalInt.of(0b101);
         mesh.loss("n1", "n3", 8, 60, null);
         assertThat(summary.get()).contains("the cause is not known yet");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Pair.Direction.class)
+    void aLinksSummaryQuotesWholeTraceroutesOfItsFaultyDirectionsOnly(Pair.Direction direction) {
+        PaperMesh mesh = new PaperMesh("n1", "n2", "n3");
+        String conclusion = "the loss begins between the source and the target 10.59.0.1 (hop 1)";
+        mesh.traced("n1", "n2", conclusion);
+        mesh.traced("n2", "n1", conclusion);
+        MeshPicture picture = mesh.picture(mesh.id("n1"), mesh.id("n1"), ControlView.EMPTY);
+        Pair pair = Pair.of(mesh.link("n1", "n2"));
+        Map<String, String> labels = pair.labels(picture, direction);
+        Finding loss = new Finding(Rules.LINK_LOSS, pair.key(), "link", "loss", labels, List.of());
+
+        assertThat(CheckWords.with(picture, new Detection(loss, true)).finding().summary())
+                .isEqualTo("loss; %s → %s: %s", labels.get("from"), labels.get("to"), conclusion);
     }
 
     @Test

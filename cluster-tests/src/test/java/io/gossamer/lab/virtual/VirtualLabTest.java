@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +82,26 @@ final class VirtualLabTest {
                 + "expect %s loss within %ds\nloss %s %s\nwait 100s\nheal\nwait 30s"
                         .formatted(component, seconds, component, loss));
         assertThat(lab.statedLossShares()).singleElement(DOUBLE).isBetween(0.65, 1.5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, ->n1, 20%", "1, n2->, 10%", "3, ->n3, 10%", "1, n3, 10%", "1, n1->n2, 20%", "3, n2<->n3, 10%"})
+    void oneFaultAmongThreeNodesPagesOnce(int zones, String component, String loss) throws ConfigException {
+        passes("hosts 3\nzones %d\nage 90s\nexpect %s loss within 45s\nloss %s %s\nwait 100s\nheal\nwait 80s"
+                .formatted(zones, component, component, loss));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1->n2, 30%, 30%", "n1->n2, 10%, 40%", "->n1, 10%, 40%"})
+    void aResolvedAlertStatesTheLastLevelOfItsLoss(String component, String first, String last) throws ConfigException {
+        VirtualLab lab =
+                passes("hosts 3\nage 90s\nexpect %s loss\nloss %s %s\nwait 40s\nloss %s %s\nwait 40s\nheal\nwait 90s"
+                        .formatted(component, component, first, component, last));
+        Matcher stated = Pattern.compile("([\\d.]+) ?% packet loss")
+                .matcher(lab.resolvedAlerts().get(0).getSummary());
+        assertThat(stated.find()).isTrue();
+        assertThat(Double.parseDouble(stated.group(1)) / Double.parseDouble(last.replace("%", "")))
+                .isBetween(0.7, 1.3);
     }
 
     @Test

@@ -186,7 +186,10 @@ public final class LatencyChangeDetector implements Detector {
                 .flatMap(link -> Optional.ofNullable(picture.analysis().links().get(link))
                         .flatMap(limits.relaxed()::symptom)
                         .map(symptom -> new Finding.Evidence(
-                                link.from(), symptom.describe("to " + picture.nameOf(link.to())), false))
+                                link.from(),
+                                symptom.describe(
+                                        "from " + picture.nameOf(link.from()) + " to " + picture.nameOf(link.to())),
+                                false))
                         .stream())
                 .limit(WITNESSES_MAX)
                 .forEach(evidence::add);

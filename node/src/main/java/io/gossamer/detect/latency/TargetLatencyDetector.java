@@ -45,8 +45,8 @@ public record TargetLatencyDetector(LatencyLimits limits) implements Detector {
             MeshPicture picture, String target, TreeMap<NodeId, Symptom> symptoms, int vantagePoints) {
         Symptom typical = Symptom.typical(symptoms.values());
         List<Finding.Evidence> evidence = new ArrayList<>();
-        symptoms.forEach(
-                (node, symptom) -> evidence.add(new Finding.Evidence(node, symptom.describe("to " + target), false)));
+        symptoms.forEach((node, symptom) -> evidence.add(
+                new Finding.Evidence(node, symptom.describe("from " + picture.nameOf(node) + " to " + target), false)));
         Map<String, String> labels = new TreeMap<>();
         labels.put("target", target);
         labels.put("cause", typical.label());

@@ -67,12 +67,15 @@ public final class LinkDownDetector implements Detector {
     private static List<Evidence> evidence(MeshPicture picture, Pair pair) {
         List<Evidence> evidence = new ArrayList<>();
         for (LinkId link : List.of(pair.forward(), pair.reverse())) {
+            String own = picture.nameOf(link.from());
             String other = picture.nameOf(link.to());
             switch (picture.stateOf(link)) {
                 case DOWN ->
-                    evidence.add(new Evidence(link.from(), "its probes to " + other + " are not answered", false));
+                    evidence.add(new Evidence(
+                            link.from(), "probes from " + own + " to " + other + " are not answered", false));
                 case UP, DEGRADED ->
-                    evidence.add(new Evidence(link.from(), "its probes to " + other + " are answered", true));
+                    evidence.add(
+                            new Evidence(link.from(), "probes from " + own + " to " + other + " are answered", true));
                 case UNKNOWN -> {
                     // says nothing
                 }
@@ -84,15 +87,18 @@ public final class LinkDownDetector implements Detector {
                             > 0)
                     .ifPresent(latest -> evidence.add(new Evidence(
                             link.from(),
-                            "probes to %s in one window: %d lost outbound, %d lost on return"
+                            "probes from %s to %s in one window: %d lost outbound, %d lost on return"
                                     .formatted(
+                                            own,
                                             other,
                                             latest.lostForward().orElse(0),
                                             latest.lostReverse().orElse(0)),
                             false)));
             DownLinks.hears(picture, link.from(), link.to())
                     .ifPresent(heard -> evidence.add(new Evidence(
-                            link.from(), (heard ? "receives from " : "receives nothing from ") + other, heard)));
+                            link.from(),
+                            own + (heard ? " receives from " : " receives nothing from ") + other,
+                            heard)));
         }
         return evidence;
     }

@@ -74,9 +74,19 @@ public final class LinkLossDetector implements Detector {
      */
     private record Lossy(Pair pair, Ratio forward, Ratio reverse, Ratio worst, Optional<LossTimeline.Period> period) {}
 
-    /** A pair's loss since its onset, with the totals of the directions that lose most. */
+    /** A pair's loss since its onset, with the timeline and totals of the directions that lose most. */
     private record SinceOnset(
-            Lossy lossy, LossTimeline.Period period, List<LinkId> paths, LossTimeline.Totals totals) {}
+            Lossy lossy,
+            LossTimeline.Period period,
+            List<LinkId> paths,
+            LossTimeline timeline,
+            LossTimeline.Totals totals) {
+        Lossy atLatestLevel() {
+            LossTimeline.Period latest = timeline.atLatestLevel(period);
+            Ratio level = Ratio.of(timeline.in(latest), latest);
+            return new Lossy(lossy.pair(), lossy.forward(), lossy.reverse(), level, Optional.of(latest));
+        }
+    }
 
     private record Ratio(int lost, int sent, int windows) {
         static Ratio of(WayLosses.Count way) {
@@ -119,12 +129,12 @@ public final class LinkLossDetector implements Detector {
             boolean clear = recent.filter(loss -> passesTest(picture, loss)).isPresent()
                     && (fires || (newPairs++ < NEW_PAIRS_MAX && isPlaced(recent.get(), neighbours)));
             if (clear) {
-                found.add(new Detection(finding(picture, recent.get().lossy()), true)
+                found.add(new Detection(finding(picture, recent.get().atLatestLevel()), true)
                         .lasted(confirmations.lastedNanos(
                                 pair.key(), recent.get().totals().spanNanos(), picture.nowNanos())));
             } else if (pooled.isPresent()) {
                 double lower = Math.min(lossRatio, pooled.get().worst().lower());
-                Lossy stated = recent.map(SinceOnset::lossy)
+                Lossy stated = recent.map(SinceOnset::atLatestLevel)
                         .filter(lossy -> lossy.worst().lower() >= lower)
                         .orElse(pooled.get());
                 found.add(new Detection(finding(picture, stated), true));
@@ -135,20 +145,16 @@ public final class LinkLossDetector implements Detector {
 
     private static Optional<SinceOnset> sinceOnset(MeshPicture picture, Pair pair, WayLosses ways) {
         return LossTimeline.of(ways.all().values()).sinceOnset().map(period -> {
-            LossTimeline.Totals forward =
-                    LossTimeline.of(way(ways, pair.forward())).in(period);
-            LossTimeline.Totals reverse =
-                    LossTimeline.of(way(ways, pair.reverse())).in(period);
-            Ratio there = Ratio.of(forward, period);
-            Ratio back = Ratio.of(reverse, period);
-            List<LinkId> paths = List.of(there.lower() >= back.lower() ? pair.forward() : pair.reverse());
-            LossTimeline.Totals worst = there.lower() >= back.lower() ? forward : reverse;
-            if (isProbedByOneEnd(picture, pair) && direction(there, back) == Direction.BOTH) {
-                paths = List.of(pair.forward(), pair.reverse());
-                worst = LossTimeline.of(ways.all().values()).in(period);
-            }
-            return new SinceOnset(
-                    new Lossy(pair, there, back, Ratio.of(worst, period), Optional.of(period)), period, paths, worst);
+            Ratio there = Ratio.of(LossTimeline.of(way(ways, pair.forward())).in(period), period);
+            Ratio back = Ratio.of(LossTimeline.of(way(ways, pair.reverse())).in(period), period);
+            List<LinkId> paths = isProbedByOneEnd(picture, pair) && direction(there, back) == Direction.BOTH
+                    ? List.of(pair.forward(), pair.reverse())
+                    : List.of(there.lower() >= back.lower() ? pair.forward() : pair.reverse());
+            LossTimeline timeline =
+                    LossTimeline.of(paths.stream().map(path -> way(ways, path)).toList());
+            LossTimeline.Totals worst = timeline.in(period);
+            Lossy lossy = new Lossy(pair, there, back, Ratio.of(worst, period), Optional.of(period));
+            return new SinceOnset(lossy, period, paths, timeline, worst);
         });
     }
 
@@ -265,7 +271,9 @@ public final class LinkLossDetector implements Detector {
             if (way.lost() > 0) {
                 evidence.add(new Evidence(
                         link.to(),
-                        "%d of %d packets from %s lost".formatted(way.lost(), way.sent(), picture.nameOf(link.from())),
+                        "%d of %d packets from %s to %s lost"
+                                .formatted(
+                                        way.lost(), way.sent(), picture.nameOf(link.from()), picture.nameOf(link.to())),
                         false));
             }
             picture.evidence(link)
@@ -273,8 +281,12 @@ public final class LinkLossDetector implements Detector {
                     .filter(pooled -> pooled.lost() > 0)
                     .ifPresent(pooled -> evidence.add(new Evidence(
                             link.from(),
-                            "%d of %d probes to %s lost"
-                                    .formatted(pooled.lost(), pooled.sent(), picture.nameOf(link.to())),
+                            "%s got no reply to %d of %d probes to %s"
+                                    .formatted(
+                                            picture.nameOf(link.from()),
+                                            pooled.lost(),
+                                            pooled.sent(),
+                                            picture.nameOf(link.to())),
                             false)));
         }
         Ratio worst = lossy.worst();

@@ -27,20 +27,31 @@ public final class LossTimeline {
     /** More than the windows of a pool, since links report at different times. */
     private static final int AGES = 12;
 
+    /** The evidence that loss has stopped: odds of 150 to 1. */
+    private static final double STOPPED_NATS = 5;
+
+    /** The evidence that loss has grown. It is higher, because the best of several moments is chosen. */
+    private static final double GROWN_NATS = 7;
+
     private final List<Slice> slices;
 
     /** One window of one path, as one end measured it. */
     record Slice(long endNanos, long lengthNanos, int sent, int lost, int extraLost, int lossySeconds) {}
 
-    /** The newest {@code windows} windows, up to {@code endNanos}. */
-    public record Period(long endNanos, long windowNanos, int windows) {
+    /** The newest {@code windows} windows up to {@code endNanos}, after leaving out the {@code skipped} newest. */
+    public record Period(long endNanos, long windowNanos, int skipped, int windows) {
         /** A phrase for an alert's summary. */
         public String words() {
             return "over " + Math.round((double) windows * windowNanos / SECOND) + " s";
         }
 
         private boolean contains(Slice slice) {
-            return endNanos - slice.endNanos() + slice.lengthNanos() / 2 < windows * windowNanos;
+            long ageNanos = endNanos - slice.endNanos() + slice.lengthNanos() / 2;
+            return ageNanos < (skipped + windows) * windowNanos && (skipped == 0 || ageNanos >= skipped * windowNanos);
+        }
+
+        private Period part(int newest, int beyondOldest) {
+            return new Period(endNanos, windowNanos, newest, beyondOldest - newest);
         }
     }
 
@@ -123,10 +134,51 @@ public final class LossTimeline {
             double nats = Significance.nats(lostSince, sentSince);
             if (nats > bestNats) {
                 bestNats = nats;
-                best = Optional.of(new Period(newest.endNanos(), newest.lengthNanos(), age + 1));
+                best = Optional.of(new Period(newest.endNanos(), newest.lengthNanos(), 0, age + 1));
             }
         }
         return best;
+    }
+
+    /**
+     * The part of a period since the onset whose loss an alert should state. It leaves out the windows after the loss clearly stopped, and
+     * those before it clearly grew, because either would understate the fault.
+     */
+    public Period atLatestLevel(Period sinceOnset) {
+        int end = sinceOnset.windows();
+        int clean = 0;
+        while (clean < end - 1 && in(sinceOnset.part(0, clean + 1)).lost() == 0) {
+            clean++;
+        }
+        boolean stopped = clean > 0 && dropNats(sinceOnset.part(clean, end), sinceOnset.part(0, clean)) >= STOPPED_NATS;
+        int newest = stopped ? clean : 0;
+        Period best = sinceOnset.part(newest, end);
+        double bestNats = GROWN_NATS;
+        for (int split = newest + 1; split < end; split++) {
+            double nats = dropNats(sinceOnset.part(newest, split), sinceOnset.part(split, end));
+            if (nats > bestNats) {
+                bestNats = nats;
+                best = sinceOnset.part(newest, split);
+            }
+        }
+        return best;
+    }
+
+    /** The log-likelihood ratio of two levels of loss against one; 0 unless the first period has the higher one. */
+    private double dropNats(Period higher, Period lower) {
+        Totals high = in(higher);
+        Totals low = in(lower);
+        if ((long) high.lost() * low.sent() <= (long) low.lost() * high.sent()) {
+            return 0;
+        }
+        return logLikelihood(high.lost(), high.sent())
+                + logLikelihood(low.lost(), low.sent())
+                - logLikelihood(high.lost() + low.lost(), high.sent() + low.sent());
+    }
+
+    private static double logLikelihood(int lost, int sent) {
+        double ratio = (double) lost / sent;
+        return lost <= 0 || lost >= sent ? 0 : lost * StrictMath.log(ratio) + (sent - lost) * StrictMath.log(1 - ratio);
     }
 
     /** Whether packets were counted, and at most this share of all of them was lost. */

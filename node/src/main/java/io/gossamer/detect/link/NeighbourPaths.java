@@ -4,6 +4,7 @@ import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.aggregate.link.LossOdds;
 import io.gossamer.detect.locate.LinkScope;
+import io.gossamer.detect.locate.Tomography;
 import io.gossamer.model.LinkId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,13 +22,17 @@ final class NeighbourPaths {
     /** Odds of 150 to 1 that a group is healthy, which takes 100 packets without a loss to rule out 5%, and 260 for 2%. */
     private static final double HEALTHY_NATS = -5;
 
-    /** A node or zone is only ever blamed for three paths or more. */
+    /** A node's one other path in a {@link Tomography#SMALL_MESH} has few packets, so 50 without a loss must do. */
+    private static final double HEALTHY_SIBLING_NATS = -2.5;
+
+    /** In a larger mesh, a node or zone is only blamed for three paths or more. */
     private static final int OTHERS_MIN = 2;
 
     private final MeshPicture picture;
     private final Predicate<LinkId> usable;
     private final WayLosses ways = new WayLosses();
     private final Map<List<Object>, List<LinkId>> groups = new HashMap<>();
+    private boolean smallMesh;
     private boolean built;
 
     NeighbourPaths(MeshPicture picture, Predicate<LinkId> usable) {
@@ -51,8 +56,10 @@ final class NeighbourPaths {
                     .map(ways.all()::get)
                     .toList();
             LossTimeline.Totals totals = LossTimeline.of(others).in(period);
+            double nats = LossOdds.nats(ratio, totals.lost(), totals.sent() - totals.lost());
             if (others.size() >= OTHERS_MIN
-                    && LossOdds.nats(ratio, totals.lost(), totals.sent() - totals.lost()) > HEALTHY_NATS) {
+                    ? nats > HEALTHY_NATS
+                    : smallMesh && others.size() == 1 && nats > HEALTHY_SIBLING_NATS) {
                 return false;
             }
         }
@@ -73,6 +80,7 @@ final class NeighbourPaths {
             groupsOf(path).forEach(group -> groups.computeIfAbsent(group, unseen -> new ArrayList<>())
                     .add(path));
         }
+        smallMesh = ways.all().keySet().stream().map(LinkId::from).distinct().count() == Tomography.SMALL_MESH;
     }
 
     /** Nodes without a zone share the empty one. */

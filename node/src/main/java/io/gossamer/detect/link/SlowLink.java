@@ -45,7 +45,8 @@ public record SlowLink(double factor, long floorNanos, int windows) {
                 slow.link().from(),
                 String.format(
                         Locale.ROOT,
-                        "median to %s %.2f ms, baseline %.2f ms",
+                        "the median RTT from %s to %s is %.2f ms, and its baseline %.2f ms",
+                        picture.nameOf(slow.link().from()),
                         picture.nameOf(slow.link().to()),
                         slow.recentRtt().nanos(0) / 1e6,
                         slow.baselineRttNanos().orElse(0) / 1e6),

@@ -53,7 +53,7 @@ record Fit(
         }
         int size = candidate.through.length;
         boolean even = clean <= CLEAN_SHARE_MAX * size
-                && predicted >= (candidate.component().isHop() ? 0.9 : 2)
+                && predicted >= (candidate.component().isHop() ? 0.9 : Math.min(2, 0.9 * size))
                 && touched >= TOUCHED_SHARE_MIN * predicted;
         return new Fit(
                 candidate,

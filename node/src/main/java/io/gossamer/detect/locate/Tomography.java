@@ -1,13 +1,16 @@
 package io.gossamer.detect.locate;
 
 import io.gossamer.detect.PathComponent;
+import io.gossamer.detect.PathComponent.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A localisation problem: the observations, and the candidate components with the observations through each. Immutable. */
 public final class Tomography {
@@ -18,6 +21,9 @@ public final class Tomography {
     private static final double INCUMBENT_NATS = 4;
 
     private static final int BAD_MIN = 3;
+
+    /** Among this many nodes, two paths are all that a node sends or receives on, and so they are enough to blame it. */
+    public static final int SMALL_MESH = 3;
 
     final List<Observation> observations;
     final List<Candidate> candidates = new ArrayList<>();
@@ -93,7 +99,12 @@ public final class Tomography {
                 }
             }
         }
-        through.entrySet().removeIf(entry -> !isWorthTrying(entry.getKey(), entry.getValue()));
+        long nodes = observations.stream()
+                .flatMap(each -> Stream.of(each.way().from(), each.way().to()))
+                .distinct()
+                .limit(SMALL_MESH + 1)
+                .count();
+        through.entrySet().removeIf(entry -> !isWorthTrying(entry.getKey(), entry.getValue(), nodes == SMALL_MESH));
         Map<List<Integer>, Candidate> classes = new HashMap<>();
         List<PathComponent> preferred = through.keySet().stream()
                 .sorted(Comparator.comparing(PathComponent::isHop).thenComparing(Comparator.naturalOrder()))
@@ -118,15 +129,17 @@ public final class Tomography {
         return candidate;
     }
 
-    private boolean isWorthTrying(PathComponent component, List<Integer> paths) {
-        return paths.stream().mapToInt(at -> observations.get(at).bad()).sum() >= BAD_MIN
-                && (component.isSingle()
-                        || (component.isHop() && isAvoidable(paths))
-                        || Way.isWide(
-                                component,
-                                paths.stream()
-                                        .map(at -> observations.get(at).way())
-                                        .toList()));
+    private boolean isWorthTrying(PathComponent component, List<Integer> paths, boolean smallMesh) {
+        if (paths.stream().mapToInt(at -> observations.get(at).bad()).sum() < BAD_MIN) {
+            return false;
+        }
+        if (component.isSingle() || (component.isHop() && isAvoidable(paths))) {
+            return true;
+        }
+        List<Way> ways = paths.stream().map(at -> observations.get(at).way()).toList();
+        boolean oneSideOfNode = component.kind() == Kind.SENDING || component.kind() == Kind.RECEIVING;
+        return Way.isWide(component, ways)
+                || (smallMesh && oneSideOfNode && Set.copyOf(ways).size() == SMALL_MESH - 1);
     }
 
     /** Whether other flows of the same links take another route. */

@@ -108,7 +108,8 @@ public final class AloneDetector implements Detector {
                 "all outbound traffic from %s is lost: it receives from %s, but gets no replies"
                         .formatted(name, named(others(picture))),
                 labels,
-                List.of(new Finding.Evidence(self, "receives probes from peers, but no replies to its own", false)));
+                List.of(new Finding.Evidence(
+                        self, name + " receives probes from peers, but no replies to its own", false)));
     }
 
     private static String named(List<String> others) {

@@ -48,7 +48,9 @@ public final class NodeImpairedDetector implements Detector {
                 name + " is stalled or overloaded: its measurements are not used as network evidence",
                 picture.labelsOf(node),
                 List.of(new Finding.Evidence(
-                        node, "self-reported for its latest window; see its status for the cause", false)));
+                        node,
+                        name + " reported this itself, for its latest window; see its status for the cause",
+                        false)));
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class NodeStorageDetector implements Detector {
 
     private Finding finding(MeshPicture picture, NodeId node, String words) {
         String name = picture.nameOf(node);
-        Finding.Evidence said = new Finding.Evidence(node, "reports a data directory fault", false);
+        Finding.Evidence said = new Finding.Evidence(node, name + " reports a data directory fault", false);
         return new Finding(rule(), node.toString(), name, words, picture.labelsOf(node), List.of(said));
     }
 

@@ -129,15 +129,18 @@ public final class NodeUnreachableDetector implements Detector {
         List<Evidence> evidence = new ArrayList<>();
         for (NodeId accuser : member.accusers()) {
             if (evidence.size() < WITNESSES_MAX) {
-                evidence.add(new Evidence(accuser, "gets no answer from " + member.name(), false));
+                evidence.add(new Evidence(
+                        accuser, picture.nameOf(accuser) + " gets no answer from " + member.name(), false));
             }
         }
         for (BandRow row : withRows ? picture.rows().values() : List.<BandRow>of()) {
             boolean hears = row.deaf().contains(member.id())
                     && picture.freshRow(row.origin()).isPresent();
             if (hears && evidence.size() < 2 * WITNESSES_MAX) {
-                evidence.add(
-                        new Evidence(row.origin(), "receives from " + member.name() + ", but gets no replies", false));
+                evidence.add(new Evidence(
+                        row.origin(),
+                        picture.nameOf(row.origin()) + " receives from " + member.name() + ", but gets no replies",
+                        false));
             }
             // what was said before it fell silent is no contradiction
             boolean saysUp = row.ageNanos() < picture.nowNanos() - member.stateSinceNanos()
@@ -146,7 +149,10 @@ public final class NodeUnreachableDetector implements Detector {
             if (saysUp
                     && evidence.size() < 2 * WITNESSES_MAX
                     && !member.accusers().contains(row.origin())) {
-                evidence.add(new Evidence(row.origin(), "last reported " + member.name() + " as reachable", true));
+                evidence.add(new Evidence(
+                        row.origin(),
+                        picture.nameOf(row.origin()) + " last reported " + member.name() + " as reachable",
+                        true));
             }
         }
         return evidence;

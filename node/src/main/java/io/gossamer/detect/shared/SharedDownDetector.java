@@ -150,7 +150,10 @@ public final class SharedDownDetector implements Detector {
         List<Evidence> evidence = apart.pairs().stream()
                 .limit(WITNESSES_MAX)
                 .map(pair -> new Evidence(
-                        pair.low(), "has no connectivity to " + picture.nameOf(pair.high()) + " and back", false))
+                        pair.low(),
+                        picture.nameOf(pair.low()) + " has no connectivity to " + picture.nameOf(pair.high())
+                                + " and back",
+                        false))
                 .toList();
         String summary = "%s; both reach other nodes: %d node pairs are affected"
                 .formatted(direction.words(first, second), apart.pairs().size());

@@ -304,8 +304,10 @@ public final class SharedLossDetector implements Detector {
     /** States the loss since its onset, which the whole pool would understate. */
     private Finding finding(MeshPicture picture, Located located) {
         Cause cause = located.cause();
+        LossTimeline timeline = LossTimeline.of(located.ways().values());
+        // The counts of a hop's flows are not kept by window.
         Optional<LossTimeline.Period> period =
-                LossTimeline.of(located.ways().values()).sinceOnset();
+                timeline.sinceOnset().map(since -> cause.component().isHop() ? since : timeline.atLatestLevel(since));
         Suspect best = period.map(since -> LossCounts.in(since, picture, located.ways()))
                 .map(counts -> cause.best().recounted(cause.component().isHop() ? counts.flows() : counts.paths()))
                 .orElse(cause.best());
@@ -316,11 +318,12 @@ public final class SharedLossDetector implements Detector {
                 .limit(WITNESSES_MAX)
                 .forEach(path -> evidence.add(new Finding.Evidence(
                         path.way().to(),
-                        "%d of %d packets from %s lost"
+                        "%d of %d packets from %s to %s lost"
                                 .formatted(
                                         path.bad(),
                                         path.trials(),
-                                        picture.nameOf(path.way().from())),
+                                        picture.nameOf(path.way().from()),
+                                        picture.nameOf(path.way().to())),
                         false)));
         String summary = String.format(
                 Locale.ROOT,

@@ -158,7 +158,10 @@ final class WayFaults {
     }
 
     private Evidence said(MeshPicture picture, LinkId link) {
-        return new Evidence(link.from(), words.evidence(link, picture.nameOf(link.to())), false);
+        return new Evidence(
+                link.from(),
+                "from " + picture.nameOf(link.from()) + ", " + words.evidence(link, picture.nameOf(link.to())),
+                false);
     }
 
     private static String key(LinkId link) {

@@ -73,7 +73,8 @@ public final class CertificateDetector implements Detector {
                 "the certificate of " + target.getName() + " ("
                         + first.summary().getCertificateSubject() + ") " + when,
                 labels,
-                List.of(new Finding.Evidence(first.reporter(), "received this certificate", false)));
+                List.of(new Finding.Evidence(
+                        first.reporter(), picture.nameOf(first.reporter()) + " received this certificate", false)));
     }
 
     @Override

@@ -68,16 +68,17 @@ public final class TargetDetector implements Detector {
             }
         }
         List<Finding.Evidence> evidence = new ArrayList<>();
-        judgement.fails().stream().limit(EVIDENCE_MAX).forEach(each -> evidence.add(statement(each, false)));
-        judgement.answers().stream().limit(EVIDENCE_MAX).forEach(each -> evidence.add(statement(each, true)));
+        judgement.fails().stream().limit(EVIDENCE_MAX).forEach(each -> evidence.add(statement(picture, each, false)));
+        judgement.answers().stream().limit(EVIDENCE_MAX).forEach(each -> evidence.add(statement(picture, each, true)));
         return new Finding(
                 rule(), target.getName(), target.getName(), judgement.words(picture, target), labels, evidence);
     }
 
-    private static Finding.Evidence statement(TargetEvidence each, boolean clears) {
+    private static Finding.Evidence statement(MeshPicture picture, TargetEvidence each, boolean clears) {
         String error = each.summary().getLastError();
+        String outcome = clears ? "succeeded" : error.isEmpty() ? "failed" : "failed: " + error;
         return new Finding.Evidence(
-                each.reporter(), clears ? "probe succeeded" : error.isEmpty() ? "probe failed" : error, clears);
+                each.reporter(), "the probe from " + picture.nameOf(each.reporter()) + " " + outcome, clears);
     }
 
     @Override

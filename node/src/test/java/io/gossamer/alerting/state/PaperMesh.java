@@ -25,6 +25,7 @@ import io.gossamer.model.StorageHealth;
 import io.gossamer.model.Zone;
 import io.gossamer.proto.CheckAnswer;
 import io.gossamer.proto.CheckOutcome;
+import io.gossamer.proto.CheckedPath;
 import io.gossamer.proto.PeerCheck;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -225,6 +226,13 @@ public final class PaperMesh {
     public void checked(String reporter, String about, CheckOutcome tcp) {
         PeerCheck check = PeerCheck.newBuilder()
                 .setTcp(CheckAnswer.newBuilder().setOutcome(tcp).setAgeSeconds(1))
+                .build();
+        checks.put(id(about), List.of(new CheckEvidence(id(reporter), id(about), check, 0)));
+    }
+
+    public void traced(String reporter, String about, String conclusion) {
+        PeerCheck check = PeerCheck.newBuilder()
+                .setPath(CheckedPath.newBuilder().setConclusion(conclusion))
                 .build();
         checks.put(id(about), List.of(new CheckEvidence(id(reporter), id(about), check, 0)));
     }
