@@ -37,7 +37,7 @@ export function markdownOf(incident, entries, address) {
   const impact = cause?.impact ?? [];
   /** @type {string[]} */
   const evidence = lead.rule === "root_cause" && cause ? cause.evidence.map((/** @type {any} */ one) => one.text)
-    : lead.evidence.filter((/** @type {any} */ one) => !one.clears).map((/** @type {any} */ one) => one.statement);
+    : lead.evidence.filter((/** @type {any} */ one) => !one.clears).map((/** @type {any} */ one) => (one.reporter && !one.statement.split(/[ ,]/).includes(one.reporter.name) ? one.reporter.name + ": " : "") + one.statement);
   /** @type {string[]} */
   const traces = cause?.exampleTraces ?? [];
   return [

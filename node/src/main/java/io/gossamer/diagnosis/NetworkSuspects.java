@@ -23,6 +23,9 @@ final class NetworkSuspects {
     private static final double ENDED_SCORE = 0.9;
     private static final int ADDED_MAX = 10;
 
+    /** A shortage that lasts has a host sample at least this recent. */
+    private static final long SAMPLE_AGE_MILLIS_MAX = 60_000;
+
     private NetworkSuspects() {}
 
     /**
@@ -41,6 +44,9 @@ final class NetworkSuspects {
                         && (NetworkAlerts.isOutage(alert) || alert.getRule().equals(Rules.NODE_IMPAIRED)))
                 .map(alert -> of(alert, endMillis))
                 .sorted(Comparator.comparingDouble(CauseSuspect::getScore).reversed());
+        // Retransmissions are then its effect, also in the directions that lose only acknowledgements.
+        boolean lossIsLocated = probes.getCausesList().stream()
+                .anyMatch(cause -> cause.getMetric().equals("loss") && cause.getSuspectsCount() > 0);
         List<CauseSuspect> all = new ArrayList<>(fromTraces);
         Stream.of(
                         outages,
@@ -49,7 +55,9 @@ final class NetworkSuspects {
                                 .map(NetworkSuspects::of),
                         shortages.stream()
                                 .filter(each -> each.getSeverity() >= 0.5)
-                                .map(NetworkSuspects::of))
+                                .filter(each ->
+                                        !(lossIsLocated && each.getKind().equals("retransmits")))
+                                .map(each -> of(each, endMillis)))
                 .flatMap(each -> each)
                 .limit(ADDED_MAX)
                 .forEach(suspect -> {
@@ -94,9 +102,11 @@ final class NetworkSuspects {
         return (cause.hasOnset() ? suspect.setOnset(cause.getOnset()) : suspect).build();
     }
 
-    private static CauseSuspect of(HostFinding shortage) {
-        return suspect(Cause.HOST, shortage.getNode(), shortage.getSummary())
-                .setScore(shortage.getSeverity())
+    private static CauseSuspect of(HostFinding shortage, long endMillis) {
+        boolean ended = shortage.hasEnd() && Timestamps.toMillis(shortage.getEnd()) < endMillis - SAMPLE_AGE_MILLIS_MAX;
+        String prefix = ended ? "Ended" + Phrases.at(shortage.getEnd()) + ": " : "";
+        return suspect(Cause.HOST, shortage.getNode(), prefix + shortage.getSummary())
+                .setScore(shortage.getSeverity() * (ended ? ENDED_SCORE : 1))
                 .setConfidence(Cause.LOW)
                 .setOnset(shortage.getOnset())
                 .addNodes(shortage.getNode())

@@ -2,10 +2,12 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.detect.Rules;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.DiagnoseReply;
+import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.LikelyCause;
 import io.gossamer.proto.RankedSuspect;
 import io.gossamer.proto.StateMoment;
@@ -22,6 +24,7 @@ class NetworkSuspectsTest {
             .build();
     private static final DiagnoseReply LOSS = DiagnoseReply.newBuilder()
             .addCauses(LikelyCause.newBuilder()
+                    .setMetric("loss")
                     .setSummary("20% packet loss on n1 → n3")
                     .addSuspects(
                             RankedSuspect.newBuilder().setComponent("n1 → n3").setEvidence("1 of 1 paths")))
@@ -42,6 +45,24 @@ class NetworkSuspectsTest {
     @Test
     void anOutageThatOutlastedTheRangeRanksFirst() {
         assertThat(ranked(30_000, OUTAGE)).first().isEqualTo("n2 is unreachable.");
+    }
+
+    @Test
+    void aShortageThatEndedSaysSoAndRetransmissionsYieldToTheLossThatCausesThem() {
+        HostFinding.Builder finding = HostFinding.newBuilder().setSeverity(1).setEnd(Timestamps.fromSeconds(60));
+        List<HostFinding> shortages = List.of(
+                finding.setNode("n1")
+                        .setKind("retransmits")
+                        .setSummary("TCP retransmitted")
+                        .build(),
+                finding.setNode("n2").setKind("cpu").setSummary("Tasks waited").build());
+
+        assertThat(NetworkSuspects.merge(List.of(), List.of(), LOSS, shortages, 300_000))
+                .extracting(CauseSuspect::getSummary)
+                .containsExactly("20% packet loss on n1 → n3.", "Ended at 00:01:00 UTC: Tasks waited.");
+        assertThat(NetworkSuspects.merge(List.of(), List.of(), DiagnoseReply.getDefaultInstance(), shortages, 70_000))
+                .extracting(CauseSuspect::getSummary)
+                .containsExactly("TCP retransmitted.", "Tasks waited.");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.gossamer.alerting.dispatch;
 
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.PendingRecipients;
+import io.gossamer.detect.locate.Cause;
 import io.gossamer.model.NodeId;
 import io.gossamer.notify.NotifyDriver;
 import io.gossamer.proto.AlertNotification;
@@ -10,6 +11,7 @@ import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
+import java.util.List;
 import org.jspecify.annotations.NullUnmarked;
 
 /** One queued notification: which alert, to whom, of what. */
@@ -19,15 +21,17 @@ public record Duty(AlertRecord alert, NotificationRecord record) {
         return now.nanosFor(alert) - record.getQueuedAt().getStateNanos() > PendingRecipients.GIVE_UP_NANOS;
     }
 
-    /** For routed receivers: each piece of evidence names the node that reported it. The leader that explains an incident is no witness of it. */
+    /** For routed receivers: each piece of evidence names the node that reported it. The leader that explains an incident or ranks suspects is no witness. */
     public AlertNotification notification(NotifyDriver.Sender sender) {
         AlertRecord.Builder named = alert.toBuilder();
         for (EvidenceRecord.Builder evidence : named.getEvidenceBuilderList()) {
             String reporter = evidence.getReporter().size() == NodeId.BYTES
                             && !alert.getRule().equals(CausePlan.RULE)
+                            && !evidence.getStatement().startsWith(Cause.RANK_PREFIX)
                     ? sender.names().apply(NodeId.of(evidence.getReporter().toByteArray()))
                     : "";
-            if (!reporter.isEmpty() && !evidence.getStatement().startsWith(reporter + " ")) {
+            if (!reporter.isEmpty()
+                    && !List.of(evidence.getStatement().split("[ ,]")).contains(reporter)) {
                 evidence.setStatement(reporter + ": " + evidence.getStatement());
             }
         }

@@ -278,7 +278,7 @@ public final class LinkLossDetector implements Detector {
             }
             picture.evidence(link)
                     .map(LinkEvidence::pooled)
-                    .filter(pooled -> pooled.lost() > 0)
+                    .filter(pooled -> pooled.lost() > 0 && (way.lost() > 0 || direction == Direction.UNKNOWN))
                     .ifPresent(pooled -> evidence.add(new Evidence(
                             link.from(),
                             "%s got no reply to %d of %d probes to %s"

@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
 
 /** One fault, with the components that could be behind it. The first is the one to blame. */
 public record Cause(List<Suspect> suspects) {
+    /** Begins each line of the ranking in an alert's evidence. */
+    public static final String RANK_PREFIX = "Suspect ";
+
     public Suspect best() {
         return suspects.get(0);
     }
@@ -26,13 +29,14 @@ public record Cause(List<Suspect> suspects) {
                     .collect(Collectors.joining(", "));
             evidence.add(new Finding.Evidence(
                     picture.self(),
-                    "Suspect %d: %s (weight %d%%), %s%s"
-                            .formatted(
-                                    evidence.size() + 1,
-                                    suspect.component().name(picture),
-                                    Math.round(100 * suspect.weight()),
-                                    suspect.evidence(),
-                                    alike.isEmpty() ? "" : "; cannot be told apart from " + alike),
+                    RANK_PREFIX
+                            + "%d: %s (weight %d%%), %s%s"
+                                    .formatted(
+                                            evidence.size() + 1,
+                                            suspect.component().name(picture),
+                                            Math.round(100 * suspect.weight()),
+                                            suspect.evidence(),
+                                            alike.isEmpty() ? "" : "; cannot be told apart from " + alike),
                     false));
         }
         return evidence;

@@ -15,13 +15,24 @@ class DutyTest {
     @Test
     void evidenceNamesItsReporterOnce() {
         AlertRecord.Builder alert = AlertRecord.newBuilder();
-        for (String statement : List.of("gets no answer", "n2 lost 3 probes")) {
+        for (String statement : List.of(
+                "gets no answer",
+                "n2 lost 3 probes",
+                "3 packets from n21 to n2 lost",
+                "n21 is slow",
+                "Suspect 1: n3")) {
             alert.addEvidenceBuilder()
                     .setReporter(ByteString.copyFrom(new byte[NodeId.BYTES]))
                     .setStatement(statement);
         }
         AlertNotification sent = new Duty(alert.build(), NotificationRecord.getDefaultInstance())
                 .notification(new NotifyDriver.Sender("test", "n1", node -> "n2"));
-        assertThat(sent.getEvidenceList()).containsExactly("n2: gets no answer", "n2 lost 3 probes");
+        assertThat(sent.getEvidenceList())
+                .containsExactly(
+                        "n2: gets no answer",
+                        "n2 lost 3 probes",
+                        "3 packets from n21 to n2 lost",
+                        "n2: n21 is slow",
+                        "Suspect 1: n3");
     }
 }
