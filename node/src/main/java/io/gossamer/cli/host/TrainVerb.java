@@ -104,6 +104,7 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
             WORDS.forEach(words -> say(commands, words, mesh.address()));
         }
         say(commands, "members", NOBODY);
+        CallClasses.load();
         commands.usage(terminal().out());
         return ExitCode.OK;
     }
