@@ -29,18 +29,18 @@ class CapacityIT {
             connect(one, two);
 
             CapacityReply.Builder capacity = CapacityReply.newBuilder();
-            // A stall of this machine disturbs the shaper. The daemon then gives no figure, and pauses for 10 s.
+            // A stall of this machine disturbs the shaper. The daemon then gives no figure or only a lower bound, and
+            // pauses for 10 s.
             Await.untilEmpty("a conclusive measurement", 120, () -> {
                 // asked of the receiving node: the sending one is told under its signature
                 Command.Outcome asked = gossamer(two, "capacity", "n1", "n2", "-o", "json");
-                if (capacity.hasCapacity() && asked.text().contains("measured recently")) {
-                    return List.of(capacity.getCapacity().getRefused());
+                if (!capacity.hasCapacity() || !asked.text().contains("measured recently")) {
+                    JsonFormat.parser().merge(asked.text(), capacity.clear());
                 }
-                JsonFormat.parser().merge(asked.text(), capacity.clear());
-                String refusal = capacity.getCapacity().getRefused();
-                return refusal.isEmpty() ? List.of() : List.of(refusal);
+                boolean conclusive = capacity.getCapacity().getRefused().isEmpty()
+                        && !capacity.getCapacity().getAtLeast();
+                return conclusive ? List.of() : List.of(capacity.toString());
             });
-            assertThat(capacity.getCapacity().getAtLeast()).isFalse();
             assertThat(capacity.getCapacity().getBitsPerSecond()).isCloseTo(SHAPED, Percentage.withPercentage(5));
 
             assertThat(gossamer(one, "capacity", "n1", "n2").text()).contains("measured recently");
