@@ -6,11 +6,13 @@ import java.net.URL;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The classes of gRPC that carry a call. Which of them a command needs depends on whether its connection or its call is ready first, so no training
  * run meets them all.
  */
+@NullMarked
 final class CallClasses {
     private static final String SUFFIX = ".class";
     private static final Pattern ENTRY = Pattern.compile(

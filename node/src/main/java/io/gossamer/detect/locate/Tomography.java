@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -139,7 +138,7 @@ public final class Tomography {
         List<Way> ways = paths.stream().map(at -> observations.get(at).way()).toList();
         boolean oneSideOfNode = component.kind() == Kind.SENDING || component.kind() == Kind.RECEIVING;
         return Way.isWide(component, ways)
-                || (smallMesh && oneSideOfNode && Set.copyOf(ways).size() == SMALL_MESH - 1);
+                || (smallMesh && oneSideOfNode && ways.stream().distinct().count() == SMALL_MESH - 1);
     }
 
     /** Whether other flows of the same links take another route. */
