@@ -33,10 +33,12 @@ final class QuickStart implements AutoCloseable {
         for (int number = 1; number <= 3; number++) {
             Sandbox host = network.addHost(number, """
                     install -d -m 700 -o 65534 -g 65534 /mnt/home
-                    mount -t tmpfs tmpfs /var/tmp
                     install -m 644 '%s' /mnt/home/opentelemetry-javaagent.jar
                     /mnt/java/bin/jar --create --file /mnt/home/shop.jar --main-class %s -C '%s' %s.class
-                    %s""".formatted(
+                    %s
+                    # This comes last, because the files above may be under /var/tmp.
+                    mount -t tmpfs tmpfs /var/tmp
+                    """.formatted(
                             TracingTools.JAVA_AGENT,
                             PlainApplication.class.getName(),
                             ClusterTest.checkout().resolve("cluster-tests/target/test-classes"),
