@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The routes, alert rules and loggers of release 0.3 still exist. It is the first release with generated reference pages. */
+/** The routes, alert rules and loggers of the last release, which has all those of earlier releases, still exist. */
 @Tag("extended")
 class NamesCompatibilityIT {
-    private final Path released = PreviousRelease.V0_3.home();
+    private final Path released = PreviousRelease.V0_4.home();
 
     @Test
     void routesKeepTheirMethodsAndPermissions() throws IOException {
@@ -44,7 +44,7 @@ class NamesCompatibilityIT {
     /** A logger is named after its class. If that class must move, list it in {@code MovedLoggers}, and leave it out here. */
     @Test
     void loggersKeepTheirNames() throws IOException {
-        assertThat(classesThatLog(Jars.released(PreviousRelease.V0_3)))
+        assertThat(classesThatLog(Jars.released(PreviousRelease.V0_4)))
                 .contains("io.gossamer.daemon.config.MeshConfigModule")
                 .isSubsetOf(Jars.current().classNames("node"));
     }
