@@ -46,7 +46,8 @@ public final class FailoverBench {
         result.addProperty(
                 "runs_passed",
                 reports.stream()
-                        .filter(report -> report.get("ok").getAsBoolean())
+                        .filter(report -> report.get("ok").getAsBoolean()
+                                && report.get("slowSteps").getAsInt() == 0)
                         .count());
         addLongest(result, "detection_longest_seconds", reports, "detectionSecondsMax");
         addLongest(result, "failover_longest_seconds", reports, "failoverSeconds");

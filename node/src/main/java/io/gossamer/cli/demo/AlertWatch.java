@@ -18,10 +18,10 @@ final class AlertWatch implements AutoCloseable {
     private final Future<Alert> firing;
     private AlertState told = AlertState.ALERT_STATE_UNSPECIFIED;
 
-    AlertWatch(DemoNode asked, String subject, Narrator narrator, double secondsMax) {
+    AlertWatch(DemoNode asked, String subject, Narrator narrator) {
         this.narrator = narrator;
         double began = narrator.seconds();
-        this.firing = thread.submit(() -> Poll.until(STEP, secondsMax, seen -> {
+        this.firing = thread.submit(() -> Poll.until(STEP, seen -> {
             Optional<Alert> now = MeshViews.unreachable(asked, subject);
             now.ifPresent(alert -> {
                 seen.is("it is " + alert.getState());

@@ -18,18 +18,21 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
 
     private static final String STEP = "service fault named";
     private static final double STEP_SECONDS_MAX = 90;
-    private static final double BASELINE_SECONDS = 9;
 
-    /** Longer than the demo's service alerts take to fire, so that a second notification would be seen. */
+    /** The analysis does not take the last half minute before an alert for healthy. */
+    private static final double BASELINE_SECONDS = 38;
+
+    /** The callers fail at the same time, so a second notification would come within this time. */
     private static final double WATCH_SECONDS = 5;
 
-    void run(Consumer<Boolean> setLocked) throws StepFailure {
+    /** Returns the id of the incident. */
+    String run(Consumer<Boolean> setLocked) throws StepFailure {
         narrator.act("sending healthy requests for " + Math.round(BASELINE_SECONDS) + " s, as a baseline");
         sendFor(BASELINE_SECONDS);
         double began = narrator.seconds();
         setLocked.accept(true);
         narrator.act("locked a table in the database of payments, which sends no spans; the daemons are not told");
-        AlertNotification page = Poll.until(STEP, STEP_SECONDS_MAX, seen -> {
+        AlertNotification page = Poll.until(STEP, seen -> {
             send();
             seen.is("notifications: "
                     + pages(began).stream().map(AlertNotification::getSummary).toList());
@@ -47,7 +50,6 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
         sendFor(WATCH_SECONDS);
         int linked = Poll.until(
                 STEP,
-                STEP_SECONDS_MAX,
                 seen -> Optional.of(reader.client()
                                 .call(
                                         DiagnosisGrpc.getGetIncidentMethod(),
@@ -63,6 +65,7 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
         report.put("cause", page.getSummary());
         report.put("causeNotifications", sent);
         report.put("causeLinkedAlerts", linked);
+        return page.getAlertId();
     }
 
     private List<AlertNotification> pages(double sinceSeconds) {
@@ -82,7 +85,10 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
 
     private void send() throws StepFailure {
         try {
-            SampleService.request(shop);
+            SampleService.requestPaced(shop);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new StepFailure(STEP, "interrupted");
         } catch (IOException failed) {
             throw new StepFailure(STEP, "a request failed: " + failed.getMessage());
         }

@@ -63,8 +63,7 @@ final class DemoMesh implements AutoCloseable {
 
     /** Ends inside the probe section. Traffic classes are not probed, because the demo's relay does not preserve them. */
     private static String configuration(String webhookUrl) {
-        return "tracing:\n  alerts: {interval: 1s, for: 4s, requests_min: 5}\n"
-                + "alerting:\n  webhooks:\n    - name: demo\n      url: " + webhookUrl + "\nprobe:\n  classes: []\n";
+        return "alerting:\n  webhooks:\n    - name: demo\n      url: " + webhookUrl + "\nprobe:\n  classes: []\n";
     }
 
     /** Before the first daemon starts; a Java that runs without the start script has nothing to prepare. */

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One daemon of the demo: a real process with a data directory, ports and a configuration of its own. */
 final class DemoNode {
-    private static final Duration ASK_MAX = Duration.ofSeconds(2);
+    private static final Duration ASK_MAX = Duration.ofSeconds(10);
     private static final int LOG_TAIL_LINES = 15;
 
     private final String name;

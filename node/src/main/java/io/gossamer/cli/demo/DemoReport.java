@@ -4,12 +4,19 @@ import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** What the demo found, for machines: one JSON object that grows as the steps happen. */
 final class DemoReport {
     private final Struct.Builder tree = Struct.newBuilder();
     private final ListValue.Builder steps = ListValue.newBuilder();
+    private final Narrator narrator;
+    private int slowSteps;
+
+    DemoReport(Narrator narrator) {
+        this.narrator = narrator;
+    }
 
     void put(String name, String value) {
         tree.putFields(name, text(value));
@@ -29,8 +36,17 @@ final class DemoReport {
         tree.putFields(name, Value.newBuilder().setStructValue(map).build());
     }
 
-    /** @param seconds how long it took, of at most {@code bound} */
+    /** Records a finished step, and notes it if it took longer than {@code bound}. */
     void step(String name, double seconds, double bound) {
+        if (seconds > bound) {
+            slowSteps++;
+            narrator.warn(String.format(
+                    Locale.ROOT,
+                    "%s took %.1f s, over its target of %.0f s; this machine may be busy",
+                    name,
+                    seconds,
+                    bound));
+        }
         Struct.Builder step = Struct.newBuilder()
                 .putFields("name", text(name))
                 .putFields("seconds", number(seconds))
@@ -71,6 +87,7 @@ final class DemoReport {
     }
 
     Struct tree() {
+        put("slowSteps", slowSteps);
         return tree.putFields("steps", Value.newBuilder().setListValue(steps).build())
                 .build();
     }

@@ -7,6 +7,7 @@ import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.MatrixReply;
 import io.gossamer.proto.MatrixRequest;
+import io.gossamer.proto.MembersReply;
 import io.gossamer.proto.StatusReply;
 import java.io.IOException;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What the demo does, in order. Each step has a bound; the first that is broken ends it. */
+/** What the demo does, in order. A wrong result ends it; a step that exceeds its bound is only noted. */
 final class DemoScript {
     static final double DETECTION_SECONDS_MAX = 5;
     static final double FAILOVER_SECONDS_MAX = 5;
@@ -47,7 +48,7 @@ final class DemoScript {
         long pid = victim.pid();
         victim.kill();
         narrator.act("killed " + victim.name() + " with SIGKILL (pid " + pid + ")");
-        try (AlertWatch watch = new AlertWatch(leader, victim.name(), narrator, 2 * FIRING_SECONDS_MAX)) {
+        try (AlertWatch watch = new AlertWatch(leader, victim.name(), narrator)) {
             detect(victim);
             awaitFiring(watch, leader);
         }
@@ -67,14 +68,16 @@ final class DemoScript {
         narrator.act("started " + names(mesh.nodes()) + "; the others join "
                 + mesh.nodes().get(0).name());
         double bound = 60 + 5.0 * mesh.nodes().size();
-        String leader = awaitComplete("mesh complete", bound);
+        String leader = awaitComplete("mesh complete");
         step("mesh complete", began, bound);
         narrator.seen("the mesh is complete: every node sees " + mesh.nodes().size()
                 + " alive and has measured its links; " + leader + " leads " + voters() + " voters");
         report.put("leader", leader);
         DemoNode shown = mesh.nodes().get(0);
-        narrator.block("\n" + page(page -> MembersPage.print(MeshViews.members(shown), page)));
-        MatrixReply matrix = shown.client().ask(stub -> stub.matrix(MatrixRequest.getDefaultInstance()));
+        MembersReply members = Poll.answer("members listed", () -> MeshViews.members(shown));
+        narrator.block("\n" + page(page -> MembersPage.print(members, page)));
+        MatrixReply matrix = Poll.answer(
+                "links listed", () -> shown.client().ask(stub -> stub.matrix(MatrixRequest.getDefaultInstance())));
         narrator.block("\n" + page(page -> new MatrixGrid(matrix, page).print(false)) + "\n");
         return mesh.node(leader);
     }
@@ -94,8 +97,8 @@ final class DemoScript {
     }
 
     /** On every node: all alive, own links measured, all voters seated, one and the same leader. */
-    private String awaitComplete(String step, double bound) throws StepFailure {
-        return Poll.until(step, bound, seen -> {
+    private String awaitComplete(String step) throws StepFailure {
+        return Poll.until(step, seen -> {
             String leader = "";
             for (DemoNode node : mesh.nodes()) {
                 if (!node.isRunning()) {
@@ -123,19 +126,17 @@ final class DemoScript {
 
     private void detect(DemoNode victim) throws StepFailure {
         report.put("victim", victim.name());
-        double began = narrator.seconds();
-        Map<String, Double> seconds =
-                Detection.measure(mesh.running(), victim.name(), narrator, 4 * DETECTION_SECONDS_MAX);
+        Map<String, Double> seconds = Detection.measure(mesh.running(), victim.name(), narrator);
         double slowest =
                 seconds.values().stream().mapToDouble(Double::doubleValue).max().orElseThrow();
         report.put("detectionSeconds", seconds);
         report.put("detectionSecondsMax", slowest);
-        bound("detection at every survivor", slowest, DETECTION_SECONDS_MAX);
+
         narrator.seen("all " + seconds.size() + " survivors report it unreachable: "
                 + seconds.entrySet().stream()
                         .map(each -> each.getKey() + " after " + one(each.getValue()) + " s")
                         .collect(Collectors.joining(", ")));
-        report.step("detection at every survivor", narrator.seconds() - began, DETECTION_SECONDS_MAX);
+        report.step("detection at every survivor", slowest, DETECTION_SECONDS_MAX);
     }
 
     private void awaitFiring(AlertWatch watch, DemoNode leader) throws StepFailure {
@@ -144,16 +145,16 @@ final class DemoScript {
         alertId = firing.getId();
         report.put("alertId", alertId);
         report.put("alertPendingSeconds", firing.getPendingSeconds());
-        Poll.until("firing notification received", FIRING_SECONDS_MAX, seen -> arrived(alertId, "firing"));
+        Poll.until("firing notification received", seen -> arrived(alertId, "firing"));
         narrator.seen("the webhook received the alert");
         // Only when the survivors know that it was sent may the leader die: a leader that dies between sending and
         // recording is allowed one repetition, and this demo is to show exactly one.
         for (DemoNode node : mesh.running()) {
-            Poll.until("delivery recorded at " + node.name(), FIRING_SECONDS_MAX, seen -> MeshViews.alert(node, alertId)
+            Poll.until("delivery recorded at " + node.name(), seen -> MeshViews.alert(node, alertId)
                     .filter(alert -> MeshViews.told(alert, "firing")));
         }
         step("alert firing and delivered", began, 2 * FIRING_SECONDS_MAX);
-        List<Alert> all = MeshViews.firing(leader);
+        List<Alert> all = Poll.answer("alerts listed", () -> MeshViews.firing(leader));
         if (all.size() != 1) {
             throw new StepFailure(
                     "one alert for one dead node",
@@ -171,13 +172,12 @@ final class DemoScript {
     /** Whoever leads at this moment, which need not be the first leader. */
     private DemoNode killLeader(DemoNode victim) throws StepFailure {
         DemoNode asked = mesh.running().get(0);
-        DemoNode leader =
-                mesh.node(Poll.until("a leader to kill", FIRING_SECONDS_MAX, seen -> MeshViews.leader(asked)));
+        DemoNode leader = mesh.node(Poll.until("a leader to kill", seen -> MeshViews.leader(asked)));
         double began = narrator.seconds();
         long pid = leader.pid();
         leader.kill();
         narrator.act("killed the leader, " + leader.name() + ", with SIGKILL (pid " + pid + ")");
-        String successor = Poll.until("a new leader", 4 * FAILOVER_SECONDS_MAX, seen -> {
+        String successor = Poll.until("a new leader", seen -> {
             Optional<String> agreed = Optional.empty();
             for (DemoNode node : mesh.running()) {
                 Optional<String> its = MeshViews.leader(node).filter(name -> !name.equals(leader.name()));
@@ -192,11 +192,9 @@ final class DemoScript {
         double failover = narrator.seconds() - began;
         report.put("failoverSeconds", failover);
         report.put("leaderAfter", successor);
-        bound("leader failover", failover, FAILOVER_SECONDS_MAX);
-        report.step("leader failover", failover, FAILOVER_SECONDS_MAX);
         narrator.seen(successor + " is the new leader after " + one(failover) + " s; all survivors agree");
-        Poll.until("the new leader keeps the alert", FIRING_SECONDS_MAX, seen -> MeshViews.alert(
-                        mesh.node(successor), alertId)
+        report.step("leader failover", failover, FAILOVER_SECONDS_MAX);
+        Poll.until("the new leader keeps the alert", seen -> MeshViews.alert(mesh.node(successor), alertId)
                 .filter(alert -> alert.getState() == AlertState.FIRING));
         narrator.seen("alert " + alertId + " about " + victim.name() + " is still firing on the new leader");
         return leader;
@@ -209,7 +207,7 @@ final class DemoScript {
         }
         narrator.act("restarted " + names(killed) + ", which must find the mesh again");
         double bound = 60 + 5.0 * mesh.nodes().size();
-        String leader = awaitComplete("mesh complete again", bound);
+        String leader = awaitComplete("mesh complete again");
         step("mesh complete again", began, bound);
         narrator.seen("the mesh is complete again and both kept their identities; " + leader + " leads");
     }
@@ -217,15 +215,15 @@ final class DemoScript {
     private void awaitResolved(DemoNode victim) throws StepFailure {
         double began = narrator.seconds();
         DemoNode asked = mesh.nodes().get(0);
-        Alert resolved = Poll.until("alert resolved", RESOLVED_SECONDS_MAX, seen -> {
+        Alert resolved = Poll.until("alert resolved", seen -> {
             Optional<Alert> now = MeshViews.alert(asked, alertId);
             now.ifPresent(alert -> seen.is("it is " + alert.getState()));
             return now.filter(alert -> alert.getState() == AlertState.RESOLVED);
         });
         narrator.seen("alert " + alertId + " about " + victim.name() + " is resolved"
                 + (resolved.getResolveReason().isEmpty() ? "" : " (" + resolved.getResolveReason() + ")"));
-        Poll.until("resolved notification received", RESOLVED_SECONDS_MAX, seen -> arrived(alertId, "resolved"));
-        Poll.until("no alert left", RESOLVED_SECONDS_MAX, seen -> {
+        Poll.until("resolved notification received", seen -> arrived(alertId, "resolved"));
+        Poll.until("no alert left", seen -> {
             List<Alert> left = MeshViews.aboutTheMesh(MeshViews.alerts(asked, false));
             seen.is(left.stream()
                     .map(alert -> alert.getRule() + " " + alert.getSubject() + " " + alert.getState())
@@ -262,12 +260,6 @@ final class DemoScript {
 
     private void step(String name, double began, double bound) {
         report.step(name, narrator.seconds() - began, bound);
-    }
-
-    private static void bound(String step, double seconds, double max) throws StepFailure {
-        if (seconds > max) {
-            throw new StepFailure(step, one(seconds) + " s; the limit is " + one(max) + " s");
-        }
     }
 
     private static String one(double seconds) {

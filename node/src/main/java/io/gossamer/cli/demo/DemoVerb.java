@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "demo",
         description = {
             "Run a mesh on loopback: kill a node and the leader, lock a database, and slow a link.",
-            "The exit code is 0 only if every step finishes within its time limit. No root is needed.",
+            "The exit code is 1 if a result is wrong or missing; a slow step is only noted. No root is needed.",
             "Ctrl-C stops it at any time and removes its files.",
             "Example: gossamer demo --keep"
         })
@@ -62,7 +62,7 @@ public final class DemoVerb extends Verb {
         boolean story = format == OutputFormat.table;
         Style style = noColour || !story || !terminal.wantsColour() ? Style.PLAIN : Style.COLOURED;
         Narrator narrator = new Narrator(story ? terminal.out() : terminal.err(), style);
-        DemoReport report = new DemoReport();
+        DemoReport report = new DemoReport(narrator);
         boolean ok = played(narrator, report);
         if (!ok || !keep) {
             print(narrator, report, ok);
@@ -89,7 +89,7 @@ public final class DemoVerb extends Verb {
                 DemoMesh mesh = new DemoMesh(count, webhook.url(), loopback);
                 TracingDemo tracing = new TracingDemo(mesh, narrator, report)) {
             narrator.title("Gossamer demo: " + count + " real daemons on " + loopback.getHostAddress()
-                    + ", default timings except for service alerts, files in " + mesh.directory());
+                    + ", default alert settings, files in " + mesh.directory());
             try {
                 DemoScript script = new DemoScript(mesh, webhook, narrator, report);
                 DemoNode leader = script.form();
@@ -102,8 +102,9 @@ public final class DemoVerb extends Verb {
                 tellLogs(mesh, broken.getMessage(), narrator);
                 return false;
             }
-            narrator.seen("all steps finished within their time limits");
+            narrator.seen("all steps gave the right result");
             if (keep) {
+                report.put("incidentUrl", tracing.incidentUrl());
                 report.running(mesh.nodes().subList(0, count));
                 print(narrator, report, true); // who reads it is to use the mesh while it is there
                 hold(mesh, tracing, narrator);
@@ -157,6 +158,8 @@ public final class DemoVerb extends Verb {
                     .append(node.pid())
                     .append('\n');
         }
+        text.append("\nThe database incident, with its cause and evidence:\n\n  ")
+                .append(tracing.incidentUrl());
         narrator.block(text.toString());
         try {
             tracing.keepSending();

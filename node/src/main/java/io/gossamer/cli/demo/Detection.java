@@ -17,8 +17,7 @@ final class Detection {
     private Detection() {}
 
     /** Seconds from now on, by the survivor's name. */
-    static Map<String, Double> measure(List<DemoNode> survivors, String victim, Narrator narrator, double secondsMax)
-            throws StepFailure {
+    static Map<String, Double> measure(List<DemoNode> survivors, String victim, Narrator narrator) throws StepFailure {
         double began = narrator.seconds();
         ExecutorService threads = Executors.newFixedThreadPool(survivors.size());
         try {
@@ -26,7 +25,7 @@ final class Detection {
             for (DemoNode survivor : survivors) {
                 pending.put(
                         survivor.name(),
-                        threads.submit(() -> Poll.until(STEP, secondsMax, seen -> {
+                        threads.submit(() -> Poll.until(STEP, seen -> {
                             boolean known =
                                     MeshViews.calls(survivor, victim, MemberState.UNREACHABLE, MemberState.DEAD);
                             seen.is(survivor.name() + " does not report " + victim + " unreachable");

@@ -41,6 +41,10 @@ final class Narrator {
         line(Tone.GOOD, "✓ " + text);
     }
 
+    synchronized void warn(String text) {
+        line(Tone.WARN, "! " + text);
+    }
+
     synchronized void failed(String text) {
         line(Tone.BAD, "✗ " + text);
     }

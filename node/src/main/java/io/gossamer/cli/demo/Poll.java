@@ -3,10 +3,14 @@ package io.gossamer.cli.demo;
 import io.gossamer.cli.exit.CommandException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Asks again and again until something is so, and says what was last seen if it never is. */
 final class Poll {
     private static final long PERIOD_MILLIS = 50;
+
+    /** A result that has not come by then is missing, not merely late. */
+    private static final double PATIENCE_SECONDS = 300;
 
     /** One look: the value once it is there, else what is seen instead; throws when it can never come. */
     interface Look<T> {
@@ -23,6 +27,15 @@ final class Poll {
     }
 
     private Poll() {}
+
+    static <T> T until(String step, Look<T> look) throws StepFailure {
+        return until(step, PATIENCE_SECONDS, look);
+    }
+
+    /** Repeats a call until the daemon answers it. */
+    static <T> T answer(String step, Supplier<T> call) throws StepFailure {
+        return until(step, seen -> Optional.of(call.get()));
+    }
 
     static <T> T until(String step, double secondsMax, Look<T> look) throws StepFailure {
         long end = System.nanoTime() + (long) (secondsMax * 1e9);

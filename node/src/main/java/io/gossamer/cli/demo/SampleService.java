@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ public final class SampleService implements AutoCloseable {
 
     private static final String SCOPE = "gossamer-demo";
     private static final Duration EXPORT_DELAY = Duration.ofMillis(300);
+    private static final Duration REQUEST_PERIOD = Duration.ofMillis(250);
     private static final int TIMEOUT_MILLIS = 20_000;
     private static final TextMapGetter<HttpExchange> HEADERS = new TextMapGetter<>() {
         @Override
@@ -171,6 +173,16 @@ public final class SampleService implements AutoCloseable {
     /** Sends a request as an end user would, and returns its trace id. */
     public static String request(URI url) throws IOException {
         return send(url).getHeaderField("trace-id");
+    }
+
+    /** Sends a request and waits out its period, so that a loop has a steady rate. */
+    static void requestPaced(URI url) throws IOException, InterruptedException {
+        long end = System.nanoTime() + REQUEST_PERIOD.toNanos();
+        try {
+            request(url);
+        } finally {
+            TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+        }
     }
 
     private static HttpURLConnection send(URI url) throws IOException {

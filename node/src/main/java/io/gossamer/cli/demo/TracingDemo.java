@@ -6,8 +6,6 @@ import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.MemberState;
-import io.gossamer.proto.MeshGrpc;
-import io.gossamer.proto.StatusRequest;
 import io.gossamer.proto.TraceQueryGrpc;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,7 +39,7 @@ final class TracingDemo implements AutoCloseable {
     private DemoNode paymentsNode;
     private Optional<SlowLink> link = Optional.empty();
     private Optional<URI> shop = Optional.empty();
-    private volatile boolean flaky;
+    private String incidentId = "";
     private volatile boolean locked;
 
     TracingDemo(DemoMesh mesh, Narrator narrator, DemoReport report) {
@@ -68,7 +66,7 @@ final class TracingDemo implements AutoCloseable {
         narrator.seen(reader.name() + ", which runs none of them, assembles a request's trace:");
         show(healthy, "traceId");
         report.step("trace assembled", narrator.seconds() - began, STEP_SECONDS_MAX);
-        new CauseDemo(shop.orElseThrow(), reader, webhook, narrator, report).run(lock -> locked = lock);
+        incidentId = new CauseDemo(shop.orElseThrow(), reader, webhook, narrator, report).run(lock -> locked = lock);
         if (link.isEmpty()) {
             narrator.act("skipping the slow link: it needs more than one loopback address");
             return;
@@ -78,9 +76,7 @@ final class TracingDemo implements AutoCloseable {
         narrator.act("added " + DELAY_MILLIS + " ms of delay from " + checkoutNode.name() + " to " + paymentsNode.name()
                 + "; the daemons are not told");
         // Without kernel timestamps, as in portable mode, there are no one-way delays to give a direction.
-        boolean roundTripsOnly = checkoutNode
-                .client()
-                .call(MeshGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+        boolean roundTripsOnly = Poll.answer("status read", () -> MeshViews.status(checkoutNode))
                 .getSelf()
                 .getStampMethod()
                 .startsWith("user");
@@ -97,13 +93,15 @@ final class TracingDemo implements AutoCloseable {
         report.step("slow link identified", narrator.seconds() - began, STEP_SECONDS_MAX);
     }
 
-    /** Sends a request every second, a few of which fail, until interrupted. */
+    String incidentUrl() {
+        return "http://" + reader.httpAddress() + "/#/incident/" + incidentId;
+    }
+
+    /** Sends healthy requests until interrupted. */
     void keepSending() throws InterruptedException {
-        flaky = true;
         while (true) {
-            Thread.sleep(1_000);
             try {
-                SampleService.request(shop.orElseThrow());
+                SampleService.requestPaced(shop.orElseThrow());
             } catch (IOException failed) {
                 narrator.failed("a sample request failed: " + failed.getMessage());
             }
@@ -130,9 +128,8 @@ final class TracingDemo implements AutoCloseable {
         paymentsNode = addHost(slow, address(13), address(3));
         narrator.act("started " + checkoutNode.name() + " and " + paymentsNode.name()
                 + " behind a relay that can add delay, with 1 s probe windows");
-        Poll.until("new hosts joined", STEP_SECONDS_MAX, seen -> Optional.of(true)
-                .filter(joined -> Stream.of(checkoutNode, paymentsNode)
-                        .allMatch(node -> MeshViews.calls(reader, node.name(), MemberState.ALIVE))));
+        Poll.until("new hosts joined", seen -> Optional.of(true).filter(joined -> Stream.of(checkoutNode, paymentsNode)
+                .allMatch(node -> MeshViews.calls(reader, node.name(), MemberState.ALIVE))));
     }
 
     private DemoNode addHost(SlowLink slow, InetAddress outer, InetAddress inner) throws IOException, StepFailure {
@@ -147,9 +144,6 @@ final class TracingDemo implements AutoCloseable {
             service.work("authorize card", about(12));
             boolean waits = locked;
             service.query("UPDATE payments", about(waits ? 120 : 3), waits ? CauseDemo.ERROR : "");
-            if (flaky && ThreadLocalRandom.current().nextInt(50) == 0) {
-                throw new IOException("the card issuer is unavailable");
-            }
             service.log("Payment authorized");
         });
         URI charge = SampleService.url(
@@ -185,7 +179,7 @@ final class TracingDemo implements AutoCloseable {
 
     /** Sends requests, and reads back the last of each few, until its trace is as wanted. */
     private GetTraceReply sendUntil(String step, Predicate<GetTraceReply> wanted) throws StepFailure {
-        return Poll.until(step, STEP_SECONDS_MAX, seen -> {
+        return Poll.until(step, seen -> {
             GetTraceRequest.Builder request = GetTraceRequest.newBuilder();
             try {
                 for (int i = 0; i < 3; i++) {
