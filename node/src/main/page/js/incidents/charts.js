@@ -6,8 +6,8 @@ import { HostCharts } from "../host-charts.js";
 import { LinkCharts, MeshCharts } from "../link-charts.js";
 import { Card } from "../parts.js";
 import { href, linkTo, nodeTo } from "../route.js";
-import { ServiceCharts } from "../tracing/service-charts.js";
 import { FAILING_RATIO } from "../tracing/shared.js";
+import { RequestCharts } from "./request-charts.js";
 import { RuleSeries } from "./rule-series.js";
 
 const GONE_RULES = ["node_unreachable", "node_stopped"];
@@ -48,7 +48,7 @@ export function OnsetCharts({ incident, changes, range, time }) {
 
   const service = cause?.service || cause?.affectedServices[0] || alerts.find((/** @type {any} */ alert) => alert.labels.service)?.labels.service;
   for (const name of new Set([service, failingCaller(cause)].filter(Boolean))) {
-    cards.push(card("Requests to " + name, "Open service", href("service", [name], time), html`<${ServiceCharts} service=${name} ...${common} />`));
+    cards.push(card("Requests to " + name, "Open service", href("service", [name], time), html`<${RequestCharts} service=${name} ...${common} />`));
   }
   const ofRules = alerts.filter((/** @type {any} */ alert) => alert.labels.rule_group && alert.rule !== "rule_failing");
   if (ofRules.length) cards.push(html`<${RuleSeries} key="rules" alerts=${ofRules} ...${common} />`);

@@ -21,6 +21,7 @@ import { Timeline, useTimeline } from "./timeline.js";
 /** @typedef {import("../time-range.js").Range} Range */
 
 const MARGIN_SECONDS = { min: 600, max: 1800 };
+const SHORT_MARGIN_SECONDS = [60, 150, 300];
 const AFTER_ONSET_SECONDS_MAX = 3 * 3600;
 const LIST_MAX = 20;
 const SIGNALS = { self_time: "Own time", transit: "Transit", dependency: "Dependency", errors: "Errors", calls: "Calls", logs: "Logs", attribute: "Attribute", silence: "No spans", host: "Host", network: "Network", pool: "Pool",
@@ -36,6 +37,21 @@ function rangeAround({ onset, resolvedAt }, query) {
   const start = began - margin;
   const end = Math.ceil(Math.min(ended + margin, began + AFTER_ONSET_SECONDS_MAX) / 300) * 300;
   return { ...rangeOf({ ...query, start: String(start), end: String(end) }), end: Math.min(end, now), growing: end > now };
+}
+
+/**
+ * The part of the range in which a short incident can be made out, with the last change before it.
+ * @param {any} incident @param {any[]} changes @param {Range} range @param {import("../views.js").Query} query @returns {Range}
+ */
+function chartRange({ onset, resolvedAt }, changes, range, query) {
+  const began = Date.parse(onset) / 1000;
+  const ended = (resolvedAt ? Date.parse(resolvedAt) : Date.now()) / 1000;
+  const margin = SHORT_MARGIN_SECONDS.find((seconds) => ended - began <= 2 * seconds);
+  if (!margin || isFixed(query) || presetOf(query) !== "onset") return range;
+  const earlier = changes.map(({ at }) => Date.parse(at) / 1000).filter((time) => time > range.start && time < began);
+  const start = Math.floor(Math.min(began - margin, earlier.length ? Math.max(...earlier) : began) / 30) * 30;
+  const end = Math.ceil((ended + margin) / 30) * 30;
+  return end < range.end ? { ...range, start, end, growing: false } : { ...range, start };
 }
 
 /** @param {import("../views.js").ViewProps} props */
@@ -57,7 +73,7 @@ function Incident({ incident, query, failure, reload }) {
     ${failure && html`<p class="partial" role="status">◐ Not up to date: ${failure.message}</p>`}
     <div class="glance">
       <div class="stack">
-        <${OnsetCharts} incident=${incident} changes=${changes} range=${range} time=${time} />
+        <${OnsetCharts} incident=${incident} changes=${changes} range=${chartRange(incident, changes, range, query)} time=${time} />
         <${Evidence} incident=${incident} time=${time} />
         <${Examples} incident=${incident} time=${time} />
       </div>
@@ -132,11 +148,11 @@ function Evidence({ incident: { cause, alerts: [lead] }, time }) {
 function Impact({ rows, time }) {
   if (!rows.length) return null;
   const change = (/** @type {string} */ before, /** @type {string} */ now, /** @type {boolean} */ worse) =>
-    html`<b class=${worse ? "bad" : ""}>${now}</b><div class="soft small">was ${before}</div>`;
+    html`<b class=${worse ? "bad" : ""}>${now}</b>${before && html`<div class="soft small">was ${before}</div>`}`;
   return html`<${Card} title="Impact" id="impact"><${Table} label="Impact by service" columns=${[wrapping("Service"), number("Requests"), number("Errors"), number("Mean time")]}
     rows=${rows.slice(0, LIST_MAX).map((row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} query=${time} />`, rate(row.requestsPerSecond),
-      change(percent(row.baselineErrorRatio), percent(row.errorRatio), row.errorRatio > row.baselineErrorRatio + 0.01),
-      change(duration(row.baselineMeanSeconds), duration(row.meanSeconds), row.baselineMeanSeconds > 0 && row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;
+      change(row.baselineMeanSeconds ? percent(row.baselineErrorRatio) : "", percent(row.errorRatio), row.errorRatio > row.baselineErrorRatio + 0.01),
+      change(row.baselineMeanSeconds ? duration(row.baselineMeanSeconds) : "", duration(row.meanSeconds), row.baselineMeanSeconds > 0 && row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;
 }
 
 /** @param {{alerts: any[]}} props */
