@@ -172,6 +172,11 @@ public final class TracingModule implements NodeModule {
         return address.isLoopbackAddress() || gate.isListed(address);
     }
 
+    /** Whether telemetry is being refused or held up for lack of time or memory. */
+    public boolean isShedding() {
+        return gate.queue().isBehind();
+    }
+
     /** Whether this node accepts telemetry. */
     public boolean isEnabled() {
         return config().enabled();

@@ -80,6 +80,10 @@ final class Authenticator {
         return identity;
     }
 
+    boolean hasIssuedToken(Caller caller) {
+        return token(caller).flatMap(security.replica::token).isPresent();
+    }
+
     Optional<Identity> verify(String token) {
         if (Sessions.isCookie(token)) {
             return sessions.find(token)

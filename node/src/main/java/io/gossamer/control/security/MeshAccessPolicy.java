@@ -114,6 +114,11 @@ final class MeshAccessPolicy implements AccessPolicy {
         return local.authorize(caller, permission);
     }
 
+    @Override
+    public boolean hasIssuedToken(Caller caller) {
+        return authenticator.hasIssuedToken(caller);
+    }
+
     private CallFailure unauthenticated(Caller caller) {
         if (caller.tls().isEmpty()) {
             return denied(

@@ -22,4 +22,9 @@ public interface AccessPolicy {
     default Optional<Url> externalUrl() {
         return Optional.empty();
     }
+
+    /** Whether the caller sent a token of this mesh, even one that has expired or came without TLS. */
+    default boolean hasIssuedToken(Caller caller) {
+        return false;
+    }
 }

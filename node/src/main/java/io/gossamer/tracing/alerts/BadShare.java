@@ -7,6 +7,9 @@ import java.util.stream.IntStream;
  * latest recovery, from the step at which the share most probably rose.
  */
 final class BadShare {
+    /** The requests of the newest steps, and the share of them that are bad. */
+    record Counts(double share, double total, int steps) {}
+
     private final double[] bad;
     private final double[] total;
 
@@ -57,6 +60,14 @@ final class BadShare {
             }
         }
         return found;
+    }
+
+    Counts window() {
+        return new Counts(share(), total(), relevant);
+    }
+
+    Counts run() {
+        return new Counts(runShare(), runTotal(), runSteps());
     }
 
     /** The share in the window, or since the recovery if there was one. */

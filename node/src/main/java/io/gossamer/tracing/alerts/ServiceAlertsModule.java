@@ -201,7 +201,8 @@ public final class ServiceAlertsModule implements NodeModule {
                 LOG.warn("Failed to read the services' baselines; they will be learned again: {}", failed.getMessage());
             }
         }
-        RequestCounter.Report counts = counter.step(store.shortage().isEmpty() && !store.hasFailed());
+        RequestCounter.Report counts =
+                counter.step(store.shortage().isEmpty() && !store.hasFailed() && !tracing.isShedding());
         RaftSummary raft = replication.raft().getSummary();
         long now = context.clock().monotonicNanos();
         if (counts.urgent()

@@ -81,7 +81,8 @@ final class ServiceCounts {
             boolean ripe = stepped
                     && (((severeOver || unusual) && severe.hasLasted(severeSteps))
                             || (clearlyOver && bad.hasLasted(SymptomLimits.SLOWNESS_STEPS)));
-            return new Assessment.Troubled(symptom(rule, subject.get(), bad, ripe, overLimit, unixMillis));
+            BadShare.Counts decisive = clearlyOver ? bad.run() : unusual ? severe.run() : bad.window();
+            return new Assessment.Troubled(symptom(rule, subject.get(), bad, decisive, ripe, overLimit, unixMillis));
         }
         if (overLimit || bad.total() <= 0) {
             return Assessment.UNKNOWN;
@@ -96,7 +97,13 @@ final class ServiceCounts {
     }
 
     private Symptom symptom(
-            ServiceRule rule, String subject, BadShare bad, boolean ripe, boolean overLimit, long unixMillis) {
+            ServiceRule rule,
+            String subject,
+            BadShare bad,
+            BadShare.Counts decisive,
+            boolean ripe,
+            boolean overLimit,
+            long unixMillis) {
         long runMillis = bad.runSteps() * stepMillis;
         long leadMillis = nodes.stream()
                 .mapToLong(node -> node.requests().getLeadMillis())
@@ -109,15 +116,15 @@ final class ServiceCounts {
                 String.format(
                         Locale.ROOT,
                         "%.1f%% of %d requests to %s %s in %s",
-                        100 * bad.runShare(),
-                        Math.round(bad.runTotal()),
+                        100 * decisive.share(),
+                        Math.round(decisive.total()),
                         subject,
                         rule.phrase,
-                        Durations.format(Duration.ofMillis(runMillis))),
+                        Durations.format(Duration.ofMillis(decisive.steps() * stepMillis))),
                 unixMillis - runMillis - leadMillis,
                 ripe,
                 overLimit,
-                bad.runShare(),
+                decisive.share(),
                 nodes.stream().anyMatch(node -> node.requests().getEntry()),
                 Silence.Process.PROCESS_UNKNOWN,
                 nodes.stream()

@@ -11,7 +11,7 @@ import java.util.List;
  * @param subject the service's name for people
  * @param ripe whether the evidence is enough to notify someone
  * @param overLimit whether the share in the window is above the configured one
- * @param share of the requests since the onset that are bad
+ * @param share of bad requests among those that decided it
  * @param entry whether the service takes its requests from users
  * @param process of an absent service, what became of its processes
  * @param parts each node's part, the worst first

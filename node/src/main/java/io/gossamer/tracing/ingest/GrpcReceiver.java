@@ -105,7 +105,7 @@ public final class GrpcReceiver {
     }
 
     private void refuse(ServerCall<InputStream, InputStream> call, Caller caller, Throwable failure) {
-        Refusal refusal = gate.counters().refuse(caller, failure);
+        Refusal refusal = gate.refuse(caller, failure);
         var status = refusal.toStatus();
         if (refusal.reason.isRetryable()) {
             status.addDetails(Any.pack(RetryInfo.newBuilder()

@@ -145,7 +145,7 @@ public final class HttpReceiver {
     }
 
     private HttpReply refuse(HttpCall call, Throwable failure) {
-        Refusal refusal = gate.counters().refuse(call.caller(), failure);
+        Refusal refusal = gate.refuse(call.caller(), failure);
         if (call.path().equals(ZIPKIN_PATH)) {
             return reply(call, refusal.reason.httpStatus, TEXT, (refusal.getMessage() + "\n").getBytes(UTF_8));
         }

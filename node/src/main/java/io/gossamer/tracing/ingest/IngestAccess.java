@@ -27,7 +27,8 @@ public record IngestAccess(AccessPolicy policy, IngestCounters counters) impleme
                     caller,
                     new Refusal(
                             unauthenticated ? Refusal.Reason.UNAUTHENTICATED : Refusal.Reason.FORBIDDEN,
-                            explained.sentence()));
+                            explained.sentence()),
+                    policy.hasIssuedToken(caller));
             throw explained;
         }
     }

@@ -55,13 +55,13 @@ public final class IngestCounters {
         });
     }
 
-    /** Classifies and counts the failure of a request. */
-    Refusal refuse(Caller caller, Throwable failure) {
-        Refusal refusal = Refusal.of(failure);
+    /** Counts a refused request. Only that of a known sender is a loss: a stranger must not be able to page anybody. */
+    void refuse(Caller caller, Refusal refusal, boolean known) {
         senders.add(IngestGate.sender(caller), refusal);
-        losses.refused(refusal);
+        if (known) {
+            losses.refused(refusal);
+        }
         refused(refusal.reason).increment();
-        return refusal;
     }
 
     /** What has been refused or dropped for a minute or longer, and still is. */

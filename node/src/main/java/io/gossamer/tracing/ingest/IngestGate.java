@@ -29,6 +29,16 @@ public record IngestGate(
         return queue.admit(sender(caller));
     }
 
+    /** Classifies and counts the failure of a request. A web page of a foreign origin is a stranger even on this host. */
+    Refusal refuse(Caller caller, Throwable failure) {
+        Refusal refusal = Refusal.of(failure);
+        counters.refuse(
+                caller,
+                refusal,
+                refusal.reason == Refusal.Reason.FORBIDDEN ? caller.principal().isPresent() : allows(caller));
+        return refusal;
+    }
+
     /** A token with the ingest permission is good from any address. */
     public boolean allows(Caller caller) {
         return caller.principal().isPresent()

@@ -27,6 +27,12 @@ public final class IngestQueue {
     /** SDKs give up after 10 s. A request that has waited this long behind others of its sender is refused while its sender can still retry it. */
     private static final long WAIT_NANOS_MAX = Duration.ofSeconds(8).toNanos();
 
+    /** A request that takes longer holds up its sender, which then delays or drops telemetry. */
+    private static final long LATE_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** How long a refused sender is given to retry. */
+    private static final long BACKOFF_NANOS = Duration.ofSeconds(5).toNanos();
+
     private record Job(long bytes, Runnable work) {}
 
     private static final class Sender {
@@ -43,10 +49,16 @@ public final class IngestQueue {
     /** The served bytes of the sender that ran last. A sender that was idle starts from here and has no credit saved up. */
     private long virtualTime;
 
+    /** When each waiting or running request was queued, oldest first. */
+    private final Deque<Long> unfinished = new ArrayDeque<>();
+
+    private long backoffEndNanos;
+
     public IngestQueue(long capacityBytes, Executor thread, LongSupplier nanos) {
         this.nanos = nanos;
         this.capacityBytes = capacityBytes;
         this.thread = thread;
+        backoffEndNanos = nanos.getAsLong();
     }
 
     /** Admits a request of as yet unknown size, or throws a {@link Refusal}. */
@@ -58,6 +70,16 @@ public final class IngestQueue {
 
     public synchronized long heldBytes() {
         return heldBytes;
+    }
+
+    /** Whether requests are being refused or held up, so that a lack of telemetry says nothing about its senders. */
+    public synchronized boolean isBehind() {
+        long now = nanos.getAsLong();
+        return now - backoffEndNanos < 0 || (!unfinished.isEmpty() && now - unfinished.getFirst() > LATE_NANOS);
+    }
+
+    private synchronized void finish(long queuedNanos) {
+        unfinished.remove(queuedNanos);
     }
 
     private synchronized Runnable next() {
@@ -97,18 +119,23 @@ public final class IngestQueue {
                 result.complete(work.call());
             } catch (Exception | LinkageError | StackOverflowError e) {
                 result.completeExceptionally(e);
+            } finally {
+                finish(queuedNanos);
             }
         }));
+        unfinished.add(queuedNanos);
         try {
             thread.execute(() -> next().run());
         } catch (RejectedExecutionException e) {
             sender.jobs.removeLast();
+            finish(queuedNanos);
             result.completeExceptionally(new Refusal(Refusal.Reason.STORAGE, "This node is shutting down"));
         }
         return result;
     }
 
-    private static Refusal overloaded() {
+    private synchronized Refusal overloaded() {
+        backoffEndNanos = nanos.getAsLong() + BACKOFF_NANOS;
         return new Refusal(
                 Refusal.Reason.OVERLOADED, "Telemetry is arriving faster than this node can store it; retry later");
     }

@@ -320,4 +320,18 @@ class SymptomsTest {
                     .isEqualTo(waiting.equals("shop") ? Map.of(symptom().id(), "n1,n2") : Map.of());
         }
     }
+
+    @Test
+    void scatteredFailuresAreSummarizedWithTheWindowThatExceededTheLimit() throws Exception {
+        start(0.5);
+        for (int healthySeconds : new int[] {2, 44}) {
+            users.failedShare = 0;
+            services.run(healthySeconds);
+            users.failedShare = 1;
+            services.run(2);
+        }
+
+        assertThat(symptom().summary()).matches("6\\.\\d% of (29|30) requests to shop failed in 1m");
+        assertThat(symptom().share()).isLessThan(0.1);
+    }
 }

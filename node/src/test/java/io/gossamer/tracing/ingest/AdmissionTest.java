@@ -73,4 +73,19 @@ class AdmissionTest {
                 .hasMessageContaining("192.0.2.2")
                 .hasMessageContaining("tracing.allow_from");
     }
+
+    @Test
+    void theQueueIsBehindWhileARequestWaitsAndForAWhileAfterARefusal() {
+        queue.admitAndSubmit("shop", 1, () -> true);
+        assertThat(queue.isBehind()).isFalse();
+        nanos.addAndGet(Duration.ofSeconds(3).toNanos());
+        assertThat(queue.isBehind()).isTrue();
+        thread.forEach(Runnable::run);
+        assertThat(queue.isBehind()).isFalse();
+
+        assertThat(queue.admitAndSubmit("shop", 9 * MIB, () -> true)).isCompletedExceptionally();
+        assertThat(queue.isBehind()).isTrue();
+        nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+        assertThat(queue.isBehind()).isFalse();
+    }
 }
