@@ -59,6 +59,7 @@ import io.gossamer.bench.traces.CrashSoak;
 import io.gossamer.bench.traces.DirectorySimulation;
 import io.gossamer.bench.traces.ExportBench;
 import io.gossamer.bench.traces.OverloadSoak;
+import io.gossamer.bench.traces.RedactionBench;
 import io.gossamer.bench.traces.RootCauseBench;
 import io.gossamer.bench.traces.TracesBench;
 import java.nio.file.Files;
@@ -95,6 +96,7 @@ public final class Bench {
         all.put("footprint", FootprintBench::run);
         all.put("failover", FailoverBench::run);
         all.put("verify-time", call -> VerifyTimeBench.run());
+        all.put("redaction", call -> RedactionBench.run());
         all.put("tls-cost", TlsCostBench::run);
         all.put("alert-storm", AlertStormBench::run);
         all.put("config-apply", ConfigApplyBench::run);

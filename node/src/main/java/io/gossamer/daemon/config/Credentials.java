@@ -9,6 +9,7 @@ import io.gossamer.config.value.RawValue.Sequence;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.control.security.SignInConfig;
 import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.text.CredentialMasker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,8 +50,9 @@ final class Credentials {
                 Map<String, RawValue> earlier =
                         find(key, items(before, key), item).orElse(item).fields();
                 Map<String, RawValue> fields = new LinkedHashMap<>(item.fields());
-                fields.replaceAll((name, value) ->
-                        isSecret(key, item, name) ? mask(key, value, earlier.getOrDefault(name, value)) : value);
+                fields.replaceAll((name, value) -> isSecret(key, item, name)
+                        ? mask(key, value, earlier.getOrDefault(name, value))
+                        : mayEmbed(key, name) ? maskEmbedded(name, value, earlier.get(name)) : value);
                 items.add(new Mapping(fields, item.place()));
             }
             if (config.get(key).isPresent()) {
@@ -81,6 +83,42 @@ final class Credentials {
         return text(value).isEmpty() && !(value instanceof Sequence)
                 ? value
                 : new Scalar(text(value).equals(text(earlier)) ? MASK : CHANGED, value.place());
+    }
+
+    /** Whether the field is shown, but may have credentials inside, as in the target {@code redis://:PASSWORD@cache}. */
+    private static boolean mayEmbed(String key, String field) {
+        return key.equals(JOBS)
+                && List.of("static_configs", "params", "metrics_path", "relabel_configs", "proxy_url")
+                        .contains(field);
+    }
+
+    private static RawValue maskEmbedded(String name, RawValue value, @Nullable RawValue earlier) {
+        RawValue masked = replaceEmbedded(name, value, MASK);
+        boolean hidesChange = !content(value).equals(content(earlier)) && isMaskOf(name, masked, earlier);
+        return hidesChange ? replaceEmbedded(name, value, CHANGED) : masked;
+    }
+
+    private static boolean isMaskOf(String name, RawValue masked, @Nullable RawValue stored) {
+        return stored != null && content(masked).equals(content(replaceEmbedded(name, stored, MASK)));
+    }
+
+    private static RawValue replaceEmbedded(String name, RawValue value, String mask) {
+        if (value instanceof Mapping mapping) {
+            Map<String, RawValue> fields = new LinkedHashMap<>(mapping.fields());
+            fields.replaceAll((field, part) -> replaceEmbedded(field, part, mask));
+            return new Mapping(fields, value.place());
+        }
+        if (value instanceof Sequence sequence) {
+            return new Sequence(
+                    sequence.items().stream()
+                            .map(item -> replaceEmbedded(name, item, mask))
+                            .toList(),
+                    value.place());
+        }
+        String masked = CredentialMasker.isSecretName(name)
+                ? mask
+                : CredentialMasker.maskValue(name, text(value), MASK).replace(MASK, mask);
+        return name.equals("regex") || masked.equals(text(value)) ? value : new Scalar(masked, value.place());
     }
 
     /** Of a type or setting that only a newer version knows, everything may be secret. */
@@ -148,18 +186,25 @@ final class Credentials {
         Map<String, RawValue> old = stored.map(Mapping::fields).orElse(Map.of());
         Map<String, RawValue> fields = new LinkedHashMap<>(item.fields());
         List<String> kept = fields.keySet().stream()
-                .filter(name ->
-                        isSecret(key, item, name) && hasMask(item.fields().get(name)))
+                .filter(name -> (isSecret(key, item, name) || mayEmbed(key, name))
+                        && hasMask(item.fields().get(name)))
                 .toList();
-        kept.forEach(
-                name -> fields.compute(name, (same, value) -> restore(Objects.requireNonNull(value), old.get(name))));
+        kept.forEach(name -> fields.compute(
+                name,
+                (same, value) -> mayEmbed(key, name) && isMaskOf(name, Objects.requireNonNull(value), old.get(name))
+                        ? old.get(name)
+                        : restore(Objects.requireNonNull(value), old.get(name))));
         Optional<String> moved = (key.equals(JOBS) ? JOB_ADDRESS : ADDRESS)
                 .stream().filter(name -> !isSame(old, fields, name)).findFirst();
         for (String name : kept) {
             String part = key + (isSingle(key, item) ? "" : "." + text(fields.get(nameField(key)))) + "." + name;
             if (hasMask(fields.get(name))) {
                 throw new WrongValueException(
-                        item.place(), part, "is a mask, but no value is stored for it; give the real value");
+                        item.place(),
+                        part,
+                        mayEmbed(key, name)
+                                ? "has changed, so its masked credentials must be given again"
+                                : "is a mask, but no value is stored for it; give the real value");
             }
             if (moved.isPresent()) {
                 throw new WrongValueException(
@@ -179,9 +224,12 @@ final class Credentials {
     }
 
     private static boolean hasMask(@Nullable RawValue value) {
+        if (value instanceof Sequence sequence) {
+            return sequence.items().stream().anyMatch(Credentials::hasMask);
+        }
         return value instanceof Mapping mapping
                 ? mapping.fields().values().stream().anyMatch(Credentials::hasMask)
-                : text(value).startsWith(MASK);
+                : text(value).contains(MASK);
     }
 
     /** Whether the document itself holds a credential, as opposed to naming a file. */

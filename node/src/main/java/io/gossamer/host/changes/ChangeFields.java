@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.Change;
+import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.List;
@@ -85,10 +86,14 @@ final class ChangeFields {
         }
     }
 
-    /** A copy within all limits, with an id and a time. */
+    private static String masked(String value) {
+        return CredentialMasker.maskValue("", value, CredentialMasker.MASK);
+    }
+
+    /** A copy within all limits and without credentials, with an id and a time. */
     static Change bounded(Change change, long nowMillis) {
         String id = change.getId().isEmpty() ? UUID.randomUUID().toString() : change.getId();
-        if (id.length() > NAME_MAX) {
+        if (id.length() > NAME_MAX || !CredentialMasker.mask(id).equals(id)) {
             id = UUID.nameUUIDFromBytes(id.getBytes(UTF_8)).toString();
         }
         Change.Builder copy = Change.newBuilder()
@@ -99,14 +104,19 @@ final class ChangeFields {
                 .setEnvironment(Escape.truncate(change.getEnvironment(), NAME_MAX))
                 .setHost(Escape.truncate(change.getHost(), NAME_MAX))
                 .setProgram(Escape.truncate(change.getProgram(), NAME_MAX))
-                .setSummary(Escape.truncate(change.getSummary(), TEXT_MAX))
-                .setFrom(Escape.truncate(change.getFrom(), NAME_MAX))
-                .setTo(Escape.truncate(change.getTo(), NAME_MAX))
+                .setSummary(Escape.truncate(masked(change.getSummary()), TEXT_MAX))
+                .setFrom(Escape.truncate(masked(change.getFrom()), NAME_MAX))
+                .setTo(Escape.truncate(masked(change.getTo()), NAME_MAX))
                 .setSource(Escape.truncate(change.getSource(), NAME_MAX));
         change.getLabelsMap().entrySet().stream()
                 .limit(LABELS_MAX)
                 .forEach(label -> copy.putLabels(
-                        Escape.truncate(label.getKey(), NAME_MAX), Escape.truncate(label.getValue(), TEXT_MAX)));
+                        Escape.truncate(label.getKey(), NAME_MAX),
+                        Escape.truncate(
+                                CredentialMasker.isSecretName(label.getKey())
+                                        ? CredentialMasker.MASK
+                                        : masked(label.getValue()),
+                                TEXT_MAX)));
         return copy.build();
     }
 }

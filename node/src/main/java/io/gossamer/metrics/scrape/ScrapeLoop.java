@@ -14,6 +14,7 @@ import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.series.Appender;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.io.BufferedReader;
@@ -86,10 +87,10 @@ final class ScrapeLoop {
     private TargetStatus status(String health, String error, long millis, double seconds) {
         return new TargetStatus(
                 target.job().name(),
-                target.url().origin() + target.url().path(),
+                CredentialMasker.mask(target.url().origin() + target.url().path()),
                 target.labels(),
                 health,
-                error,
+                CredentialMasker.mask(error),
                 millis,
                 seconds);
     }

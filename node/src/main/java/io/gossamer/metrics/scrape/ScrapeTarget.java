@@ -2,6 +2,7 @@ package io.gossamer.metrics.scrape;
 
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.promql.syntax.DurationParser;
+import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Url;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,8 @@ record ScrapeTarget(ScrapeJob job, Url url, Labels labels, Duration interval, Du
         }
         String local = node + (alias ? "/" + url.host() : "") + ":" + url.port();
         labels.putIfAbsent("instance", isLoopback(url) ? local : labels.getOrDefault(ADDRESS, ""));
+        // Exporters of many targets take a connection string, which rules usually copy to the instance.
+        labels.replaceAll((name, value) -> CredentialMasker.maskValue(name, value, CredentialMasker.MASK));
         return Optional.of(new ScrapeTarget(
                 job, url, Labels.of(labels).filter(name -> !name.startsWith("__")), interval, timeout));
     }

@@ -13,6 +13,7 @@ import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.targets.spec.VantageRule;
+import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,7 +167,9 @@ public final class Scraper implements AutoCloseable {
                 } catch (IllegalArgumentException invalid) {
                     // What precedes an at sign would be a credential.
                     targets.problems()
-                            .add("target " + Escape.truncate(address.substring(address.lastIndexOf('@') + 1), 100)
+                            .add("target "
+                                    + Escape.truncate(
+                                            CredentialMasker.mask(address.substring(address.lastIndexOf('@') + 1)), 100)
                                     + " is not scraped: " + invalid.getMessage());
                 }
             }

@@ -203,4 +203,27 @@ class SharedDocumentTest {
 
         assertThat(fingerprints.get(0)).isEqualTo(fingerprints.get(1));
     }
+
+    @Test
+    void credentialsInsideScrapeTargetsAreMaskedAndRestored() throws Exception {
+        String jobs = """
+        metrics:
+          scrape_configs:
+            - job_name: databases
+              params: {module: [plain], api_key: [SECRET1]}
+              static_configs:
+                - targets: ['redis://:SECRET2@cache:6379', 'u:SECRET3@db:9187', 'postgres://u:SECRET4/#@db/shop', 'web:9100']
+                  labels: {__param_password: SECRET5}
+        """;
+        SharedConfig stored = parse(jobs);
+        String shown = Credentials.masked(stored).yaml();
+
+        assertThat(shown).contains("@cache:6379", "web:9100", "plain").doesNotContain("SECRET");
+        assertThat(Credentials.unmasked(parse(shown), stored).yaml()).isEqualTo(stored.yaml());
+        assertThat(Credentials.masked(parse(jobs.replace("SECRET2", "other")), stored)
+                        .yaml())
+                .contains("(changed)");
+        assertThatThrownBy(() -> Credentials.unmasked(parse(shown.replace("cache", "elsewhere")), stored))
+                .hasMessageContaining("must be given again");
+    }
 }

@@ -303,4 +303,33 @@ class ScraperTest {
         Files.delete(files.resolve("a.json"));
         await().untilAsserted(() -> assertThat(api.values("{job='files'}")).isEmpty());
     }
+
+    @Test
+    void aPasswordInATargetReachesOnlyItsExporter() throws Exception {
+        CompletableFuture<String> asked = new CompletableFuture<>();
+        exporter.createContext("/probe", exchange -> {
+            asked.complete(exchange.getRequestURI().getQuery());
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        nodes.put("n1", EmbeddedNode.start(directory, "n1", Map.of()));
+        String applied = apply("""
+        metrics:
+          scrape_configs:
+            - job_name: redis
+              scrape_interval: 1s
+              metrics_path: /probe
+              static_configs: [{targets: ['redis://u:hunter2@cache:6379']}]
+              relabel_configs:
+                - {source_labels: [__address__], target_label: __param_target}
+                - {source_labels: [__param_target], target_label: instance}
+                - {target_label: __address__, replacement: '127.0.0.1:PORT'}
+        """);
+
+        await().untilAsserted(() -> assertThat(api("n1").values("up{instance='redis://REDACTED@cache:6379'}"))
+                .as(applied)
+                .hasSize(1));
+        await().untilAsserted(() -> assertThat(asked).isCompletedWithValue("target=redis://u:hunter2@cache:6379"));
+        assertThat(applied + config("show") + api("n1").get("targets").body()).doesNotContain("hunter2");
+    }
 }

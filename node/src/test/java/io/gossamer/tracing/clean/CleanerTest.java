@@ -117,12 +117,24 @@ class CleanerTest implements Cleaner.Listener {
                 "-Ddb.password=«$ecret» -Xmx1g",
                 "UPDATE u SET password = '«a b»'",
                 "x-api-key: «k1»",
+                "curl -sS -u x:«hunter2» https://h/",
+                "curl --user 'x:«p:w»' https://h/",
+                "http -a x:«gsm_" + "0f".repeat(32) + "» h",
+                "next=x%3A«gsn_" + "aB-_".repeat(32) + "»&n=1",
+                "__Host-gossamer=«gsp_" + "aB-_".repeat(32) + "»; a=b",
+                "git clone https://«ghp_0123456789abcdefghij»@h/r.git",
+                "a:«one»@tcp(db)/x,b:«two»@tcp(db)/y",
+                "root:«pw»@/shop",
+                "printf %s «0123456789abcdef0123» | sudo gossamer init --secret-file -",
                 "«eyJhbGciOiJIUzI1.eyJzdWIiOiIxMjM0.c2ln»",
                 "authorization=«Basic» «dXNlcjpwYXNz»")) {
             assertThat(redactor.redact(text.replaceAll("[«»]", ""))).isEqualTo(text.replaceAll("«.*?»", "REDACTED"));
         }
         for (String text : List.of(
                 "Unexpected token: }",
+                "docker run -u 1000:1000 shop",
+                "at gst_element_factory_make_with_properties_and_more",
+                "at java.util.HashMap.keySet(HashMap.java:913)",
                 "SELECT 1 FROM t WHERE token = :token AND secret=@secret",
                 "UPDATE u SET password = %s, token = %(token)s",
                 "SELECT 1 FROM a JOIN b ON a.token = b.token",

@@ -1,0 +1,141 @@
+package io.gossamer.text;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One form in which a credential appears in text. Its pattern is tried only where one of its words is followed by one of its followers.
+ *
+ * @param words of at least two characters; case is ignored
+ * @param pattern whose group 1 is the secret. A failing attempt must stop before the next one would begin, or be bounded.
+ */
+@NullMarked
+record CredentialRule(List<String> words, String followers, Anchor anchor, Pattern pattern) {
+    /** Finds where the pattern must match, given the place of a word. */
+    interface Anchor {
+        /** Returns {@link #NOWHERE} if what precedes the word rules a credential out. */
+        int find(String text, int wordStart, int wordEnd);
+    }
+
+    static final int NOWHERE = -1;
+
+    private static final String PASSWORDS = "password|passwd|passphrase";
+    private static final String SECRETS = PASSWORDS + "|secret|"
+            + "api|access|account|secret|private".replaceAll("\\w+", "$0key|$0-key|$0_key|$0.key");
+    static final String ALL_SECRETS = SECRETS + "|token|credential|credentials|authorization|cookie";
+
+    static final Pattern PASSWORD_NAME = Pattern.compile("(?i)(?:" + PASSWORDS + ")$");
+    static final Pattern SECRET_NAME = Pattern.compile("(?i)(?:" + ALL_SECRETS.replace(".", "\\.") + ")$");
+
+    /** Not a placeholder of a prepared statement or a template. */
+    private static final String VALUE = "((?!(?:\\?|\\$\\d++|%[sdv]|%\\(\\w++\\)s|[$#]?\\{[\\w.]*+})(?![^\\s,;)\"']))"
+            + "(?:(?<=\")(?:[^\"\\\\]++|\\\\.)++|(?<=')[^']++|[^\\s&;\"']++))";
+
+    private static final String ASSIGNED = " ?+[\"']?+" + VALUE;
+    private static final String TAG_END = "(?: [^<>]{0,512}+(?<!/))?>";
+    static final String AUTH_ARGUMENTS = " (?:[^\\s]++ )?(?!\\?\\s*+$)(\"[^\"\\r\\n]++\"|\\S++) *+$";
+
+    private static final int NAME_LENGTH_MAX = 64;
+    private static final int PASSWORD_LENGTH_MAX = 256;
+    private static final int COMMAND_LENGTH_MAX = 1_024;
+
+    private static final Anchor AT_WORD = (text, start, end) -> start;
+    private static final Anchor AFTER_WORD = (text, start, end) -> end;
+
+    static final List<CredentialRule> ALL = List.of(
+            // Redis and SQL.
+            of("auth", " ", AT_WORD, "(?m)(?:^|(?<=: ))AUTH" + AUTH_ARGUMENTS),
+            of(
+                    "hello|config set",
+                    " ",
+                    AT_WORD,
+                    "(?i)\\b(?:hello \\d auth \\S++|config set (?:requirepass|masterauth)) " + VALUE),
+            of(
+                    "password|identified",
+                    " (",
+                    AT_WORD,
+                    "(?i)(?<!['\\w])(?:password(?: |\\(| \\()|identified (?:with \\w++ )?(?:by|as) )[EN]?+'((?:[^'\\\\]++|\\\\.|'')++)'(?!\\w)"),
+            of("identified", " ", AT_WORD, "\\bIDENTIFIED BY \"?+(?!PASSWORD |RANDOM |[:@])" + VALUE),
+            // Command lines.
+            of(SECRETS + "|token", " ", CredentialRule::afterOption, " (?!-)[\"']?+" + VALUE),
+            of(
+                    " -u| -su| --user| --proxy-user",
+                    " =",
+                    CredentialRule::afterCurlOption,
+                    ".[\"']?+[^\\s:]{0,256}+:([^\\s\"']++)"),
+            // Connection strings and URLs.
+            of("@tcp|@tcp4|@tcp6|@unix", "(", CredentialRule::afterUser, "(\\S{1,256}?)@(?:tcp[46]?|unix)\\("),
+            of("@/", "abcdefghijklmnopqrstuvwxyz0123456789_", CredentialRule::afterUser, "(\\S{1,256}?)@/\\w"),
+            of("jdbc:oracle", ":", AFTER_WORD, ":\\w++:\\w++/([^@\\s]{1,256}+)@"),
+            of(":/", "/", AFTER_WORD, "/([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024}|(?<=https://)[\\w-]{20,256}+)@"),
+            // Headers.
+            of("authorization|cookie", ":", AFTER_WORD, ": ?+([^\\r\\n]++)"),
+            of(
+                    "bearer|basic",
+                    " ",
+                    AT_WORD,
+                    "(?i)\\b(?:bearer|(?<=authorization=)basic) ((?!(?-i:[a-z]{1,15}+)(?![\\w~+/=-]))[\\w.~+/=-]{8,}+)"),
+            // Assignments, JSON and YAML.
+            of(ALL_SECRETS + "|pwd|signature|accesskeyid|?sig|&sig", " =", AFTER_WORD, " ?=" + ASSIGNED),
+            of(ALL_SECRETS, "\"'", AFTER_WORD, ". ?:(?= ?[\"'])" + ASSIGNED),
+            of(SECRETS, ":", AFTER_WORD, ":" + ASSIGNED),
+            // JSON within a JSON string: the value ends at a quote that has one backslash.
+            of(ALL_SECRETS, "\\", AFTER_WORD, "\\\\\" ?: ?\\\\\"((?:[^\"\\\\]++|\\\\\\\\\\\\.|\\\\[^\"])++)"),
+            // XML. Adjacent CDATA sections are one value, and a truncated one has no end.
+            of(ALL_SECRETS, " >", CredentialRule::afterTagName, TAG_END + "([^<]++)(?=</)"),
+            of(
+                    ALL_SECRETS,
+                    " >",
+                    CredentialRule::afterTagName,
+                    "(?i)" + TAG_END + "\\s*+<!\\[CDATA\\[((?:[^\\]]++|\\](?!\\]>)|\\]\\]><!\\[CDATA\\[)++)"),
+            // The mesh secret in the line that joins a host.
+            of("printf %s", " ", AFTER_WORD, " ([^|\\n]{16,300}) \\| (?:sudo )?gossamer init"),
+            // JSON web tokens.
+            of("ey", "j", AT_WORD, "(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+)"),
+            // The mesh's own tokens and sessions, in hexadecimal or Base64. GStreamer's functions have no capitals.
+            of("gsm|gsn|gss|gst|gsp", "_", AT_WORD, "(gs[mnstp]_(?=\\p{XDigit}{32}|[\\w-]{0,39}[A-Z])[\\w-]{32,}+)"));
+
+    private static CredentialRule of(String words, String followers, Anchor anchor, String pattern) {
+        return new CredentialRule(List.of(words.split("\\|")), followers, anchor, Pattern.compile(pattern));
+    }
+
+    private static int afterOption(String text, int start, int end) {
+        return text.startsWith("--", nameStart(text, start)) ? end : NOWHERE;
+    }
+
+    /** For other programs, {@code -u a:b} names a user and a group. */
+    private static int afterCurlOption(String text, int start, int end) {
+        return text.substring(Math.max(0, start - COMMAND_LENGTH_MAX), start).contains("curl") ? end : NOWHERE;
+    }
+
+    private static int afterTagName(String text, int start, int end) {
+        return text.startsWith("<", nameStart(text, start) - 1) ? end : NOWHERE;
+    }
+
+    /** The start of the password in {@code user:password@}, which may itself hold colons. */
+    private static int afterUser(String text, int start, int unusedEnd) {
+        int found = NOWHERE;
+        for (int at = start - 1; at > 0 && start - at <= PASSWORD_LENGTH_MAX + 1 && text.charAt(at) > ' '; at--) {
+            if (text.charAt(at) == ':' && isInName(text.charAt(at - 1)) && !text.startsWith("//", at + 1)) {
+                found = at + 1;
+            } else if (found != NOWHERE && (text.startsWith("@/", at) || text.startsWith(")/", at))) {
+                // This ends an earlier connection string.
+                break;
+            }
+        }
+        return found;
+    }
+
+    private static int nameStart(String text, int from) {
+        int start = from;
+        while (start > 0 && from - start < NAME_LENGTH_MAX && isInName(text.charAt(start - 1))) {
+            start--;
+        }
+        return start;
+    }
+
+    private static boolean isInName(char c) {
+        return Character.isLetterOrDigit(c) || "_:.-".indexOf(c) >= 0;
+    }
+}
