@@ -157,7 +157,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 .thenAccept(reply -> finish(context, request, reply));
         if (request.route().runsOnEventLoop()) {
             handle.run();
-        } else if (budget.isSpent() || !workers.tryExecute(handle)) {
+        } else if (!workers.tryExecute(handle)) {
             tally.count("requests_refused", "busy");
             finish(context, request, Optional.of(busy()));
         }
@@ -229,14 +229,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private ChannelFuture write(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean keepAlive) {
+        boolean headOnly = HttpMethod.HEAD.equals(call.method());
+        int size = headOnly ? 0 : reply.body().length;
+        if (!budget.tryTake(size)) {
+            tally.count("requests_refused", "busy");
+            HttpReply refusal = HttpReply.error(
+                    503,
+                    "this node is sending too many large replies",
+                    "try again, ask for less, or ask another node",
+                    Map.of("retry-after", "1"));
+            return write(context, call, refusal, keepAlive);
+        }
         tally.count("replies", Integer.toString(reply.status() / 100) + "xx");
-        FullHttpResponse response = response(reply, HttpMethod.HEAD.equals(call.method()));
+        FullHttpResponse response = response(reply, headOnly);
         call.origin().filter(hosts::isListed).ifPresent(origin -> response.headers()
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
                 .add(HttpHeaderNames.VARY, "origin"));
         HttpUtil.setKeepAlive(response, keepAlive);
-        int size = response.content().readableBytes();
-        budget.take(size);
         ChannelFuture written = context.writeAndFlush(response);
         written.addListener(done -> budget.giveBack(size));
         return written;

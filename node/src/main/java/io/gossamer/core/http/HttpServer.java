@@ -34,7 +34,7 @@ public final class HttpServer implements AutoCloseable {
     static final int LINE_BYTES_MAX = 4096;
     static final int HEADER_BYTES_MAX = 16 * 1024;
     static final int BODY_BYTES_MAX = 64 * 1024;
-    static final long REPLY_BYTES_MAX = 16L * 1024 * 1024;
+    static final long REPLY_BYTES_MAX = 144L * 1024 * 1024;
 
     private final Settings settings;
     private final EventLoopGroup loops;
