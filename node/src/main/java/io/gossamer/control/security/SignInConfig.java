@@ -42,6 +42,8 @@ public record SignInConfig(Optional<Url> externalUrl, Optional<SingleSignOn> sin
     private static final ConfigKey<String> NAME_CLAIM = ConfigKey.field("name_claim", NAME, "preferred_username");
     private static final ConfigKey<List<String>> SCOPES = ConfigKey.field(
             "scopes", Plurals.list(Scalars.text("a scope without spaces", "[!#-\\[\\]-~]+")), "profile,email");
+    private static final ConfigKey<List<String>> TRUSTED_AUDIENCES =
+            ConfigKey.field("trusted_audiences", Plurals.list(NAME), "[]");
     private static final ConfigKey<String> LABEL = ConfigKey.field("label", NAME);
     private static final ConfigKey<Duration> SESSION_LIFETIME =
             ConfigKey.field("session_lifetime", Quantity.duration("1m", "30d"), "24h");
@@ -55,6 +57,7 @@ public record SignInConfig(Optional<Url> externalUrl, Optional<SingleSignOn> sin
             GROUPS_CLAIM,
             NAME_CLAIM,
             SCOPES,
+            TRUSTED_AUDIENCES,
             LABEL,
             SESSION_LIFETIME,
             CA,
@@ -122,6 +125,7 @@ public record SignInConfig(Optional<Url> externalUrl, Optional<SingleSignOn> sin
                 oidc.get(CLIENT_SECRET),
                 page,
                 oidc.get(SCOPES),
+                oidc.get(TRUSTED_AUDIENCES),
                 oidc.get(NAME_CLAIM),
                 oidc.get(GROUPS_CLAIM),
                 tls(oidc));

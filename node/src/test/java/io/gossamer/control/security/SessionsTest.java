@@ -39,6 +39,7 @@ class SessionsTest {
                         secret,
                         URI.create("https://mesh.example/"),
                         List.of(),
+                        List.of(),
                         "name",
                         "groups",
                         ClientTls.SYSTEM),

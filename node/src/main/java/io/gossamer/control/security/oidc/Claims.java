@@ -29,6 +29,22 @@ record Claims(Map<String, ?> values) {
         });
     }
 
+    /** Whether the claim needs no verification, or the provider states that it has verified it. */
+    boolean isVerified(String claim) {
+        return !List.of("email", "phone_number").contains(claim)
+                || verification(claim).equals("true");
+    }
+
+    /** Whether the provider states that it has not verified the claim. */
+    boolean isUnverified(String claim) {
+        return verification(claim).equals("false");
+    }
+
+    /** Some providers send the boolean as text. */
+    private String verification(String claim) {
+        return String.valueOf(values.get(claim + "_verified"));
+    }
+
     /** The parser rounds a number beyond 64 bits to a double, which could stand for several people. */
     private static boolean isScalar(Object value) {
         return value instanceof String || value instanceof Long || value instanceof Integer;

@@ -9,6 +9,7 @@ import java.util.List;
  * How the mesh is registered at its provider, and where the provider's claims hold a person's name and groups.
  *
  * @param scopes requested besides {@code openid}
+ * @param trustedAudiences those that an ID token may have besides this client
  */
 public record ClientSettings(
         String issuer,
@@ -16,6 +17,7 @@ public record ClientSettings(
         String clientSecret,
         URI redirectUri,
         List<String> scopes,
+        List<String> trustedAudiences,
         String nameClaim,
         String groupsClaim,
         ClientTls tls) {

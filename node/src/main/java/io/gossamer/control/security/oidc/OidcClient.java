@@ -10,9 +10,11 @@ import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.AuthorizationSuccessResponse;
 import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
@@ -46,6 +48,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.SignInAttempt;
 import io.gossamer.text.Url;
 import java.net.URI;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,10 +86,14 @@ public final class OidcClient {
 
     /** Finds out who signed in from the query with which the provider sent the browser back. */
     public static Person redeem(ClientSettings settings, SignInAttempt attempt, String query) {
-        AuthorizationCode code = code(settings, attempt, query);
+        AuthorizationSuccessResponse answer = answer(settings, attempt, query);
         try (ProviderConnection connection = new ProviderConnection(settings.tls())) {
             OidcClient client = new OidcClient(settings, connection);
-            OIDCTokens tokens = client.exchange(code, attempt);
+            // RFC 9207, section 2.4.
+            if (answer.getIssuer() == null && client.provider.supportsAuthorizationResponseIssuerParam()) {
+                throw refused("the answer lacks the iss parameter that the provider announces", "try again", null);
+            }
+            OIDCTokens tokens = client.exchange(answer.getAuthorizationCode(), attempt);
             return client.person(client.verify(tokens.getIDToken(), attempt), tokens.getAccessToken());
         } catch (ParseException | java.text.ParseException malformed) {
             throw unavailable("its answer is malformed: " + malformed.getMessage(), malformed);
@@ -136,7 +143,7 @@ public final class OidcClient {
                 .toString();
     }
 
-    private static AuthorizationCode code(ClientSettings settings, SignInAttempt attempt, String query) {
+    private static AuthorizationSuccessResponse answer(ClientSettings settings, SignInAttempt attempt, String query) {
         AuthorizationResponse answer;
         try {
             answer = AuthorizationResponse.parse(settings.redirectUri(), URLUtils.parseParameters(query));
@@ -157,11 +164,10 @@ public final class OidcClient {
                     "",
                     null);
         }
-        AuthorizationCode code = answer.toSuccessResponse().getAuthorizationCode();
-        if (code == null) {
+        if (answer.toSuccessResponse().getAuthorizationCode() == null) {
             throw refused("the provider's answer has no code", "try again", null);
         }
-        return code;
+        return answer.toSuccessResponse();
     }
 
     private OIDCTokens exchange(AuthorizationCode code, SignInAttempt attempt) throws ParseException {
@@ -212,11 +218,7 @@ public final class OidcClient {
         validator.setMaxClockSkew(CLOCK_SKEW_SECONDS_MAX);
         try {
             IDTokenClaimsSet claims = validator.validate(idToken, new Nonce(attempt.getNonce()));
-            // Nimbus accepts a token that another client obtained, if this one is among its audiences.
-            String party = claims.getStringClaim(IDTokenClaimsSet.AZP_CLAIM_NAME);
-            if (party != null && !party.equals(settings.clientId())) {
-                throw new BadJOSEException("it was issued to " + party + " (azp)");
-            }
+            checkRecipientsAndStart(idToken.getJWTClaimsSet());
             return claims;
         } catch (BadJOSEException | JOSEException invalid) {
             String cause = algorithms.contains(idToken.getHeader().getAlgorithm())
@@ -232,6 +234,24 @@ public final class OidcClient {
         }
     }
 
+    /** Nimbus accepts any token that has this client among its audiences, and ignores {@code nbf}. */
+    private void checkRecipientsAndStart(JWTClaimsSet claims) throws BadJOSEException {
+        Object party = claims.getClaim(IDTokenClaimsSet.AZP_CLAIM_NAME);
+        if (party != null && !party.equals(settings.clientId())) {
+            throw new BadJOSEException("it was issued to " + party + " (azp)");
+        }
+        for (String audience : claims.getAudience()) {
+            if (!settings.clientId().equals(audience)
+                    && !settings.trustedAudiences().contains(audience)) {
+                throw new BadJOSEException("its audience " + audience + " is not in api.oidc.trusted_audiences");
+            }
+        }
+        if (claims.getNotBeforeTime() != null
+                && claims.getNotBeforeTime().toInstant().isAfter(Instant.now().plusSeconds(CLOCK_SKEW_SECONDS_MAX))) {
+            throw new BadJOSEException("its start (nbf) is ahead of current time");
+        }
+    }
+
     /** UserInfo is read only for what the ID token lacks. */
     private Person person(IDTokenClaimsSet idToken, AccessToken access) throws ParseException {
         String subject = idToken.getSubject().getValue();
@@ -244,11 +264,14 @@ public final class OidcClient {
                             + " application roles with groups_claim: roles",
                     null);
         }
-        boolean complete =
-                groups.isPresent() && token.name(settings.nameClaim()).isPresent();
+        boolean complete = groups.isPresent()
+                && token.name(settings.nameClaim()).isPresent()
+                && token.isVerified(settings.groupsClaim());
         Claims more = new Claims(
                 complete || provider.getUserInfoEndpointURI() == null ? Map.of() : userInfo(subject, access));
+        requireVerified(settings.groupsClaim(), groups.isPresent() ? token : more, more);
         String name = Stream.of(settings.nameClaim(), "email", "name", "sub")
+                .filter(claim -> !token.isUnverified(claim) && !more.isUnverified(claim))
                 .flatMap(claim -> Stream.concat(token.name(claim).stream(), more.name(claim).stream()))
                 .findFirst()
                 .orElseThrow(() -> refused("the provider's ID token names nobody", "", null));
@@ -256,6 +279,20 @@ public final class OidcClient {
                 subject,
                 name,
                 groups.or(() -> more.groups(settings.groupsClaim())).orElse(List.of()));
+    }
+
+    /** People can enter any address or number, so one gives a role only if the provider has verified that very value. */
+    private static void requireVerified(String claim, Claims source, Claims userInfo) {
+        boolean confirmed = !source.isUnverified(claim)
+                && userInfo.isVerified(claim)
+                && userInfo.groups(claim).equals(source.groups(claim));
+        if (source.groups(claim).isPresent() && !source.isVerified(claim) && !confirmed) {
+            throw refused(
+                    "roles are given by " + claim + ", but the provider has not verified yours (" + claim
+                            + "_verified)",
+                    "verify it at the provider, and try again",
+                    null);
+        }
     }
 
     private Map<String, Object> userInfo(String subject, AccessToken access) throws ParseException {

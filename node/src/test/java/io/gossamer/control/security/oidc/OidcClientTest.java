@@ -51,6 +51,7 @@ class OidcClientTest {
                 secret,
                 URI.create("https://mesh.example/"),
                 List.of("profile"),
+                List.of("project"),
                 "preferred_username",
                 groupsClaim,
                 tls);
@@ -246,5 +247,63 @@ class OidcClientTest {
 
         tls = ClientTls.SYSTEM;
         assertFails(this::signIn, CallFailure.Kind.UNAVAILABLE, "not signed by a trusted authority");
+    }
+
+    @Test
+    void aSecondAudienceMustBeTrusted() {
+        assertRefused(
+                () -> signIn(claims ->
+                        claims.audience(List.of("gossamer", "grafana")).claim("azp", "gossamer")),
+                "grafana is not in api.oidc.trusted_audiences");
+        assertThat(signIn(claims -> claims.audience(List.of("gossamer", "project")))
+                        .name())
+                .isEqualTo("ada");
+    }
+
+    @Test
+    void refusesATokenThatIsNotValidYet() {
+        assertRefused(() -> signIn(claims -> claims.notBeforeTime(inSeconds(600))), "check that the clocks");
+        assertThat(signIn(claims -> claims.notBeforeTime(inSeconds(60))).name()).isEqualTo("ada");
+    }
+
+    @Test
+    void aProviderThatAnnouncesTheIssuerParameterMustSendIt() {
+        provider.metadata.put("authorization_response_iss_parameter_supported", true);
+        assertRefused(this::signIn, "lacks the iss parameter");
+
+        SignInAttempt attempt = attempt();
+        assertThat(OidcClient.redeem(settings(), attempt, answerTo(attempt) + "&iss=" + provider.issuer())
+                        .name())
+                .isEqualTo("ada");
+    }
+
+    @Test
+    void onlyAVerifiedAddressGivesARole() {
+        groupsClaim = "email";
+        String address = "ada@example.com";
+        for (Object flag : new Object[] {false, "false", null}) {
+            assertRefused(
+                    () -> signIn(claims -> claims.claim("email", address).claim("email_verified", flag)),
+                    "not verified");
+        }
+        provider.userInfo = Map.of("sub", "id-1", "email", "other@example.com", "email_verified", true);
+        assertRefused(this::signIn, "not verified");
+        provider.userInfo = Map.of("sub", "id-1", "email", address, "email_verified", "true");
+        assertThat(signIn().groups()).containsExactly(address);
+
+        provider.userInfo = Map.of("sub", "id-1", "email", address, "email_verified", false);
+        assertRefused(() -> signIn(claims -> claims), "not verified");
+        assertThat(signIn(claims -> claims.claim("email", address).claim("email_verified", true))
+                        .groups())
+                .containsExactly(address);
+    }
+
+    @Test
+    void anUnverifiedAddressIsNoName() {
+        assertThat(signIn(claims -> claims.claim("preferred_username", null)
+                                .claim("email", "boss@example.com")
+                                .claim("email_verified", false))
+                        .name())
+                .isEqualTo("id-1");
     }
 }
