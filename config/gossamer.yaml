@@ -47,6 +47,8 @@ network:
     # http: 7405                        # a whole number from 0 to 65535
   # Further source addresses of members that connect without TLS, such as a NAT gateway.
   # peer_sources: []                    # a list, each an IP address or CIDR range
+  # Start without a secret even though this node had one. Needed for one start only.
+  # allow_no_secret: false              # true or false
 
 membership:
   # Interval between liveness checks. Must be the same on every node.
@@ -176,7 +178,7 @@ api:
   # Write the local CLI's admin credential here, readable by the file's group, instead of in the data directory.
   # credential_file:                    # a path
   # Single sign-on to the web UI by OpenID Connect; see docs/sign-in.md.
-  # oidc:                               # a mapping of {issuer, client_id, client_secret, roles, groups_claim, name_claim, scopes, label, session_lifetime, ca, ca_file}
+  # oidc:                               # a mapping of {issuer, client_id, client_secret, roles, groups_claim, name_claim, scopes, trusted_audiences, label, session_lifetime, ca, ca_file}
 
 log:
   # Default log level.

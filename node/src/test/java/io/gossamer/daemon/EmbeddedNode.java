@@ -74,6 +74,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return daemon.modules().reload(ConfigLoader.load(Optional.empty(), Map.of(), flags));
     }
 
+    /** Reloads the configuration with one setting removed. */
+    public void reloadWithout(String key) throws Exception {
+        flags.remove(key);
+        daemon.modules().reload(ConfigLoader.load(Optional.empty(), Map.of(), flags));
+    }
+
     public <T extends NodeModule> T module(Class<T> type) {
         return daemon.modules().get(type);
     }

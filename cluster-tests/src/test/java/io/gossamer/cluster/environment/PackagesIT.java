@@ -8,6 +8,7 @@ import io.gossamer.cluster.Command;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.HeldWebhook;
 import io.gossamer.cluster.Needs;
+import io.gossamer.cluster.PreviousRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * alert. System directories are overlaid in a mount namespace, so nothing is installed on the host.
  */
 @NeedsRoot
-@Tag("soak")
+@Tag("extended")
 class PackagesIT {
     private static final String SETUP = """
             overlay() {
@@ -60,6 +61,7 @@ class PackagesIT {
     }
 
     @Test
+    @Tag("soak")
     void tarball() throws Exception {
         needPackages();
         asRoot("cp \"$CHECKOUT\"/node/target/gossamer-*.tar.gz /mnt");
@@ -121,9 +123,32 @@ class PackagesIT {
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /usr/lib/gossamer && test ! -e /etc/gossamer");
     }
 
+    /** That release's own script packs it. In its package, the file that {@code init} writes is a conffile. */
+    @Test
+    void anUpgradeFromTheLastReleaseAsksNothingAndKeepsTheSecret() throws Exception {
+        needPackages();
+        Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
+        asRoot("""
+        mkdir -p /mnt/old/node/target && cd /mnt/old
+        git -c safe.directory='*' -C "$CHECKOUT" archive 7e6e3354 packaging | tar -x
+        cp -a '%s' node/target/gossamer
+        for part in share sbom.cdx.json THIRD-PARTY-NOTICES.txt; do cp -a "$CHECKOUT/node/target/gossamer/$part" node/target/gossamer; done
+        dpkg --no-triggers --install "$(packaging/build-deb)"
+        cd / && rm -r /mnt/old
+        HOME=/root gossamer init --service --bind 127.0.0.1
+        """.formatted(PreviousRelease.V0_4.home()));
+        String show = "cd /etc/gossamer && ls -l && cat gossamer.yaml";
+        String before = asRoot(show);
+
+        asRoot("dpkg --no-triggers --install \"$(\"$CHECKOUT\"/packaging/build-deb /mnt)\" </dev/null");
+
+        assertThat(asRoot(show)).contains("secret:").isEqualTo(before);
+        asRoot("dpkg --no-triggers --purge gossamer && test ! -e /etc/gossamer");
+    }
+
     static void needPackages() {
         Path notices = ClusterTest.launcher().getParent().resolveSibling("THIRD-PARTY-NOTICES.txt");
-        Needs.that(Files.exists(notices), "the distribution was built online and without -Pfast");
+        Needs.that(Files.exists(notices), "the distribution was built online with -Pdist");
     }
 
     private String asRoot(String script) throws IOException {

@@ -11,6 +11,7 @@ import java.util.Optional;
 
 /** The keys and trust of this node, loaded before any port opens and installed in gossip and the peer channels. */
 public final class NodeSecurity {
+    final DowngradeGuard guard;
     final SecurityStore store;
     final Keyring keyring;
     final SecurityReplica replica;
@@ -22,7 +23,9 @@ public final class NodeSecurity {
 
     public NodeSecurity(NodeContext context, MembershipModule membership) throws StartupException {
         String secret = context.config().network().secret();
+        guard = new DowngradeGuard(context.dataDirectory());
         try {
+            guard.checkStart(context.config());
             store = new SecurityStore(context.dataDirectory());
             keyring = new Keyring(store, secret, context.clock());
             replica = new SecurityReplica(store);

@@ -27,7 +27,9 @@ public record SecurityConfig(
         Optional<KeyFiles> apiCertificate,
         Optional<KeyFiles> peerCertificate,
         Optional<Path> peerCa,
-        boolean trustSecret) {
+        boolean trustSecret,
+        boolean authenticationSet,
+        boolean allowNoSecret) {
     /** When plaintext peers are refused. */
     public enum PeerMode {
         AUTO,
@@ -73,6 +75,11 @@ public record SecurityConfig(
                     "[]",
                     "Further source addresses of members that connect without TLS, such as a NAT gateway.")
             .reloadable();
+    private static final ConfigKey<Boolean> ALLOW_NO_SECRET = ConfigKey.of(
+            "network.allow_no_secret",
+            Scalars.toggle(),
+            "false",
+            "Start without a secret even though this node had one. Needed for one start only.");
     private static final ConfigKey<List<String>> NAMES = ConfigKey.of(
                     "tls.names",
                     Plurals.list(Scalars.text("a DNS name or IP address", "(\\*\\.)?[A-Za-z0-9_.:-]{1,253}")),
@@ -108,6 +115,7 @@ public record SecurityConfig(
                     TRUST_PROXY,
                     CREDENTIAL_FILE,
                     PEER_SOURCES,
+                    ALLOW_NO_SECRET,
                     NAMES,
                     API_CERT,
                     API_KEY,
@@ -134,7 +142,9 @@ public record SecurityConfig(
                 pair(values, API_CERT, API_KEY),
                 pair(values, PEER_CERT, PEER_KEY),
                 values.find(PEER_CA),
-                values.get(TRUST_SECRET));
+                values.get(TRUST_SECRET),
+                values.isSet(AUTHENTICATION),
+                values.get(ALLOW_NO_SECRET));
         Optional<ConfigKey<?>> dependent = config.keyNeedingSecret();
         if (dependent.isPresent() && context.core().network().secret().isEmpty()) {
             throw values.error(dependent.get(), "needs network.secret; `gossamer init` generates one");

@@ -129,6 +129,7 @@ public final class SecurityModule implements NodeModule {
     @Override
     public Runnable prepareReload(GossamerConfig config) {
         SecurityConfig wanted = SecurityConfig.of(config);
+        DowngradeGuard.checkReload(SecurityConfig.of(context.config()), wanted);
         if (security.certificates.isPresent()) {
             try {
                 security.certificates.get().validate(wanted);
@@ -142,6 +143,7 @@ public final class SecurityModule implements NodeModule {
         Optional<SingleSignOn> before = SignInConfig.of(context.config()).singleSignOn();
         Optional<SingleSignOn> after = SignInConfig.of(config).singleSignOn();
         return () -> {
+            security.guard.record(wanted);
             before.ifPresent(settings -> cookies.endUnadmitted(settings, after));
             enforceSoon();
             installDatagramKeys();
