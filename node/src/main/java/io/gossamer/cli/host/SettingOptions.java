@@ -91,7 +91,15 @@ public final class SettingOptions {
     LoadedConfig load(Terminal terminal) {
         Optional<Path> from = source(terminal);
         try {
-            return ConfigLoader.loadAll(from, terminal.environment(), flags());
+            LoadedConfig loaded = ConfigLoader.loadAll(from, terminal.environment(), flags());
+            if (!AsciiLocale.wasReplaced()) {
+                return loaded;
+            }
+            Map<String, String> environment = AsciiLocale.withKeysAsAscii(terminal.environment(), loaded.config());
+            Map<String, String> flags = AsciiLocale.withKeysAsAscii(flags(), loaded.config());
+            return environment.equals(terminal.environment()) && flags.equals(flags())
+                    ? loaded
+                    : ConfigLoader.loadAll(from, environment, flags);
         } catch (ConfigException wrong) {
             throw new CommandException(
                     ExitCode.NOT_STARTED, String.join("\ngossamer: ", wrong.problems()) + hint(wrong, from), wrong);

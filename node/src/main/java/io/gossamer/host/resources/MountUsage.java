@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -59,25 +60,30 @@ record MountUsage(
     }
 
     static MountUsage read(Mount mount, Path dataDirectory, Supplier<String> mountinfo) throws IOException {
-        Path path = Path.of(mount.path());
-        MountUsage usage = statvfs(path);
+        MountUsage usage = statvfs(mount.path());
         if (usage.usedBytes + usage.availableBytes == 0) {
             throw new IOException(mount.path() + " has no size");
         }
         if (!mount.readOnly() && Math.max(usage.spaceUsed(), usage.inodesUsed()) < DiskRules.FORECAST_FROM) {
             return usage;
         }
-        boolean ours = Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(dataDirectory, "unix:dev"));
-        return new MountUsage(
-                usage.usedBytes,
-                usage.availableBytes,
-                usage.inodes,
-                usage.freeInodes,
-                owners(path, DATA_PARENTS, Mount.points(mountinfo.get())),
-                ours);
+        try {
+            Path path = Path.of(mount.path());
+            boolean ours = Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(dataDirectory, "unix:dev"));
+            return new MountUsage(
+                    usage.usedBytes,
+                    usage.availableBytes,
+                    usage.inodes,
+                    usage.freeInodes,
+                    owners(path, DATA_PARENTS, Mount.points(mountinfo.get())),
+                    ours);
+        } catch (IOException | InvalidPathException unreadable) {
+            // The locale may be unable to express the name. The file system is full all the same.
+            return usage;
+        }
     }
 
-    private static MountUsage statvfs(Path path) throws IOException {
+    private static MountUsage statvfs(String path) throws IOException {
         try {
             // On 64-bit Linux: block size, fragment size, blocks, free, available, inodes, free, available.
             long[] result = new long[16];
@@ -93,7 +99,7 @@ record MountUsage(
         } catch (LinkageError noJna) {
             // Java alone knows the space, but not the inodes.
         }
-        File file = path.toFile();
+        File file = new File(path);
         return new MountUsage(file.getTotalSpace() - file.getFreeSpace(), file.getUsableSpace(), 0, 0, Set.of(), false);
     }
 
