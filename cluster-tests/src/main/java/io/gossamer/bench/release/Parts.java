@@ -129,7 +129,8 @@ final class Parts {
                                 .atMost(25)
                                 .inReadme("Median time to alert for packet loss or added latency"),
                         figure("Median time to alert for loss alone", "loss_median_seconds", SECONDS),
-                        figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS),
+                        figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS)
+                                .inReadme("Median time to alert for added latency alone"),
                         figure("Scenarios that were run again because the first run was void", "repeated", COUNT),
                         figure("Scenarios that could not be run", "not_run", COUNT)
                                 .none())
@@ -179,15 +180,19 @@ final class Parts {
     }
 
     private static Part traces() {
+        Figure lookupSpeed = figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
+                .atLeast(4);
         return Part.of(
                 "traces",
                 "Tracing",
                 BENCH + "traces --against " + PREVIOUS,
                 3,
                 figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS)
-                        .inReadme("Time to find a trace by its id among two million spans"),
-                figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
-                        .atLeast(4),
+                        .inReadme(
+                                "Time to find a trace by its id among two million spans",
+                                lookupSpeed,
+                                "the speed of " + PREVIOUS),
+                lookupSpeed,
                 figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
                 figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
                         .atLeast(4),
@@ -247,15 +252,17 @@ final class Parts {
     }
 
     private static Part footprint() {
+        Figure relativeMemory = figure("Memory of an idle daemon, relative to " + PREVIOUS, "rss_ratio", TIMES)
+                .atMost(1);
         return Part.of(
                 "footprint",
                 "Footprint",
                 BENCH + "footprint --against " + PREVIOUS + " --seconds 60",
                 13,
-                figure("Memory of an idle daemon", "current_rss_mb", MEGABYTES).inReadme("Memory of an idle voter"),
+                figure("Memory of an idle daemon", "current_rss_mb", MEGABYTES)
+                        .inReadme("Memory of an idle voter", relativeMemory, "that of " + PREVIOUS),
                 figure("Memory of an idle daemon of " + PREVIOUS, "released_rss_mb", MEGABYTES),
-                figure("Memory of an idle daemon, relative to " + PREVIOUS, "rss_ratio", TIMES)
-                        .atMost(1),
+                relativeMemory,
                 figure("Share of a core that an idle daemon uses", "current_core_percent", PERCENT)
                         .atMost(1)
                         .inReadme("Share of a core that an idle voter uses"),
@@ -348,7 +355,7 @@ final class Parts {
                         BENCH + "verify-time",
                         10,
                         scaled("Time of `mvn verify` in a fresh clone", "seconds", 1 / 60.0, " minutes")
-                                .atMost(10))
+                                .atMost(8))
                 .needing("mvn");
     }
 }

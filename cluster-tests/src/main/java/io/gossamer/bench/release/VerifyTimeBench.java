@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** {@code verify-time}: the time of {@code mvn verify} in a fresh clone of this commit, which leaves the checkout's own build alone. */
 public final class VerifyTimeBench {
-    private static final Duration TARGET = Duration.ofMinutes(10);
+    private static final Duration TARGET = Duration.ofMinutes(8);
 
     private VerifyTimeBench() {}
 
