@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The README and the tutorial work as written, from each kind of download. */
 @NeedsRoot
-@Tag("soak")
+@Tag("extended")
 class QuickStartIT {
     @Test
     void fromThePlatformsTarball(@TempDir Path output) throws Exception {
@@ -43,6 +43,7 @@ class QuickStartIT {
 
     /** Builds the last commit offline, with a copy of the local Maven repository. The hosts share the clone, to build it only once. */
     @Test
+    @Tag("soak")
     void fromAGitUrl(@TempDir Path clone) throws Exception {
         String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
         String setup = """

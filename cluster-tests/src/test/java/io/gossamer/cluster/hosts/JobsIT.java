@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jobs report with curl or under {@code gossamer run} to any of three daemons, and their alerts survive the leader. */
-@Tag("soak")
+@Tag("extended")
 class JobsIT {
     @Test
     void aFailedAndAMissedJobEachPageOnceAcrossAFailover() throws Exception {
