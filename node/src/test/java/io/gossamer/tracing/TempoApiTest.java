@@ -51,6 +51,9 @@ class TempoApiTest {
                         .addAttributes(Attributes.of("a/b/c", "deep"))
                         .addEvents(Span.Event.newBuilder()
                                 .setName("exception")
+                                .addAttributes(Attributes.of("exception.message", "retrying")))
+                        .addEvents(Span.Event.newBuilder()
+                                .setName("exception")
                                 .addAttributes(Attributes.of("exception.message", "boom")))
                         .build());
         failed = List.of(root, child);
@@ -288,5 +291,13 @@ class TempoApiTest {
                         .toString())
                 .contains("{\"timestampMs\":\"" + stepEnd + "\",\"value\":1.0}");
         assertThat(series("({status=error} | count_over_time()) * 100")).containsExactly("__name__=string:value 100.0");
+    }
+
+    @Test
+    void ofSeveralEventsTheOneThatMatchedIsShown() throws Exception {
+        assertThat(firstSpanSet("{event.exception.message =~ \"retry.*\"}"))
+                .containsExactly("exception.message=string:retrying");
+        assertThat(firstSpanSet("{event:name = \"exception\"} | select(event.exception.message)"))
+                .containsExactly("event:name=string:exception exception.message=string:boom");
     }
 }

@@ -1,5 +1,8 @@
 package io.gossamer.tracing.api;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.QueryCoverage;
@@ -186,9 +189,28 @@ final class TempoMapper {
             case "int" -> label.getValueBuilder().setIntValue(Long.parseLong(value.getText()));
             case "float" -> label.getValueBuilder().setDoubleValue(Double.parseDouble(value.getText()));
             case "bool" -> label.getValueBuilder().setBoolValue(Boolean.parseBoolean(value.getText()));
+            case "array" -> label.getValueBuilder().setArrayValue(array(value.getText()));
             default -> label.getValueBuilder().setStringValue(value.getText());
         }
         return label;
+    }
+
+    /** The text of an array is JSON, except for numbers that are not finite, which become strings. */
+    private static TempoAttribute.Array array(String text) {
+        TempoAttribute.Array.Builder array = TempoAttribute.Array.newBuilder();
+        for (JsonElement element : JsonParser.parseString(text).getAsJsonArray()) {
+            JsonPrimitive value = element.getAsJsonPrimitive();
+            if (value.isBoolean()) {
+                array.addValuesBuilder().setBoolValue(value.getAsBoolean());
+            } else if (!value.isNumber()) {
+                array.addValuesBuilder().setStringValue(value.getAsString());
+            } else if (value.getAsString().contains(".")) {
+                array.addValuesBuilder().setDoubleValue(value.getAsDouble());
+            } else {
+                array.addValuesBuilder().setIntValue(value.getAsLong());
+            }
+        }
+        return array.build();
     }
 
     private static TempoJobs jobs(QueryCoverage coverage) {

@@ -110,6 +110,16 @@ public final class Query {
                 .toList();
     }
 
+    /** The conditions that a single event or link can meet. */
+    List<Expression> conditionsOn(SubRecord record) {
+        return expressions(spans)
+                .flatMap(Expression::parts)
+                .filter(part -> part.type() == Type.BOOLEAN
+                        && SubRecord.ofAllFields(part) == record
+                        && part.parts().noneMatch(Expression.Aggregate.class::isInstance))
+                .toList();
+    }
+
     private static Stream<Expression> expressions(Stage stage) {
         if (stage instanceof Stage.Filter filter) {
             return Stream.of(filter.condition());

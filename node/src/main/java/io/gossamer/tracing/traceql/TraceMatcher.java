@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -98,10 +99,31 @@ public final class TraceMatcher {
         for (Expression field : shownFields) {
             Object value = evaluator.function(field).apply(span);
             if (value != null) {
-                out.addFields(Values.describe(field, value));
+                out.addFields(
+                        Values.describe(field, value instanceof Values.Several ? oneOfSeveral(field, span) : value));
             }
         }
         return out.build();
+    }
+
+    /** A field shows one value, as in Tempo: that of the last event or link among those that meet the most conditions. */
+    private @Nullable Object oneOfSeveral(Expression field, SpanView span) {
+        Expression scoped = field instanceof Attribute attribute ? attribute.resolved(span) : field;
+        SubRecord record = Objects.requireNonNull(SubRecord.ofAllFields(scoped));
+        List<Expression> conditions = query.conditionsOn(record);
+        Object chosen = null;
+        long mostMet = 0;
+        for (SpanView view : record.views(span)) {
+            Object value = evaluator.function(field).apply(view);
+            long met = conditions.stream()
+                    .filter(each -> evaluator.condition(each).test(view))
+                    .count();
+            if (value != null && met >= mostMet) {
+                chosen = value;
+                mostMet = met;
+            }
+        }
+        return chosen;
     }
 
     private List<SpanSet> run(QueryTrace trace) {

@@ -3,6 +3,7 @@ package io.gossamer.tracing.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.TraceQlMatch;
@@ -112,5 +113,23 @@ class TempoMapperTest {
                         .getSpans(0)
                         .getSpanId())
                 .isEqualTo("%016x".formatted(server));
+    }
+
+    @Test
+    void anArrayKeepsItsElementsAndTheirTypes() throws Exception {
+        TraceQlReply.Builder reply = TraceQlReply.newBuilder();
+        reply.addTracesBuilder()
+                .addSpanSetsBuilder()
+                .addSpansBuilder()
+                .addFieldsBuilder()
+                .setField("span.tags")
+                .setType("array")
+                .setText("[\"a,b\",7,0.5,true]");
+
+        assertThat(JsonFormat.printer()
+                        .omittingInsignificantWhitespace()
+                        .print(TempoMapper.search(reply.build()))
+                        .replace("\"", ""))
+                .contains("{arrayValue:{values:[{stringValue:a,b},{intValue:7},{doubleValue:0.5},{boolValue:true}]}}");
     }
 }
