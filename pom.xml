@@ -79,6 +79,12 @@
     <!-- NullAway checks production code in packages that are @NullMarked. -->
     <javac.test.plugin>${javac.plugin} -Xep:NullAway:OFF</javac.test.plugin>
 
+    <!-- The profile "dist" turns these on. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
+    <assembly.skipAssembly>true</assembly.skipAssembly>
+    <!-- Whether the compiler runs its checks. The profile "fast" turns them off. -->
+    <javac.checked>true</javac.checked>
+
     <!-- -DskipTests means all of them; failsafe by itself asks for -DskipITs only. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -89,9 +95,9 @@
     <!-- Daemons of parallel tests end too soon to repay the optimising compiler. The other tiers keep the launcher's options. -->
     <it.daemon.jvm>-XX:TieredStopAtLevel=1</it.daemon.jvm>
     <!-- The unit tests to leave out, as a JUnit tag expression. -->
-    <unit.skip>soak</unit.skip>
+    <unit.skip>soak | ((slow | daemons) &amp; !smoke)</unit.skip>
     <!-- The integration tests to run, as JUnit tag expressions. The profiles below select other tiers. -->
-    <it.tier>!(extended | alone | soak)</it.tier>
+    <it.tier>smoke &amp; !(extended | alone | soak)</it.tier>
     <it.serial>alone | soak</it.serial>
     <!-- A busy machine can stall real daemons, which they rightly report. Only tagged tests are rerun. -->
     <it.reruns>1</it.reruns>
@@ -308,6 +314,12 @@
             <artifactId>json-schema-validator</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <!-- The MCP SDK asks for a release candidate. -->
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>3.9.1</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -685,6 +697,29 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- The compiler takes classes for up to date whatever options made them, so a checked build deletes unchecked ones. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unchecked-classes</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                <property name="marker" location="${project.build.directory}/unchecked"/>
+                <available if:true="${javac.checked}" file="${marker}" property="recompile"/>
+                <delete if:set="recompile" dir="${project.build.directory}" includes="classes/**/*.class test-classes/**/*.class"/>
+                <delete if:set="recompile" file="${marker}"/>
+                <touch unless:true="${javac.checked}" file="${marker}" mkdirs="true" verbose="false"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -697,10 +732,32 @@
   </build>
 
   <profiles>
+    <!-- The tarball, with its SBOM, notices and manual page. It comes before "fast", which overrides it. -->
+    <profile>
+      <id>dist</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
+      </properties>
+    </profile>
+    <!-- Every test that needs neither root nor other programs. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <unit.skip>soak</unit.skip>
+        <it.tier>!(extended | alone | soak)</it.tier>
+      </properties>
+    </profile>
     <!-- The inner loop: compile and test only. `mvn verify` without it is what counts. -->
     <profile>
       <id>fast</id>
       <properties>
+        <javac.checked>false</javac.checked>
         <javac.lint>-Xlint:none</javac.lint>
         <javac.werror>-nowarn</javac.werror>
         <javac.plugin>-Xdiags:verbose</javac.plugin>

@@ -103,7 +103,7 @@
       <fileset dir="${module}/.." includes="LICENSE *.md docs/** examples/**" excludes="**/target/**"/>
     </copy>
 
-    <!-- What only packages need; the profile "fast" leaves it out. An offline build has no SBOM. -->
+    <!-- What only packages need; the profile "dist" adds it. An offline build has no SBOM. -->
     <sequential unless:true="${assembly.skipAssembly}">
       <generate tool="CommandDocs">
         <arg file="${new}/share"/>

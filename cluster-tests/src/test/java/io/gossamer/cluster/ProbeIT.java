@@ -23,9 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A live probe that a third node is asked for. */
+@Tag("smoke")
 class ProbeIT extends ClusterTest {
     private DaemonProcess start(String name, List<String> join) throws IOException {
         return mesh.add(name, join, Map.of()).start();

@@ -2,10 +2,12 @@ package io.gossamer.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever asks others about a silent member hears from them in time, although all look at their sockets from slot to slot. */
+@Tag("slow")
 class NackTest {
     @ParameterizedTest
     @ValueSource(ints = {12, 60})

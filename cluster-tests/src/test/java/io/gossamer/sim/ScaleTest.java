@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises at sizes that fit a test run; larger ones are {@code cluster-tests/bench} with the same ids. */
+@Tag("slow")
 class ScaleTest {
     private static final double CRASH_SECONDS_MAX = 4.5;
 

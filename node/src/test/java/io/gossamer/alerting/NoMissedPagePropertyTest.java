@@ -13,10 +13,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random alerts, inhibit rules, silences and routes: somebody is told of every unsilenced alert, or of something that inhibits it. */
+@Tag("slow")
 class NoMissedPagePropertyTest {
 
     private static final int KINDS = 5;

@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Recipients fail in every way while alerts come and go, the receiver is reloaded and renamed, leaders change and outcomes are lost. */
+@Tag("slow")
 class OutboxPropertyTest {
 
     private static final List<String> UNRELIABLE = List.of("r1", "r2", "r3");

@@ -9,10 +9,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs about this host: they work without a daemon, and say what is wrong in one line. */
+@Tag("slow")
 class HostVerbsTest {
     @TempDir
     Path directory;

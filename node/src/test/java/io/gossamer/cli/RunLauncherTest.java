@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code gossamer run} through the real launcher, with the classes of this test run. */
+@Tag("slow")
 class RunLauncherTest {
     private final InMemoryMeshServer server =
             new InMemoryMeshServer().answer("ReportJob", ChangeReply.getDefaultInstance());

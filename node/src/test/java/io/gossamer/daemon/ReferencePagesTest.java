@@ -28,6 +28,7 @@ import picocli.CommandLine;
 
 /** Generates docs/reference from a running node. {@code -Drewrite=true} writes the pages; otherwise they must be current. */
 @Tag("daemons")
+@Tag("smoke")
 class ReferencePagesTest {
     @TempDir
     static Path directory;

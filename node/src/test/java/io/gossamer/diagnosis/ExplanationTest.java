@@ -48,10 +48,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kinds of fault, each through real stores on three nodes, the sampler and the explanation. */
+@Tag("slow")
 class ExplanationTest {
     private static final long MINUTE = TimeRange.MINUTE_NANOS;
     private static final long START = Instant.parse("2026-01-05T18:00:00Z").getEpochSecond() * 1_000_000_000;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node's telemetry through damage, backup and departure, as the commands show it. */
 @Tag("daemons")
+@Tag("smoke")
 class TelemetryLifecycleTest {
     @TempDir
     Path directory;

@@ -6,10 +6,12 @@ import io.gossamer.model.MemberState;
 import io.gossamer.swim.SimMesh.Node;
 import io.gossamer.swim.SimMesh.Said;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class SwimCrashTest {
     private static final long SECOND = SimMesh.SECOND;
 

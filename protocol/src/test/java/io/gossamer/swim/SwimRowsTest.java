@@ -10,8 +10,10 @@ import io.gossamer.swim.SimMesh.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SwimRowsTest {
     private static final long SECOND = SimMesh.SECOND;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real daemons page whichever of them leads. */
+@Tag("smoke")
 class MeshPagingIT extends ClusterTest {
 
     private static final Map<String, String> QUIET =

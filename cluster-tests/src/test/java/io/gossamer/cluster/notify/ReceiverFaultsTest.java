@@ -29,12 +29,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jsmpp.SMPPConstant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers that fail in part, late, or behind a status of 200. */
+@Tag("slow")
 class ReceiverFaultsTest {
 
     private static final Message FIRING = Message.of(alert("firing", "db1"));

@@ -1,9 +1,11 @@
 package io.gossamer.cluster.traceql;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TraceQlResultsTest {
     @Test
     void randomQueriesEqualTheBruteForceResult(@TempDir Path directory) throws Exception {

@@ -8,11 +8,13 @@ import io.gossamer.lab.stock.Recording;
 import io.gossamer.lab.stock.Truth;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What stock applications really sent during outages, through detection, grouping and explanation. Times are virtual. */
+@Tag("slow")
 class OutageReplayTest {
     @ParameterizedTest
     @ValueSource(strings = {"node", "python", "spring"})

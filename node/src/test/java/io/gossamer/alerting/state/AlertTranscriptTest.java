@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The files of testdata/alert read as stories: commands, a line of dashes, what happened. {@code -Drewrite=true} writes what
  * happened into them, for a person to read and commit.
  */
+@Tag("slow")
 final class AlertTranscriptTest {
     private static final Path DIRECTORY = Path.of("src/test/testdata/alert");
 

@@ -6,9 +6,11 @@ import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.model.LinkId;
 import io.gossamer.proto.AlertRecord;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults among the last nodes of a mesh that is localised by sample, with background loss. */
+@Tag("slow")
 class LargeMeshTest {
     private static final int SIZE = 540;
     private static final int LAST = SIZE - 1;

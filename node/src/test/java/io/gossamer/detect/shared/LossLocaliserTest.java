@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToDoubleBiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Meshes of six nodes in three zones, and of 24 in six: each path carries 150 packets, as in 75 s. */
+@Tag("slow")
 final class LossLocaliserTest {
     private static final int SENT = 150;
     private static final int SEEDS = 60;

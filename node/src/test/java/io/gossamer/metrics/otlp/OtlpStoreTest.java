@@ -32,10 +32,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The trace store, in which earlier releases kept metrics, is the reference. */
+@Tag("slow")
 class OtlpStoreTest {
     private static final long NOW_MILLIS = 1_800_000_000_000L;
     private static final long SECOND = 1_000_000_000L;

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** On Linux the times of arrival are the kernel's: this fails where they are not, be it silently. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class KernelLinkMeterTest extends LinkMeterContract {
     private static final long READER_LATE_NANOS = 100_000_000L;
 

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Traces and result sets that exceed what one read may hold. */
+@Tag("slow")
 class LargeTracesTest {
     private static final long START = TestMesh.NOW_MILLIS * 1_000_000 - 600_000_000_000L;
 

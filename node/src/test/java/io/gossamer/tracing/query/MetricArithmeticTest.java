@@ -28,10 +28,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics from OTLP points to the query's answer, against references that know every second and every observation. */
+@Tag("slow")
 class MetricArithmeticTest {
     private static final long SECOND = 1_000_000_000L;
 

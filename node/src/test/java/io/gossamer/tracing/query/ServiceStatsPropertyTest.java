@@ -36,11 +36,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After any history, statistics from summaries and from paired spans both equal a count over the spans that the stores hold. */
+@Tag("slow")
 final class ServiceStatsPropertyTest {
     private static final long MINUTE = TimeRange.MINUTE_NANOS;
     private static final List<String> NODES = List.of("n1", "n2", "n3");

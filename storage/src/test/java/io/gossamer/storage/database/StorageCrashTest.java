@@ -31,10 +31,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A daemon that is killed, a WAL that is torn, files that rot: opening never fails and loses what it must, no more. */
+@Tag("slow")
 class StorageCrashTest {
     private static final LinkId LINK = link(1, 2);
     private static final int KILLS = 6;

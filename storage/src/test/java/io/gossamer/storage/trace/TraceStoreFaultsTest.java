@@ -26,10 +26,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clock steps, damaged files and noisy neighbours. */
+@Tag("slow")
 class TraceStoreFaultsTest {
     private static final long START_MILLIS = 1_800_000_000_000L;
     private static final StoreLimits LIMITS = new StoreLimits(Duration.ofDays(3), Duration.ofDays(30), 32 << 20, 0, 10);

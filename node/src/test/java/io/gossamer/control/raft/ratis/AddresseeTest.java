@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host whose disk was lost answers at its old address under a new peer id: real Raft servers on loopback. */
+@Tag("slow")
 class AddresseeTest {
     private static final UUID GROUP = new UUID(7, 7);
 

@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots that fail or are interrupted leave nothing on disk. */
+@Tag("slow")
 class SnapshotFilesTest {
     private static final UUID GROUP = new UUID(1, 2);
 

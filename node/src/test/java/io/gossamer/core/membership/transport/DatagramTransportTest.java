@@ -23,9 +23,11 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When the gossip socket is read, with real sockets on loopback. */
+@Tag("slow")
 class DatagramTransportTest {
     private final EventLoopGroup group = DatagramChannels.newGroup(1);
     private final Loop loop = new Loop();

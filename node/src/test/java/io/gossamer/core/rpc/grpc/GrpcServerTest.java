@@ -39,11 +39,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a gRPC client sees of one node: reflection, health, limits, events. */
 @Timeout(300)
+@Tag("slow")
 final class GrpcServerTest {
     private TestNode node;
 

@@ -29,11 +29,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Summaries of n1 on their way to voters, over real gRPC on loopback. */
 @Timeout(300)
+@Tag("slow")
 final class SummaryRelayTest {
     private static final Endpoint NOWHERE = new Endpoint("127.0.0.1", 1);
 

@@ -41,10 +41,12 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every kind of probe against a real server of its kind. What is waited for is the first change of a target's reach. */
+@Tag("slow")
 class ProbesOnLoopbackTest {
     private static final long WAIT_SECONDS = 20;
 
