@@ -325,10 +325,12 @@ host:
     # Programs that raise no alert, named in the same way.
     # ignored: []                       # a list, each a name, where * stands for any text
   logs:
+    # Follow the standard log files of this host's programs. `gossamer init` turns it on.
+    # discover: false                   # true or false
     # Follow the systemd journal. auto: if this user may read it and host.watch is on.
     # journal: auto                     # one of auto, always, never
     # Log files to follow: [{path: /var/log/nginx/*.log, service: nginx}].
-    # files: []                         # a list, each a mapping of {path, service, first_line}
+    # files: []                         # a list, each a mapping of {path, service, first_line, format, timezone, encoding}
     # Accept syslog over UDP and TCP here, from this host and tracing.allow_from.
     # syslog:                           # HOST or HOST:PORT (IPv6: [ADDRESS]:PORT)
 

@@ -10,7 +10,7 @@ function cellsOf(program) {
   const ports = [...new Set(program.listeners.map((/** @type {any} */ listener) => listener.port))].join(", ");
   const queued = program.listeners.reduce((/** @type {number} */ sum, /** @type {any} */ listener) => sum + listener.queued, 0);
   const level = program.problem || program.state === "down" ? "bad" : program.state === "established" ? "ok" : "unknown";
-  return [html`<span title=${[program.command, program.unit, program.container].filter(Boolean).join(" · ")}>${program.name}</span>`,
+  return [html`<span title=${[program.command, program.unit, program.container, ...program.logs].filter(Boolean).join(" · ")}>${program.name}</span>`,
     html`<${Tag} level=${level}>${program.state.replaceAll("_", " ")}<//> <span class="soft small">${program.watch}</span>`, ports || "–",
     program.cpuCores === undefined ? "–" : percent(program.cpuCores), program.memoryBytes === undefined ? "–" : bytes(Number(program.memoryBytes)),
     program.descriptors === undefined ? "–" : `${program.descriptors} of ${program.descriptorsLimit}`, ports && program.started ? queued : "–", program.restarts];
@@ -26,5 +26,7 @@ export function Programs({ node }) {
     ${programs.filter((/** @type {any} */ program) => program.problem).map((/** @type {any} */ program) => html`<p class="refused">${program.problem}.</p>`)}
     ${programs.length > 0 && html`<${Table} label="Programs on this host" rows=${programs.map((/** @type {any} */ program) => ({ cells: cellsOf(program) }))}
       columns=${["Program", "State", optional("Ports"), number("CPU"), number("Memory"), number("Files", "optional"), number("Queue", "optional"), number("Restarts", "optional")]} />`}
+    ${programs.flatMap((/** @type {any} */ program) => program.blindSpots.map((/** @type {{problem: string, fix: string}} */ spot) =>
+      html`<p class="small"><b>${program.name}:</b> ${spot.problem} ${spot.fix}</p>`))}
     ${notes.map((/** @type {string} */ note) => html`<p class="soft small">${note}</p>`)}<//>`;
 }

@@ -52,7 +52,7 @@ export function LogLines({ logs }) {
   return html`<div id="logs">${logs.map((log) => html`<div class="log"><details>
     <summary><time class="soft" datetime=${log.time}>${clock(log.time)}.${String(new Date(log.time).getMilliseconds()).padStart(3, "0")}</time>
       <b class=${log.severityNumber >= SEVERITY_ERROR ? "bad" : log.severityNumber >= SEVERITY_WARN ? "warn" : "soft"}>${log.severity}</b>
-      <span>${log.service} <span class="soft">${log.node}</span></span><code>${log.body}</code></summary>
+      <span>${log.service} <span class="soft">${log.attributes?.["syslog.hostname"] ?? log.node}</span></span><code>${log.body}</code></summary>
     <${Attributes} values=${{ ...log.resource, ...log.attributes }} /></details>
     ${log.traceId && html`<a href=${href("trace", [log.traceId], { span: log.spanId })}>View span</a>`}
   </div>`)}</div>`;

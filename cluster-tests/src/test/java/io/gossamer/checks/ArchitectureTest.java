@@ -49,7 +49,7 @@ class ArchitectureTest {
                         .distinct())
                 .allMatch(name ->
                         Layers.LIBRARIES.contains(name) || Layers.NODE.contains(name) || Layers.TOOLING.contains(name));
-        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(16);
+        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(20);
     }
 
     @Test

@@ -12,7 +12,7 @@ final class Layers {
 
     /** The top-level packages of {@code node}, from the bottom up. Each may use the libraries and those before it. */
     static final List<String> NODE = names(
-            "text config core control aggregate detect network notify alerting history host metrics tracing diagnosis daemon cli");
+            "text config core control aggregate detect network notify alerting history host metrics tracing logs diagnosis daemon cli");
 
     /** The top-level packages of {@code cluster-tests}, which may use everything. */
     static final List<String> TOOLING = names("cluster replay swarm sim lab bench");
@@ -23,7 +23,7 @@ final class Layers {
                     + " alerting.state alerting.match alerting.mute alerting.route alerting.rule alerting.threshold"
                     + " network.probe.path network.probe.trial network.probe.mtu network.probe.classes"
                     + " network.probe.pace network.probe.live network.probe.packet"
-                    + " diagnosis.explain diagnosis.group lab.fabric lab.script lab.verdict");
+                    + " logs.format diagnosis.explain diagnosis.group lab.fabric lab.script lab.verdict");
 
     /** Pure packages whose subpackages are not pure. */
     static final List<String> PURE_ALONE = names("control");

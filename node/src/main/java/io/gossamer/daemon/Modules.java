@@ -42,8 +42,8 @@ import io.gossamer.history.reports.TraceSource;
 import io.gossamer.host.alerts.HostAlertsModule;
 import io.gossamer.host.changes.ChangesModule;
 import io.gossamer.host.jobs.JobsModule;
-import io.gossamer.host.logs.HostLogsModule;
 import io.gossamer.host.watch.HostWatchModule;
+import io.gossamer.logs.follow.HostLogsModule;
 import io.gossamer.metrics.MetricsModule;
 import io.gossamer.metrics.rules.RulesModule;
 import io.gossamer.model.Tally;
@@ -136,7 +136,6 @@ final class Modules implements AutoCloseable {
                 context, membership, registry.metrics(), tracing::requireSender, tracing::isEnabled, tracing::store));
         tracing.keepMetricsIn(metrics.otlp());
         ChangesModule changes = add(new ChangesModule(context, store, membership, tracing::requireSender));
-        add(new HostLogsModule(context, tracing::storeHostLogs, tracing::acceptsFrom, tracing::isEnabled));
         HostsModule hosts = add(new HostsModule(context, store, membership, links, instruments, tracing.spans()));
         metrics.addSources(hosts, store, replication.control()::view, tracing.spans());
         TraceQueryModule traceQuery =
@@ -148,6 +147,7 @@ final class Modules implements AutoCloseable {
         HostAlertsModule hostAlerts = add(new HostAlertsModule(context, membership, replication, alerting.detectors()));
         HostWatchModule hostWatch =
                 add(new HostWatchModule(context, membership, links, hosts, hostAlerts, changes.log()));
+        add(new HostLogsModule(context, hostWatch, tracing::storeHostLogs, tracing::acceptsFrom, tracing::isEnabled));
         traceQuery.showPrograms(hostWatch.directory());
         add(new JobsModule(context, membership, replication, alerting.detectors(), tracing::requireSender));
 
@@ -162,7 +162,7 @@ final class Modules implements AutoCloseable {
                 alerting,
                 metrics,
                 RuleTelemetry.Settings.SECTION,
-                new RuleTelemetry(traceQuery.traceQl(), tracing::store)));
+                new RuleTelemetry(traceQuery.traceQl(), tracing::store, tracing.skewedLogs())));
         add(new ReportsModule(
                 context,
                 membership,

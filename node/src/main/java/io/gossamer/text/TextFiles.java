@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads user-supplied text the same way whichever editor saved it: UTF-8 or UTF-16, with any byte order mark and line ends. */
 public final class TextFiles {
@@ -19,7 +20,15 @@ public final class TextFiles {
 
     private static final Set<String> STANDARD_INPUT = Set.of("/dev/stdin", "/dev/fd/0", "/proc/self/fd/0");
 
+    private static final int REMEMBERED_MAX = 10_000;
+    private static final Set<Path> READ = ConcurrentHashMap.newKeySet();
+
     private TextFiles() {}
+
+    /** The files that this process has read here. In a daemon, these are its configuration, secrets and keys. */
+    public static Set<Path> filesRead() {
+        return Set.copyOf(READ);
+    }
 
     /**
      * Returns the text with LF line ends and no byte order mark.
@@ -35,6 +44,9 @@ public final class TextFiles {
             return readAll(System.in);
         }
         try (InputStream in = Files.newInputStream(file)) {
+            if (READ.size() < REMEMBERED_MAX) {
+                READ.add(file.toAbsolutePath());
+            }
             return readAll(in);
         } catch (NoSuchFileException missing) {
             throw new IOException("no such file", missing);

@@ -29,6 +29,7 @@ import io.gossamer.tracing.ingest.IngestCounters;
 import io.gossamer.tracing.ingest.IngestGate;
 import io.gossamer.tracing.ingest.IngestPipeline;
 import io.gossamer.tracing.ingest.IngestQueue;
+import io.gossamer.tracing.ingest.SkewedLogs;
 import io.gossamer.tracing.ingest.StorageReport;
 import io.gossamer.tracing.ingest.StoreHolder;
 import io.gossamer.tracing.keep.CopyService;
@@ -80,6 +81,7 @@ public final class TracingModule implements NodeModule {
     }
 
     private final NodeContext context;
+    private final SkewedLogs skewedLogs = new SkewedLogs();
     private final MeterRegistry meters;
     private final ExecutorService ingestThread = Executors.newSingleThreadExecutor(Niceness.threads("gossamer-ingest"));
     /** Copying and forwarding may each wait for the network without delaying the log sync. */
@@ -188,6 +190,7 @@ public final class TracingModule implements NodeModule {
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
+        skewedLogs.note(logs);
         try {
             gate.queue()
                     .admitAndSubmit("host logs", logs.size() * 200L, () -> registeredPipeline
@@ -197,6 +200,10 @@ public final class TracingModule implements NodeModule {
         } catch (ExecutionException e) {
             throw new IOException(CallFailure.of(e).getMessage(), e);
         }
+    }
+
+    public SkewedLogs skewedLogs() {
+        return skewedLogs;
     }
 
     /** Whether this node has ever received telemetry. Does not block. */

@@ -102,7 +102,7 @@ public abstract class ReadVerb<R extends Message> extends Verb {
         }
     }
 
-    private void print(R reply, boolean first) {
+    protected final void print(R reply, boolean first) {
         if (!first) {
             between();
         }

@@ -13,6 +13,7 @@ import io.gossamer.cli.output.Units;
 import io.gossamer.cli.output.Words;
 import io.gossamer.host.programs.ProgramMap;
 import io.gossamer.model.Endpoint;
+import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
 import io.gossamer.proto.HostWatchGrpc;
@@ -21,7 +22,11 @@ import io.gossamer.proto.ProgramCall;
 import io.gossamer.proto.ProgramListener;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -125,12 +130,28 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
         programs(reply).stream()
                 .filter(program -> !program.getProblem().isEmpty())
                 .forEach(program -> page.line(program.getProblem() + "."));
+        printBlindSpots(reply, page);
         if (connections) {
             printConnections(reply, page);
         }
         reply.getHostsList()
                 .forEach(host -> host.getNotesList().forEach(note -> page.line(host.getNode() + ": " + note)));
         Words.unreached(reply.getUnreachedList(), page);
+    }
+
+    /** Hosts that are set up alike share a line. */
+    private static void printBlindSpots(ProgramsReply reply, Page page) {
+        Map<Map.Entry<String, BlindSpot>, Set<String>> hosts = new LinkedHashMap<>();
+        for (Program program : programs(reply)) {
+            program.getBlindSpotsList()
+                    .forEach(spot -> hosts.computeIfAbsent(Map.entry(program.getName(), spot), key -> new TreeSet<>())
+                            .add(program.getNode()));
+        }
+        if (!hosts.isEmpty()) {
+            page.blank().line("What Gossamer cannot see:");
+        }
+        hosts.forEach((key, nodes) -> page.line("  " + key.getKey() + " on " + String.join(", ", nodes) + ": "
+                + key.getValue().getProblem() + " " + key.getValue().getFix()));
     }
 
     private static void printConnections(ProgramsReply reply, Page page) {

@@ -146,6 +146,7 @@ public final class InitCommand extends Verb {
 
     private Map<String, String> values() {
         Map<String, String> values = new TreeMap<>(JoinLines.SECURE_DEFAULTS);
+        values.put("host.logs.discover", "true");
         values.putAll(settings.flags());
         // A flag's path is relative to the working directory; in the file it would be relative to the file.
         values.replaceAll(

@@ -11,10 +11,13 @@ import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Style.Tone;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
+import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.SearchLogsReply;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.TraceQueryGrpc;
+import io.gossamer.text.Escape;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,11 +33,19 @@ import picocli.CommandLine.Parameters;
         description = {
             "Search application logs on all nodes.",
             "Covers the last hour by default.",
+            "`gossamer logs test FILE` shows how a log file would be read, and needs no daemon.",
             "Example: gossamer logs timeout --service checkout --severity warn"
         })
 public final class LogsCommand extends QueryCommand<SearchLogsReply> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "TEXT", description = "Part of the message, in any case.")
     String text = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "After the word test: a log file, or - for standard input.")
+    String file = "";
 
     @Mixin
     RangeOptions range = new RangeOptions();
@@ -66,6 +77,31 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
     @Option(names = "--page", paramLabel = "TOKEN", description = "Continue an earlier search.")
     String pageToken = "";
 
+    @Mixin
+    LogFileOptions fileOptions = new LogFileOptions();
+
+    @Override
+    public Integer call() throws Exception {
+        if (file.isEmpty() && !fileOptions.isAnySet()) {
+            return super.call();
+        }
+        if (file.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--format, --timezone, --encoding and --first-line belong to `gossamer logs test FILE`; use -o for the output's format");
+        }
+        if (!text.equals("test")) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "unexpected argument '" + Escape.line(file) + "'; put a text of several words in quotes");
+        }
+        OptionRange.check("--limit", limit, 1, 1_000);
+        SearchLogsReply reply =
+                fileOptions.read(Path.of(file), limit, terminal().now().get());
+        print(reply, true);
+        return (fileOptions.isMismatch(reply) ? ExitCode.NO : ExitCode.OK).code();
+    }
+
     @Override
     protected SearchLogsReply fetch(MeshClient mesh) {
         OptionRange.check("--limit", limit, 1, 1_000);
@@ -90,6 +126,10 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
 
     @Override
     protected void page(SearchLogsReply reply, Page page) {
+        if (!file.isEmpty()) {
+            fileOptions.print(reply, page);
+            return;
+        }
         List<AppLog> oldestFirst = new ArrayList<>(reply.getLogsList());
         Collections.reverse(oldestFirst);
         print(
@@ -112,7 +152,7 @@ public final class LogsCommand extends QueryCommand<SearchLogsReply> {
                     Cell.of(Units.time(Units.instant(log.getTime()), page.now())),
                     Cell.of(log.getSeverity(), tone),
                     Cell.of(log.getService()),
-                    Cell.of(log.getNode()),
+                    Cell.of(log.getAttributesOrDefault(LogAttributes.SYSLOG_HOST, log.getNode())),
                     Cell.faint(withTrace ? log.getTraceId() : ""),
                     Cell.of(log.getBody()));
         }

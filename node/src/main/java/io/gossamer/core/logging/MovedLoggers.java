@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Translates the logger names of releases 0.1 and 0.2, whose packages have moved, to today's names. */
+/** Translates the logger names of earlier releases, whose packages have moved, to today's names. */
 final class MovedLoggers {
     private static final String ROOT = "io.gossamer.";
 
@@ -31,6 +31,7 @@ final class MovedLoggers {
             events core.events
             gossip core.membership.transport
             host core.os
+            host.logs logs.follow
             http core.http
             identity core.identity
             instrument network.bandwidth

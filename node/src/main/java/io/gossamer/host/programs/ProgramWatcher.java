@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -365,6 +366,26 @@ public final class ProgramWatcher implements AutoCloseable {
         }
         failure().ifPresent(reply::addNotes);
         return reply.build();
+    }
+
+    /** The name, command, unit, container, state and main process of each server, then of other programs, except this daemon. Reads no file. */
+    public List<Program> identities() {
+        Set<ProcessEntry> serving = new HashSet<>();
+        tracker.servers().forEach(server -> serving.add(server.process));
+        return Stream.concat(
+                        tracker.servers().stream().map(server -> identify(server.name, server.command, server.scope)
+                                .setState(state(server))
+                                .setPid(server.process == null || server.process.gone ? 0 : server.process.pid)),
+                        discovery.families().stream()
+                                .filter(family ->
+                                        !serving.contains(family.root()) && !KnownPrograms.isWrapper(family.command()))
+                                .limit(LISTED_MAX)
+                                .map(family -> identify(name(family), family.command(), family.scope())
+                                        .setState("running")
+                                        .setPid(family.root().pid)))
+                .filter(program -> program.getPid() != ownPid)
+                .map(Program.Builder::build)
+                .toList();
     }
 
     private static Family merged(List<Family> families) {

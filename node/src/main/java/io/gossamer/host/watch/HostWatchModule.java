@@ -33,6 +33,7 @@ import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.Unreached;
@@ -53,6 +54,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,6 +82,7 @@ public final class HostWatchModule implements NodeModule {
     private final Semaphore waitingQueries = new Semaphore(WorkerPool.QUEUE_MAX);
     private volatile @Nullable Watchers watchers;
     private volatile boolean failing;
+    private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
     // The rest is confined to the thread.
     private OptionalLong leaderKnownNanos = OptionalLong.empty();
     private boolean resumed;
@@ -240,6 +243,16 @@ public final class HostWatchModule implements NodeModule {
         }
     }
 
+    /** See {@link ProgramWatcher#identities}. Fails while programs are not watched. */
+    public CompletableFuture<List<Program>> identities() {
+        return onThread(ProgramWatcher::identities);
+    }
+
+    /** Lets a higher layer add to this host's list of programs. */
+    public void annotateWith(UnaryOperator<HostPrograms> additions) {
+        annotator = additions;
+    }
+
     /** The servers of the mesh and their connections. */
     public ProgramDirectory directory() {
         return directory;
@@ -273,7 +286,7 @@ public final class HostWatchModule implements NodeModule {
                     .addNotes("Programs are not watched. That needs Linux, host.enabled and host.watch.")
                     .build());
         }
-        return onThread(programs -> programs.list(request).toBuilder()
+        return onThread(programs -> annotator.apply(programs.list(request)).toBuilder()
                 .addAllAddresses(request.getConnections() ? ownAddresses() : List.of())
                 .build());
     }

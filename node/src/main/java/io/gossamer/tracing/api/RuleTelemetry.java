@@ -9,6 +9,7 @@ import io.gossamer.proto.TraceQlReply;
 import io.gossamer.proto.TraceQlRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.ingest.SkewedLogs;
 import io.gossamer.tracing.query.LogCounts;
 import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.traceql.Query;
@@ -18,7 +19,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Gives rules their spans and logs. */
-public record RuleTelemetry(TraceQlQueries queries, Supplier<Optional<TraceStore>> store) implements Telemetry {
+public record RuleTelemetry(TraceQlQueries queries, Supplier<Optional<TraceStore>> store, SkewedLogs skewed)
+        implements Telemetry {
     @Override
     public TraceQlReply traceQl(TraceQlRequest request) {
         return queries.run(request);
@@ -28,7 +30,7 @@ public record RuleTelemetry(TraceQlQueries queries, Supplier<Optional<TraceStore
     public Map<String, Long> countLogs(SearchLogsRequest filter, BooleanSupplier expired) {
         Optional<TraceStore> open = store.get();
         try {
-            return open.isEmpty() ? Map.of() : LogCounts.count(open.get(), filter, expired);
+            return open.isEmpty() ? Map.of() : LogCounts.count(open.get(), skewed, filter, expired);
         } catch (StorageException failed) {
             throw new CallFailure(
                     CallFailure.Kind.UNAVAILABLE, "the logs cannot be read: " + failed.getMessage(), "", failed);

@@ -6,6 +6,7 @@ import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.ingest.SkewedLogs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -21,22 +22,24 @@ public final class LogCounts {
     }
 
     /** By service. Copies of other nodes' records do not count. */
-    public static Map<String, Long> count(TraceStore store, SearchLogsRequest request, BooleanSupplier expired)
+    public static Map<String, Long> count(
+            TraceStore store, SkewedLogs skewed, SearchLogsRequest request, BooleanSupplier expired)
             throws StorageException {
         Predicate<LogEntry> condition = LogSearch.condition(request);
         Map<String, Long> counts = new HashMap<>();
-        store.scanLogs(
-                LogSearch.filter(request),
-                Timestamps.toNanos(request.getStart()),
-                Timestamps.toNanos(request.getEnd()),
-                entry -> {
-                    if (expired.getAsBoolean()) {
-                        throw new CallFailure(CallFailure.Kind.TIMEOUT, "counting the logs took too long", "");
-                    }
-                    if (entry.origin().node().isEmpty() && condition.test(entry)) {
-                        counts.merge(entry.service(), 1L, Long::sum);
-                    }
-                });
+        long from = Timestamps.toNanos(request.getStart());
+        long to = Timestamps.toNanos(request.getEnd());
+        for (Map.Entry<Long, Long> range : skewed.rangesToScan(from, to).entrySet()) {
+            store.scanLogs(LogSearch.filter(request), range.getKey(), range.getValue(), entry -> {
+                if (expired.getAsBoolean()) {
+                    throw new CallFailure(CallFailure.Kind.TIMEOUT, "counting the logs took too long", "");
+                }
+                long time = SkewedLogs.countedNanos(entry);
+                if (time >= from && time < to && entry.origin().node().isEmpty() && condition.test(entry)) {
+                    counts.merge(entry.service(), 1L, Long::sum);
+                }
+            });
+        }
         return counts;
     }
 }

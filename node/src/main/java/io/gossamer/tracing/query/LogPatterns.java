@@ -31,7 +31,7 @@ final class LogPatterns {
         this.line = line;
     }
 
-    /** The message's first line, with an asterisk for each word that has a digit and for the values of logfmt and JSON. */
+    /** The message's first line, with an asterisk for each word that has a digit or names a day or month, and for the values of logfmt and JSON. */
     static String of(String body) {
         return new LogPatterns(Templates.withoutHeader(body)
                         .stripLeading()
@@ -81,7 +81,7 @@ final class LogPatterns {
         }
         String word = line.substring(start, position);
         String separator = line.startsWith("=", position) ? "=" : isJsonKey(start) ? "\":" : "";
-        if (hasDigit) {
+        if (hasDigit || Templates.isCalendarName(word)) {
             appendVariable();
         } else {
             pattern.append(word);

@@ -16,8 +16,10 @@ import io.gossamer.storage.trace.LogFilter;
 import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.text.Escape;
 import io.gossamer.tracing.traceql.SearchTerms;
 import io.gossamer.tracing.traceql.SpanCondition;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,11 +30,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Log search: reading one shard, and merging all shards by time. Records with the same time are ordered by node, then as stored. */
-final class LogSearch {
+/** Log search: reading one shard, and merging all shards by time. Records with the same time are ordered by node, then by when they were observed. */
+public final class LogSearch {
     /** OTLP numbers four severities under each name, from 1. */
     private static final List<String> SEVERITIES = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL");
+
+    private static final int FIELDS_CHARS_MAX = 2_000;
 
     private record Entry(AppLog log, String holder, long nanos, boolean lastKnown) {}
 
@@ -149,8 +154,22 @@ final class LogSearch {
                         || pattern.equals(LogPatterns.idOf(entry.severity(), LogPatterns.of(body(entry.log())))));
     }
 
+    /** A record without a message shows its fields. They are joined only here, after redaction by key. */
     static String body(LogRecord log) {
-        return log.hasBody() ? Attributes.text(log.getBody()) : log.getEventName();
+        String body = log.hasBody() ? Attributes.text(log.getBody()) : log.getEventName();
+        return body.isEmpty()
+                ? Escape.truncate(
+                        log.getAttributesList().stream()
+                                .filter(field -> !field.getKey().startsWith("gossamer."))
+                                .map(LogSearch::pair)
+                                .collect(Collectors.joining(" ")),
+                        FIELDS_CHARS_MAX)
+                : body;
+    }
+
+    private static String pair(KeyValue field) {
+        String value = Escape.truncate(Attributes.text(field.getValue()), FIELDS_CHARS_MAX);
+        return field.getKey() + "=" + (value.contains(" ") ? '"' + value.replace("\"", "\\\"") + '"' : value);
     }
 
     static String severity(LogRecord log) {
@@ -168,7 +187,7 @@ final class LogSearch {
         return new LogFilter(request.getService(), Math.max(0, 4 * level + 1), request.getText(), trace);
     }
 
-    private static AppLog describe(LogEntry entry) {
+    public static AppLog describe(LogEntry entry) {
         LogRecord log = entry.log();
         return AppLog.newBuilder()
                 .setTime(Timestamps.fromNanos(entry.timeNanos()))

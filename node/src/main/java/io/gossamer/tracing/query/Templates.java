@@ -1,12 +1,16 @@
 package io.gossamer.tracing.query;
 
 import io.gossamer.text.Escape;
+import java.time.DayOfWeek;
+import java.time.Month;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Removes the variable parts of log lines and span names, so that those from one place in the code compare equal. */
 public final class Templates {
@@ -38,6 +42,13 @@ public final class Templates {
             "trace_id",
             "spanid",
             "span_id"));
+
+    private static final Set<String> CALENDAR_NAMES = Stream.concat(
+                    Stream.of(DayOfWeek.values()).map(DayOfWeek::name),
+                    Stream.of(Month.values()).map(Month::name))
+            .map(name -> name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT))
+            .flatMap(name -> Stream.of(name, name.substring(0, 3)))
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final int CHARACTERS_MAX = 600;
 
@@ -87,7 +98,7 @@ public final class Templates {
                 i++;
             } else if (!variable && i - start > 1) {
                 String word = line.substring(start, i);
-                if (!HEADER_WORDS.contains(word.toLowerCase(Locale.ROOT))) {
+                if (!HEADER_WORDS.contains(word.toLowerCase(Locale.ROOT)) && !isCalendarName(word)) {
                     template.append(word).append(' ');
                     words++;
                 }
@@ -122,6 +133,11 @@ public final class Templates {
             end = space < 0 ? template.length() : space + 1;
         }
         return template.substring(0, end);
+    }
+
+    /** Whether a word names a weekday or a month, and so varies as a number does. */
+    static boolean isCalendarName(String word) {
+        return CALENDAR_NAMES.contains(word.endsWith(".") ? word.substring(0, word.length() - 1) : word);
     }
 
     static boolean isWordPart(char c) {

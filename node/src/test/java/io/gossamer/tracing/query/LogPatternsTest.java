@@ -20,6 +20,7 @@ class LogPatternsTest {
             a b c d e f g h i j k l succeeded | a b c d e f g h i j k l failed | a b c d e f g h i j k l …
             orderId=12，支付成功 | orderId=13，支付成功 | orderId=*，支付成功
             用户１２登录 | 用户3登录 | 用户*登录
+            due Mon Jan 5 | due Friday, March 6 | due *
             got 5 rows | got  6 \t rows | got * rows
             key="never closed\\ | key=x | key=*
             """)

@@ -26,11 +26,13 @@ import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.TraceSpan;
 import io.gossamer.proto.TraceSummary;
+import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.tracing.ingest.SkewedLogs;
 import io.gossamer.waiting.OutsideData;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -39,6 +41,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -404,6 +407,36 @@ final class TraceQueriesTest {
     }
 
     @Test
+    void freshLinesWithOneWrongTimeKeepTheirOrderAndCountWhenTheyWereRead() throws Exception {
+        List<LogEntry> entries = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            LogRecord.Builder log = LogRecord.newBuilder()
+                    .setTimeUnixNano(BASE_MILLIS * 1_000_000)
+                    .setObservedTimeUnixNano((BASE_MILLIS + 300_000) * 1_000_000 + i)
+                    .addAttributes(Attributes.of("line", i));
+            SkewedLogs.markIfSkewed(log);
+            entries.add(new LogEntry(Origin.of("db"), log.build()));
+        }
+        SkewedLogs skewed = new SkewedLogs();
+        skewed.note(entries);
+        mesh.stores.get("n1").appendLogs(entries);
+
+        assertThat(mesh.queries
+                        .searchLogs(SearchLogsRequest.getDefaultInstance())
+                        .getLogsList())
+                .map(AppLog::getBody)
+                .containsExactly("line=2", "line=1", "line=0");
+        for (int minute = 0; minute <= 6; minute++) {
+            SearchLogsRequest range = SearchLogsRequest.newBuilder()
+                    .setStart(Timestamps.fromMillis(BASE_MILLIS + minute * 60_000L))
+                    .setEnd(Timestamps.fromMillis(BASE_MILLIS + 420_000))
+                    .build();
+            assertThat(LogCounts.count(mesh.stores.get("n1"), skewed, range, () -> false))
+                    .isEqualTo(minute <= 5 ? Map.of("db", 3L) : Map.of());
+        }
+    }
+
+    @Test
     void aLogOfAKeptTraceIsCountedOnce() throws Exception {
         LogRecord log = LogRecord.newBuilder()
                 .setTimeUnixNano(BASE_MILLIS * 1_000_000)
@@ -416,7 +449,9 @@ final class TraceQueriesTest {
                 .setStart(Timestamps.fromMillis(BASE_MILLIS))
                 .setEnd(Timestamps.fromMillis(BASE_MILLIS + 60_000))
                 .build();
-        assertThat(LogCounts.count(store, minute, () -> false)).hasSize(1).containsEntry("web", 1L);
+        assertThat(LogCounts.count(store, new SkewedLogs(), minute, () -> false))
+                .hasSize(1)
+                .containsEntry("web", 1L);
     }
 
     @Test

@@ -57,7 +57,9 @@ final class LogSearch {
                 }
             }
         }
-        candidates.sort(Comparator.comparingLong(LogEntry::timeNanos).reversed());
+        candidates.sort(Comparator.comparingLong(LogEntry::timeNanos)
+                .thenComparingLong(entry -> entry.log().getObservedTimeUnixNano())
+                .reversed());
         RecordBudget budget = new RecordBudget(TraceStore.BATCH_BYTES_MAX);
         Set<LogEntry> newest = new LinkedHashSet<>();
         for (LogEntry entry : candidates) {

@@ -1,0 +1,2 @@
+# shellcheck shell=bash
+apt_install logrotate nginx rsyslog systemd

@@ -1,0 +1,96 @@
+package io.gossamer.logs.follow;
+
+import io.gossamer.logs.format.LogAttributes;
+import io.gossamer.logs.format.ReadTime;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.tracing.ingest.SkewedLogs;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Turns the entries of one file into records with their service, host and program. For one thread. */
+final class FileRecords {
+    /** {@code POD_NAMESPACE_CONTAINER-ID.log}, as in /var/log/containers. */
+    private static final Pattern OF_KUBERNETES = Pattern.compile("[^_]+_[^_]+_(.+)-[0-9a-f]{64}\\.log");
+
+    final FileSource source;
+    final EntrySplitter splitter;
+    /** Empty if it is unknown. */
+    final String program;
+
+    private final String path;
+    private final String node;
+    private final String service;
+    private final ProgramLogs programs;
+    private final Origin origin;
+
+    FileRecords(FileSource source, String path, String node, ZoneId hostZone, ProgramLogs programs) {
+        this.source = source;
+        this.path = path;
+        this.node = node;
+        this.programs = programs;
+        splitter = source.splitter(hostZone);
+        service = source.service().isEmpty() ? serviceOf(path) : source.service();
+        program = findProgram();
+        origin = origin(node, program);
+    }
+
+    private String findProgram() {
+        return source.isDiscovered() ? service : programs.ofFile(path, service);
+    }
+
+    private Origin origin(String host, String writer) {
+        return Origins.of(service, host, writer, Attributes.of(LogAttributes.FILE, path));
+    }
+
+    static String serviceOf(String path) {
+        String[] parts = path.split("/", -1);
+        String name = parts[parts.length - 1];
+        Matcher container = OF_KUBERNETES.matcher(name);
+        if (container.matches()) {
+            return container.group(1);
+        }
+        return path.startsWith("/var/log/") && parts.length == 5 ? parts[3] : name.replaceFirst("(?<=.)\\..*", "");
+    }
+
+    boolean isCurrent(FileSource wanted) {
+        return source.equals(wanted) && program.equals(findProgram());
+    }
+
+    /** Each entry is observed a nanosecond after the one before, so that equal lines stay distinct and in order. */
+    List<LogEntry> of(List<LogRecord.Builder> logs, ReadTime read) {
+        List<LogEntry> entries = new ArrayList<>(logs.size());
+        long observed = read.unixNanos();
+        for (LogRecord.Builder log : logs) {
+            log.setObservedTimeUnixNano(observed++);
+            if (read.fresh()) {
+                SkewedLogs.markIfSkewed(log);
+            }
+            String tag = Attributes.text(log.getAttributesList(), LogAttributes.SYSLOG_IDENTIFIER);
+            if (tag.isEmpty()) {
+                entries.add(new LogEntry(origin, log.build()));
+            } else if (!source.isDiscovered() || !programs.journalHasRequestsOf(program)) {
+                // Otherwise rsyslog has copied the line from the journal, and the request would count twice.
+                entries.add(ofSyslogLine(log, tag));
+            }
+        }
+        return entries;
+    }
+
+    private LogEntry ofSyslogLine(LogRecord.Builder log, String tag) {
+        String host = Attributes.text(log.getAttributesList(), LogAttributes.SYSLOG_HOST);
+        if (!host.isEmpty() && !host.equals(node) && !Origins.isThisHost(host) && !source.isDiscovered()) {
+            return new LogEntry(origin(host, ""), log.build());
+        }
+        int index = log.getAttributesList().indexOf(Attributes.of(LogAttributes.SYSLOG_HOST, host));
+        if (index >= 0) {
+            log.removeAttributes(index);
+        }
+        return new LogEntry(program.isEmpty() ? origin(node, programs.named(tag)) : origin, log.build());
+    }
+}

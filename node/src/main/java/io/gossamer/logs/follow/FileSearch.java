@@ -1,0 +1,108 @@
+package io.gossamer.logs.follow;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** One search for the files that match patterns. It lists each directory once. */
+final class FileSearch {
+    private static final int LISTED_MAX = 10_000;
+
+    private record Entry(Path path, String name) {}
+
+    private final Map<Path, List<Entry>> listings = new HashMap<>();
+
+    /** The paths that a pattern stands for. One whose last part has no wildcard need not exist. */
+    List<Path> expand(String pattern, BiConsumer<Path, IOException> failures) {
+        List<Path> paths = List.of(Path.of("/"));
+        for (String part : pattern.substring(1).split("/", -1)) {
+            List<Path> next = new ArrayList<>();
+            for (Path parent : paths) {
+                try {
+                    addChildren(parent, part, next);
+                } catch (IOException e) {
+                    failures.accept(parent, e);
+                }
+            }
+            paths = next;
+        }
+        return paths;
+    }
+
+    private void addChildren(Path parent, String part, List<Path> found) throws IOException {
+        if (part.contains("*") || part.contains("?")) {
+            List<Entry> entries = list(parent);
+            entries.stream()
+                    .filter(entry -> matches(part, entry.name()))
+                    .limit(Math.max(0, LISTED_MAX - found.size()))
+                    .forEach(entry -> found.add(entry.path()));
+            if (Math.max(found.size(), entries.size()) >= LISTED_MAX) {
+                throw new IOException("only its first 10,000 files are searched");
+            }
+        } else if (Files.isDirectory(parent)) {
+            if (!Files.isExecutable(parent)) {
+                throw new AccessDeniedException(parent.toString());
+            }
+            found.add(
+                    part.isEmpty()
+                            ? parent
+                            : parent.resolve(FileNames.path("/" + part).getFileName()));
+        }
+    }
+
+    private List<Entry> list(Path directory) throws IOException {
+        List<Entry> found = listings.get(directory);
+        if (found == null) {
+            found = children(directory).stream()
+                    .map(path -> new Entry(path, FileNames.name(path)))
+                    .toList();
+            listings.put(directory, found);
+        }
+        return found;
+    }
+
+    /** Nothing, if it is not a directory. */
+    static List<Path> children(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.limit(LISTED_MAX).sorted().toList();
+        } catch (NoSuchFileException | UncheckedIOException removed) {
+            return List.of();
+        }
+    }
+
+    /** Whether a name or path fits a pattern, in which {@code *} and {@code ?} do not cross a slash. */
+    static boolean matches(String pattern, String text) {
+        int next = 0;
+        int star = -1;
+        int starEnd = 0;
+        int at = 0;
+        while (at < text.length()) {
+            char wanted = next < pattern.length() ? pattern.charAt(next) : '\0';
+            if (wanted == '*') {
+                star = next++;
+                starEnd = at;
+            } else if (wanted == text.charAt(at) || (wanted == '?' && text.charAt(at) != '/')) {
+                next++;
+                at++;
+            } else if (star >= 0 && text.charAt(starEnd) != '/') {
+                next = star + 1;
+                at = ++starEnd;
+            } else {
+                return false;
+            }
+        }
+        return pattern.substring(next).replace("*", "").isEmpty();
+    }
+}

@@ -1,0 +1,80 @@
+package io.gossamer.logs.follow;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The encoding of a log file. Lines are found in its bytes, so that positions stay exact. */
+final class LogEncoding {
+    static final LogEncoding UTF_8 = new LogEncoding(StandardCharsets.UTF_8, 1);
+    private static final LogEncoding UTF_16LE = new LogEncoding(StandardCharsets.UTF_16LE, 2);
+    private static final LogEncoding UTF_16BE = new LogEncoding(StandardCharsets.UTF_16BE, 2);
+
+    /** How much of a file {@link #of} needs. */
+    static final int HEAD_BYTES = 4;
+
+    private static final char BYTE_ORDER_MARK = 0xfeff;
+
+    final Charset charset;
+    /** The bytes in a code unit. */
+    final int width;
+
+    private LogEncoding(Charset charset, int width) {
+        this.charset = charset;
+        this.width = width;
+    }
+
+    /** The configured encoding, or else what the head of the file shows. UTF-16 leaves the byte order to the file. */
+    static LogEncoding of(Optional<Charset> configured, byte[] head, LogEncoding before) {
+        return configured
+                .filter(charset -> !charset.equals(StandardCharsets.UTF_16))
+                .map(charset -> new LogEncoding(charset, charset.name().startsWith("UTF-16") ? 2 : 1))
+                .orElseGet(() -> detect(head, before));
+    }
+
+    /** By the byte order mark, or else by two characters of ASCII. A hole at the start of a file says nothing new. */
+    private static LogEncoding detect(byte[] head, LogEncoding before) {
+        for (LogEncoding wide : new LogEncoding[] {UTF_16LE, UTF_16BE}) {
+            int first = wide.unit(head, 0);
+            int second = wide.unit(head, 2);
+            if (first == BYTE_ORDER_MARK || (first > 0 && first < 0x80 && second > 0 && second < 0x80)) {
+                return wide;
+            }
+        }
+        return head[0] == 0 && head[1] == 0 ? before : UTF_8;
+    }
+
+    private int unit(byte[] bytes, int at) {
+        if (width == 1) {
+            return bytes[at] & 0xff;
+        }
+        int high = charset.equals(StandardCharsets.UTF_16LE) ? 1 : 0;
+        return ((bytes[at + high] & 0xff) << 8) | (bytes[at + 1 - high] & 0xff);
+    }
+
+    /** The index of the next line feed, or {@code length}, which must be a multiple of the width. */
+    int lineEnd(byte[] bytes, int start, int length) {
+        int end = start;
+        if (width == 1) {
+            while (end < length && bytes[end] != '\n') {
+                end++;
+            }
+        } else {
+            while (end < length && unit(bytes, end) != '\n') {
+                end += width;
+            }
+        }
+        return end;
+    }
+
+    /** A line without its byte order mark and carriage return, and without the zeros that truncation leaves if a writer does not append. */
+    String decode(byte[] bytes, int lineStart, int lineEnd) {
+        int start = lineStart;
+        while (start < lineEnd && unit(bytes, start) == 0) {
+            start += width;
+        }
+        int end = lineEnd > start && unit(bytes, lineEnd - width) == '\r' ? lineEnd - width : lineEnd;
+        String line = new String(bytes, start, end - start, charset);
+        return !line.isEmpty() && line.charAt(0) == BYTE_ORDER_MARK ? line.substring(1) : line;
+    }
+}

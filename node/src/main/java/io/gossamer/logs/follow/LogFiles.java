@@ -1,0 +1,329 @@
+package io.gossamer.logs.follow;
+
+import io.gossamer.proto.BlindSpot;
+import io.gossamer.proto.LogFilePosition;
+import io.gossamer.proto.LogPositions;
+import io.gossamer.storage.trace.LogEntry;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The files that match a set of patterns, followed through renaming, copying and truncation. For one thread. */
+final class LogFiles implements Closeable {
+    /** Of open files. Beyond it, those that were quiet the longest are closed until they change. */
+    private static final int OPEN_MAX = 512;
+
+    private static final int READ_BYTES = 256 << 10;
+    /**
+     * No further file is read once a batch has this many. With that file's lines it stays within the 4,096 records that the store still
+     * recognises as duplicates after a crash.
+     */
+    private static final int BATCH_ENTRIES = 1_000;
+
+    private static final int BATCH_BYTES = 1 << 20;
+    private static final Pattern COMPRESSED = Pattern.compile(".*\\.(gz|xz|zst|bz2|zip|lz4)");
+    private static final Pattern ROTATION_SUFFIX = Pattern.compile("[._-](?:\\d|old|bak)");
+
+    /** A file or directory that cannot be read. */
+    record Failure(FileSource source, BlindSpot description) {}
+
+    private final String node;
+    private final ZoneId zone;
+    private final ProgramLogs programs;
+    private final LogOpener opener;
+    private final RotatedFiles rotatedFiles;
+    /** By pattern. The first that matches a file decides how it is read. */
+    private final Map<String, FileSource> sources = new LinkedHashMap<>();
+    /** By file key, as is {@link #closed}. */
+    private final Map<String, FollowedFile> files = new LinkedHashMap<>();
+    /** Where to go on in the matching files that are not open. */
+    private final Map<String, LogFilePosition> closed = new TreeMap<>();
+
+    private final Set<String> searched = new TreeSet<>();
+    private final Set<Failure> failures = new LinkedHashSet<>();
+    private final byte[] buffer = new byte[READ_BYTES];
+    private final List<FollowedFile> pending = new ArrayList<>();
+    private OptionalLong lastSearchNanos = OptionalLong.empty();
+    private int turn;
+    private boolean batchFull;
+
+    LogFiles(String node, ZoneId zone, Path dataDirectory, ProgramLogs programs) {
+        this.node = node;
+        this.zone = zone;
+        this.programs = programs;
+        opener = new LogOpener(dataDirectory);
+        rotatedFiles = new RotatedFiles(opener, dataDirectory);
+    }
+
+    /** Takes up the positions of the daemon's last run. */
+    void resume(LogPositions saved, List<FileSource> wanted, long nowNanos) {
+        searched.addAll(saved.getPatternsList());
+        setSources(wanted);
+        saved.getClosedFilesList().forEach(position -> closed.put(position.getFileKey(), position));
+        for (LogFilePosition position : saved.getFilesList()) {
+            if (reopen(position, nowNanos).isEmpty()) {
+                closed.put(position.getFileKey(), position); // it may only be unreadable for now
+            }
+        }
+    }
+
+    private void setSources(List<FileSource> wanted) {
+        sources.clear();
+        wanted.forEach(source -> sources.putIfAbsent(source.pattern(), source));
+        searched.retainAll(sources.keySet());
+    }
+
+    private Optional<FollowedFile> reopen(LogFilePosition position, long nowNanos) {
+        FileSource source = sources.get(position.getPattern());
+        return source == null
+                ? Optional.empty()
+                : rotatedFiles
+                        .find(position, files.keySet())
+                        .map(found -> follow(found.file(), found.content(), position.toBuilder(), source, nowNanos));
+    }
+
+    private FollowedFile follow(
+            FileInfo info, FileChannel content, LogFilePosition.Builder position, FileSource source, long nowNanos) {
+        FollowedFile file = new FollowedFile(
+                content,
+                position.setFileKey(info.key()),
+                new FileRecords(source, position.getPath(), node, zone, programs),
+                nowNanos);
+        file.modified = info.modified();
+        files.put(info.key(), file);
+        closed.remove(info.key());
+        return file;
+    }
+
+    /** Opens new files, applies changed settings, and notes which files were rotated away. */
+    void search(List<FileSource> wanted, long nowNanos) {
+        failures.clear();
+        setSources(wanted);
+        List.copyOf(files.values()).forEach(file -> refresh(file, nowNanos));
+        FileSearch search = new FileSearch();
+        Set<String> matched = new HashSet<>();
+        for (FileSource source : sources.values()) {
+            int failuresBefore = failures.size();
+            List<FileInfo> found =
+                    search.expand(source.pattern(), (directory, e) -> fail(source, directory, e)).stream()
+                            .filter(path -> !COMPRESSED.matcher(path.toString()).matches()
+                                    && (!source.isDiscovered() || StandardLogs.mayFollow(path)))
+                            .flatMap(path -> FileInfo.of(path).stream())
+                            .sorted(Comparator.comparing(FileInfo::modified))
+                            .toList();
+            for (FileInfo file : found) {
+                try {
+                    if (matched.add(file.key())) {
+                        visit(file, source, nowNanos);
+                    }
+                } catch (NoSuchFileException rotatedJustNow) {
+                    // The next search finds it under its new name.
+                } catch (IOException | RuntimeException e) {
+                    fail(source, file.path(), e);
+                }
+            }
+            if (!found.isEmpty() || failures.size() == failuresBefore) {
+                searched.add(source.pattern());
+            }
+        }
+        closed.keySet().retainAll(matched);
+        for (FollowedFile file : List.copyOf(files.values())) {
+            file.markRotated(!matched.contains(file.position.getFileKey()), nowNanos);
+            if (file.rotated && !sources.containsKey(file.position.getPattern())) {
+                drop(file);
+            }
+        }
+        lastSearchNanos = OptionalLong.of(nowNanos);
+    }
+
+    private void visit(FileInfo info, FileSource source, long nowNanos) throws IOException {
+        FollowedFile open = files.get(info.key());
+        if (open != null) {
+            open.modified = info.modified();
+            open.renamed = !FileNames.text(info.path()).equals(open.position.getPath());
+            // A pending batch must come out the same if it is offered again.
+            if (open.position.getPendingLength() == 0 && !open.records.isCurrent(source)) {
+                open.records = new FileRecords(source, open.position.getPath(), node, zone, programs);
+                open.position.setPattern(source.pattern());
+            }
+            return;
+        }
+        LogFilePosition known = closed.get(info.key());
+        boolean readable = Files.isReadable(info.path());
+        // A file's past is not imported, nor is what it gathers until access is granted. But logrotate creates a file
+        // before it grants access.
+        if (known == null ? !searched.contains(source.pattern()) : !readable && known.getHeadLength() == 0) {
+            known = LogFilePosition.newBuilder()
+                    .setFileKey(info.key())
+                    .setOffset(info.size())
+                    .build();
+            closed.put(info.key(), known);
+        } else if (known != null && readable && known.getOffset() == info.size() && files.size() >= OPEN_MAX) {
+            return;
+        }
+        if (known == null && isCopyInProgress(info)) {
+            return;
+        }
+        if (readable && files.size() >= OPEN_MAX) {
+            closeQuietest();
+        }
+        LogFilePosition.Builder position = known == null ? LogFilePosition.newBuilder() : known.toBuilder();
+        FollowedFile file = follow(
+                info,
+                opener.open(info),
+                position.setPattern(source.pattern()).setPath(FileNames.text(info.path())),
+                source,
+                nowNanos);
+        file.unreadSinceNanos = lastSearchNanos;
+        refresh(file, nowNanos);
+    }
+
+    private void closeQuietest() throws IOException {
+        FollowedFile quietest = files.values().stream()
+                .filter(FollowedFile::isRead)
+                .min(Comparator.comparing(file -> file.modified))
+                .orElseThrow(() -> new IOException("it waits while " + OPEN_MAX + " other files are being read"));
+        drop(quietest);
+        closed.put(
+                quietest.position.getFileKey(),
+                quietest.position.clearPath().clearPattern().build());
+    }
+
+    /** Whether logrotate is copying a followed file to this one. The copy is taken over when the original is truncated. */
+    private boolean isCopyInProgress(FileInfo info) throws IOException {
+        String name = FileNames.name(info.path());
+        for (FollowedFile original : files.values()) {
+            String path = original.position.getPath();
+            String stem = RotatedFiles.stem(path);
+            if (name.startsWith(stem)
+                    && !path.endsWith("/" + name)
+                    && ROTATION_SUFFIX.matcher(name).find(stem.length())) {
+                try (FileChannel copy = opener.open(info)) {
+                    if (original.mayBeOriginalOf(copy)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private void refresh(FollowedFile file, long nowNanos) {
+        try {
+            if (!file.refresh(nowNanos)) {
+                LogFilePosition before = file.position.build();
+                file.restart();
+                file.refresh(nowNanos);
+                reopen(before, nowNanos).ifPresent(copy -> {
+                    copy.unreadSinceNanos = file.unreadSinceNanos;
+                    copy.markRotated(true, nowNanos);
+                    refresh(copy, nowNanos);
+                });
+            } else if (file.isFinished(nowNanos)) {
+                drop(file);
+            }
+        } catch (IOException | RuntimeException e) {
+            fail(file, e);
+        }
+    }
+
+    /** The next batch, from files in turn. Follow it with {@link #commit} once it is stored. */
+    List<LogEntry> read(long wallNanos, long nowNanos) {
+        pending.clear();
+        List.copyOf(files.values()).forEach(file -> refresh(file, nowNanos));
+        List<FollowedFile> inTurn = new ArrayList<>(files.values());
+        Collections.rotate(inTurn, turn++);
+        // What is left of a rotated file is older than its successor's lines.
+        inTurn.sort(Comparator.comparing(file -> !file.isSuperseded()));
+        List<LogEntry> batch = new ArrayList<>();
+        int bytes = 0;
+        for (FollowedFile file : inTurn) {
+            try {
+                if (batch.size() < BATCH_ENTRIES && bytes < BATCH_BYTES) {
+                    batch.addAll(file.read(buffer, wallNanos + batch.size(), nowNanos));
+                    bytes += file.position.getPendingLength();
+                    pending.add(file);
+                }
+            } catch (IOException | RuntimeException e) {
+                fail(file, e);
+            }
+        }
+        batchFull = batch.size() >= BATCH_ENTRIES || pending.stream().anyMatch(file -> file.limited);
+        return batch;
+    }
+
+    /** Whether the latest batch left much behind. */
+    boolean isBehind() {
+        return batchFull
+                || pending.stream()
+                                .mapToInt(file -> file.position.getPendingLength())
+                                .sum()
+                        > READ_BYTES / 2;
+    }
+
+    void commit() {
+        pending.forEach(FollowedFile::commit);
+    }
+
+    private void drop(FollowedFile file) {
+        files.remove(file.position.getFileKey());
+        try {
+            file.close();
+        } catch (IOException e) {
+            fail(file, e);
+        }
+    }
+
+    private void fail(FollowedFile file, Exception cause) {
+        fail(file.records.source, FileNames.path(file.position.getPath()), cause);
+    }
+
+    private void fail(FileSource source, Path path, Exception cause) {
+        failures.add(new Failure(source, LogCoverage.cannotRead(path, cause)));
+    }
+
+    LogPositions.Builder positions() {
+        return LogPositions.newBuilder()
+                .addAllPatterns(searched)
+                .addAllClosedFiles(closed.values())
+                .addAllFiles(files.values().stream()
+                        .map(file -> file.position.build())
+                        .toList());
+    }
+
+    /** Since the latest search began. */
+    List<Failure> failures() {
+        return List.copyOf(failures);
+    }
+
+    Map<String, List<String>> pathsByProgram() {
+        return files.values().stream()
+                .collect(Collectors.groupingBy(
+                        file -> file.records.program,
+                        Collectors.mapping(file -> file.position.getPath(), Collectors.toList())));
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(files.values()).forEach(this::drop);
+    }
+}

@@ -1,0 +1,174 @@
+package io.gossamer.logs.follow;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.gossamer.core.identity.AtomicFile;
+import io.gossamer.core.identity.DataDirectoryException;
+import io.gossamer.proto.LogPositions;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.time.Clock;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the journal and log files into the store. A batch's extent and time are saved before it is stored. After a crash the same records
+ * are made again, and the store drops those that it has. For one thread.
+ */
+final class LogFollower implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
+    private static final long SEARCH_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** What to follow. */
+    record Settings(List<FileSource> files, boolean discover, boolean journal) {}
+
+    private final String node;
+    private final ProgramLogs programs;
+    private final LogCoverage coverage;
+    private final Clock clock;
+    private final LogSink sink;
+    private final AtomicFile file;
+    private final LogFiles files;
+    private Optional<Journal> journal = Optional.empty();
+    private Settings settings;
+    private LogPositions saved;
+    private long searchedNanos;
+    private String saveProblem = "";
+    private volatile List<String> problems = List.of();
+
+    LogFollower(
+            String node,
+            Clock clock,
+            Path dataDirectory,
+            Settings settings,
+            ProgramLogs programs,
+            LogCoverage coverage,
+            LogSink sink) {
+        this.node = node;
+        this.settings = settings;
+        this.programs = programs;
+        this.coverage = coverage;
+        this.clock = clock;
+        this.sink = sink;
+        file = new AtomicFile(dataDirectory.resolve("log-positions"));
+        saved = load();
+        long now = clock.monotonicNanos();
+        searchedNanos = now - SEARCH_NANOS;
+        programs.restore(saved.getProgramsList());
+        files = new LogFiles(node, ZoneId.systemDefault(), dataDirectory, programs);
+        files.resume(saved, sources(), now);
+    }
+
+    /** A file that is still wanted keeps its position. */
+    void configure(Settings wanted) {
+        if (!wanted.equals(settings)) {
+            settings = wanted;
+            searchedNanos = clock.monotonicNanos() - SEARCH_NANOS;
+        }
+    }
+
+    private List<FileSource> sources() {
+        return settings.discover()
+                ? Stream.concat(settings.files().stream(), programs.sources().stream())
+                        .toList()
+                : settings.files();
+    }
+
+    private void search(long now) {
+        if (settings.journal() != journal.isPresent()) {
+            journal.ifPresent(Journal::close);
+            journal = settings.journal()
+                    ? Optional.of(new Journal(
+                            new JournalEntries(node, ZoneId.systemDefault(), programs, saved.getJournalCursor()), now))
+                    : Optional.empty();
+        }
+        files.search(sources(), now);
+        coverage.setSources(
+                files.pathsByProgram(),
+                files.failures(),
+                journal.filter(open -> open.problem().isEmpty()).isPresent());
+    }
+
+    private LogPositions load() {
+        try {
+            return LogPositions.parseFrom(file.read().orElse(new byte[0]));
+        } catch (DataDirectoryException | InvalidProtocolBufferException e) {
+            LOG.warn("Failed to read the positions in log files; continuing at their ends: {}", e.getMessage());
+            return LogPositions.getDefaultInstance();
+        }
+    }
+
+    /** Stores one batch, and returns whether more is waiting. What the store refuses is offered again by the next call. */
+    boolean step() throws InterruptedException {
+        long now = clock.monotonicNanos();
+        if (now - searchedNanos >= SEARCH_NANOS) {
+            searchedNanos = now;
+            search(now);
+        }
+        List<LogEntry> fromJournal =
+                journal.map(open -> open.read(settings.discover(), now)).orElse(List.of());
+        List<LogEntry> batch = files.read(clock.wallNanos(), now);
+        batch.addAll(fromJournal);
+        coverage.observe(batch, "journal");
+        boolean behind = files.isBehind() || journal.filter(Journal::isBehind).isPresent();
+        save();
+        String refusal = "";
+        try {
+            if (!batch.isEmpty()) {
+                sink.store(batch);
+            }
+            files.commit();
+            journal.ifPresent(Journal::commit);
+        } catch (IOException e) {
+            refusal = "Host logs are waiting to be stored: " + e.getMessage();
+        }
+        problems = Stream.of(
+                        // Nobody asked for a discovered file, so only the list of programs reports it.
+                        files.failures().stream()
+                                .filter(failure -> !failure.source().isDiscovered())
+                                .map(failure -> failure.description().getProblem() + " "
+                                        + failure.description().getFix())
+                                .distinct()
+                                .limit(5),
+                        journal.flatMap(Journal::problem).stream(),
+                        Stream.of(refusal, saveProblem))
+                .flatMap(each -> each)
+                .filter(text -> !text.isEmpty())
+                .toList();
+        return behind && refusal.isEmpty();
+    }
+
+    private void save() {
+        LogPositions positions = files.positions()
+                .addAllPrograms(programs.toSave())
+                .setJournalCursor(journal.map(Journal::cursor).orElse(""))
+                .build();
+        try {
+            if (!positions.equals(saved)) {
+                file.write(positions.toByteArray());
+                saved = positions;
+            }
+            saveProblem = "";
+        } catch (DataDirectoryException e) {
+            saveProblem = "A restart may repeat log lines: " + e.getMessage();
+        }
+    }
+
+    /** Any thread. */
+    List<String> problems() {
+        return problems;
+    }
+
+    @Override
+    public void close() throws IOException {
+        save();
+        journal.ifPresent(Journal::close);
+        files.close();
+    }
+}

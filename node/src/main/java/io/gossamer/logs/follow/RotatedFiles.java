@@ -1,0 +1,183 @@
+package io.gossamer.logs.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossamer.proto.LogFilePosition;
+import io.gossamer.text.Escape;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the content that a position describes after rotation has renamed, copied, moved or compressed it. */
+final class RotatedFiles {
+    /** Only the newest files can be the latest rotation. */
+    private static final int TRIED_MAX = 32;
+    /** Unpacking holds up the other logs. */
+    private static final int UNPACKED_MAX = 2;
+    /** The unread part of a compressed file takes room in the data directory while it is read. */
+    private static final long UNREAD_BYTES_MAX = 256L << 20;
+
+    private static final Pattern OLD_DIRECTORY = Pattern.compile("(?m)^[ \\t]*olddir[ \\t=]+\"?([^\"\\p{Cntrl}]+)");
+    private static final Logger LOG = LoggerFactory.getLogger(RotatedFiles.class);
+
+    record Found(FileInfo file, FileChannel content) {}
+
+    private final LogOpener opener;
+    private final Path scratch;
+
+    RotatedFiles(LogOpener opener, Path dataDirectory) {
+        this.opener = opener;
+        scratch = dataDirectory.resolve("log-unpacked");
+    }
+
+    /** A file's name without its extension, which its rotated copies begin with. */
+    static String stem(String path) {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        return name.lastIndexOf('.') > 0 ? name.substring(0, name.lastIndexOf('.')) : name;
+    }
+
+    /** @param taken the keys of the files that are followed already */
+    Optional<Found> find(LogFilePosition position, Set<String> taken) {
+        Path path = FileNames.path(position.getPath());
+        return FileInfo.of(path)
+                .filter(file -> file.key().equals(position.getFileKey()) && !taken.contains(file.key()))
+                .flatMap(file -> openIfHolds(file, position))
+                .or(() -> search(path, position, taken, false))
+                // Listed again, because the plain copy may have been compressed and removed meanwhile.
+                .or(() -> search(path, position, taken, true));
+    }
+
+    private Optional<Found> search(Path path, LogFilePosition position, Set<String> taken, boolean compressed) {
+        Path real = realPath(path);
+        String stem = stem(FileNames.text(real));
+        Path home = Objects.requireNonNull(real.getParent());
+        Predicate<Path> related =
+                other -> position.getHeadLength() > 0 && FileNames.name(other).startsWith(stem);
+        Stream<Supplier<Stream<Path>>> nearestFirst = Stream.of(
+                () -> children(home),
+                () -> Stream.concat(children(home), configuredOldDirectories(home))
+                        .flatMap(RotatedFiles::children)
+                        .filter(related),
+                () -> children(home.resolve(".."))
+                        .flatMap(RotatedFiles::children)
+                        .filter(related));
+        return nearestFirst
+                .map(paths -> paths.get()
+                        .filter(other -> isCompressed(other) == compressed)
+                        .flatMap(other -> FileInfo.of(other).stream())
+                        .filter(file -> !taken.contains(file.key())
+                                && (file.key().equals(position.getFileKey()) || related.test(file.path())))
+                        .sorted(Comparator.comparing(
+                                        (FileInfo file) -> file.key().equals(position.getFileKey()))
+                                .thenComparing(FileInfo::modified)
+                                .reversed())
+                        .limit(compressed ? UNPACKED_MAX : TRIED_MAX)
+                        .flatMap(file -> openIfHolds(file, position).stream())
+                        .findFirst())
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static boolean isCompressed(Path path) {
+        return path.toString().endsWith(".gz");
+    }
+
+    static Path realPath(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException gone) {
+            return path;
+        }
+    }
+
+    private static Stream<Path> children(Path directory) {
+        try {
+            return FileSearch.children(directory).stream();
+        } catch (IOException unreadable) {
+            return Stream.empty();
+        }
+    }
+
+    private static Stream<Path> configuredOldDirectories(Path home) {
+        return Stream.concat(Stream.of(Path.of("/etc/logrotate.conf")), children(Path.of("/etc/logrotate.d")))
+                .flatMap(file -> OLD_DIRECTORY.matcher(textOf(file)).results())
+                .map(match -> match.group(1).strip())
+                .distinct()
+                .map(directory ->
+                        FileNames.path(directory.startsWith("/") ? directory : FileNames.text(home) + "/" + directory));
+    }
+
+    private static String textOf(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(64 << 10), UTF_8);
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    private Optional<Found> openIfHolds(FileInfo file, LogFilePosition position) {
+        try {
+            boolean compressed = isCompressed(file.path());
+            FileChannel content = compressed
+                    ? FileChannel.open(
+                            scratch,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.READ,
+                            StandardOpenOption.WRITE,
+                            StandardOpenOption.DELETE_ON_CLOSE)
+                    : opener.open(file);
+            boolean holds = false;
+            try {
+                holds = (!compressed || unpack(file, position, content)) && FollowedFile.holds(content, position);
+            } finally {
+                if (!holds) {
+                    content.close();
+                }
+            }
+            return holds ? Optional.of(new Found(file, content)) : Optional.empty();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Writes the head and the unread part at their offsets, and leaves a hole between them. False if the head is another file's. */
+    private boolean unpack(FileInfo file, LogFilePosition position, FileChannel out) throws IOException {
+        try (FileChannel packed = opener.open(file);
+                InputStream in = new GZIPInputStream(Channels.newInputStream(packed), 64 << 10)) {
+            out.write(ByteBuffer.wrap(in.readNBytes(position.getHeadLength())));
+            if (!FollowedFile.holds(out, position.toBuilder().clearOffset().clearPendingLength())) {
+                return false;
+            }
+            long start = Math.max(out.position(), position.getOffset() - position.getTailLength());
+            in.skipNBytes(start - out.position());
+            out.position(start);
+            for (byte[] bytes = in.readNBytes(64 << 10); bytes.length > 0; bytes = in.readNBytes(64 << 10)) {
+                if (out.position() - start >= UNREAD_BYTES_MAX) {
+                    LOG.warn(
+                            "{} was compressed with more than 256 MiB unread; the rest is skipped",
+                            Escape.line(position.getPath()));
+                    break;
+                }
+                out.write(ByteBuffer.wrap(bytes));
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.gossamer.logs.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossamer.host.ProcFiles;
+import io.gossamer.proto.Program;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Knows where programs write their logs on Debian and Red Hat. Arguments are searched for names and log files, and are not kept. */
+final class StandardLogs {
+    private static final int ARGUMENT_BYTES_MAX = 32 << 10;
+    private static final int PATTERNS_MAX = 32;
+    /** By command without its version. A relative pattern is in /var/log. */
+    private static final Map<String, List<String>> KNOWN = new HashMap<>();
+
+    private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}\\d_.-]{2,63}");
+    /** These say nothing about an application. */
+    private static final Pattern RUNTIME =
+            Pattern.compile("(?:java|node|nodejs|python|ruby|perl|php|dotnet|bundle)[\\d.]*");
+    /** Any user can give a process such a name, so these logs are followed only when they are listed. */
+    private static final Pattern SYSTEM_LOG = Pattern.compile(
+            "/log/(?:auth|audit|secure|sudo|sssd|kern|user|mail|daemon|cron|boot|bootstrap|syslog|messages|journal|private|installer|anaconda|cloud-init|cloud-init-output|apt|dpkg|dnf|yum|pods|containers|gossamer)[./]");
+
+    private static final Pattern LOG_NAME =
+            Pattern.compile(".*(?:[._-]log(?:[._-][\\d._-]*(?:txt)?)?|\\.out|\\.err|/log/.*|/logs/.*)");
+    /** As in {@code puma 5.6 (tcp://0.0.0.0:3000) [redmine]} and {@code gunicorn: master [shop.wsgi]}. */
+    private static final Pattern TITLE = Pattern.compile(" \\[([\\w-]++)[\\w.:]*+]");
+
+    private static final Pattern HOME =
+            Pattern.compile("-D(?:catalina\\.base|kc\\.home\\.dir|jboss\\.server\\.base\\.dir)=(/.*)");
+    private static final Pattern LOG_OPTION =
+            Pattern.compile("(?i)-.{0,60}log(?:ging)?[._-]?(?:file|error|path|to)(?:[._-]?(?:path|name))?");
+
+    static {
+        add("nginx openresty", "nginx/*.log nginx/*/*.log /usr/local/nginx/logs/*.log");
+        add("apache httpd", "apache2/*.log apache2/*/*.log httpd/*access_log httpd/*error_log httpd/*.log");
+        add("haproxy", "haproxy*.log haproxy/*.log");
+        add("php-fpm", "php*-fpm.log php-fpm/*.log php/*.log php_errors.log fpm-php.*.log");
+        add("mariadbd mysqld", "mysql/*err*.log mysql/*.err mysql/mysqld.log mariadb/mariadb.log mysqld.log");
+        add(
+                "postgres postmaster",
+                "postgresql/postgresql*.log /var/lib/pgsql/data/log/*.log /var/lib/pgsql/*/data/log/*.log");
+        add("pgbouncer", "postgresql/pgbouncer.log pgbouncer/*.log");
+        add("redis-server", "redis/*.log");
+        add("redis-sentinel", "redis/redis-sentinel.log redis/sentinel.log");
+        add("valkey-server", "valkey/*.log");
+        add("mongod", "mongodb/*.log");
+        add("clickhouse-serv", "clickhouse-server/*.err.log");
+    }
+
+    private final Path procfs;
+    private final String root;
+
+    /** @param root stands for /var/log */
+    StandardLogs(Path procfs, Path root) {
+        this.procfs = procfs;
+        this.root = root + "/";
+    }
+
+    private static void add(String commands, String patterns) {
+        Stream.of(commands.split(" ")).forEach(command -> KNOWN.put(command, List.of(patterns.split(" "))));
+    }
+
+    /** Whether a file that nobody listed may be read. A link must lead to something that is named like a log. */
+    static boolean mayFollow(Path file) {
+        String real = RotatedFiles.realPath(file).toString();
+        return !SYSTEM_LOG.matcher(real).find()
+                && (!Files.isSymbolicLink(file) || LOG_NAME.matcher(real).matches());
+    }
+
+    /** A server's files need not exist yet. Those of other programs must, or every process would add to each search. */
+    List<String> patternsOf(Program program, FileSearch search) {
+        boolean isServer = !program.getState().equals("running");
+        Set<String> patterns = new LinkedHashSet<>();
+        List<String> arguments = arguments(program.getPid());
+        addFromArguments(program.getPid(), arguments, isServer, patterns);
+        List<String> known = KNOWN.get(program.getCommand().replaceFirst("[\\d.]+$", ""));
+        if (known != null) {
+            known.forEach(pattern -> patterns.add(pattern.startsWith("/") ? pattern : root + pattern));
+        } else {
+            for (String name : names(program, arguments)) {
+                if (isServer
+                        || !search.expand(root + name + "*", (directory, unreadable) -> {})
+                                .isEmpty()) {
+                    Stream.of(isServer ? "*.log" : ".log", "/*.log", "/*/*.log", "/*/*/*.log")
+                            .forEach(rest -> patterns.add(root + name + rest));
+                }
+            }
+        }
+        return patterns.stream().limit(PATTERNS_MAX).toList();
+    }
+
+    private static List<String> names(Program program, List<String> arguments) {
+        Matcher title = TITLE.matcher(arguments.isEmpty() ? "" : arguments.get(0));
+        String unit = program.getUnit().replaceFirst("(@.*)?\\.service$", "");
+        return Stream.of(
+                        program.getName(),
+                        program.getName().toLowerCase(Locale.ROOT),
+                        program.getCommand(),
+                        unit,
+                        unit.replaceFirst("-server$", ""),
+                        title.find() ? title.group(1) : "")
+                .filter(name ->
+                        NAME.matcher(name).matches() && !RUNTIME.matcher(name).matches())
+                .distinct()
+                .toList();
+    }
+
+    /** Without an option that says so, a log is taken to be written only by a server. An editor or grep reads it. */
+    private void addFromArguments(int pid, List<String> arguments, boolean isServer, Set<String> patterns) {
+        for (int i = 1; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            int equals = argument.indexOf('=');
+            String value = argument.substring(equals + 1);
+            if (!value.matches("/[^*?\\p{Cntrl}]{1,500}")) {
+                continue;
+            }
+            Path path = FileNames.path(value).normalize();
+            if (HOME.matcher(argument).matches()) {
+                for (String name : List.of("logs", "log", "data/log")) {
+                    Path directory = RotatedFiles.realPath(path.resolve(name));
+                    if (belongsTo(directory, pid)) {
+                        patterns.add(FileNames.text(directory) + "/*.log");
+                        patterns.add(FileNames.text(directory) + "/*access_log*.txt");
+                    }
+                }
+            } else if (((isServer && value.endsWith(".log"))
+                            || LOG_OPTION
+                                    .matcher(equals < 0 ? arguments.get(i - 1) : argument.substring(0, equals))
+                                    .matches())
+                    && !path.startsWith("/dev")
+                    && !path.startsWith("/proc")
+                    && belongsTo(path, pid)) {
+                patterns.add(FileNames.text(path));
+            }
+        }
+    }
+
+    /** Any user can put any path on a command line, so it must be that user's. */
+    private boolean belongsTo(Path path, int pid) {
+        long uid = ProcFiles.numberAfter(new ProcFiles(procfs).text(pid + "/status"), "Uid:")
+                .orElse(-1);
+        try {
+            return Files.getAttribute(path, "unix:uid").equals((int) uid) || uid == 0;
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+
+    private List<String> arguments(int pid) {
+        try (InputStream in = Files.newInputStream(procfs.resolve(pid + "/cmdline"))) {
+            return List.of(new String(in.readNBytes(ARGUMENT_BYTES_MAX), UTF_8).split("\0"));
+        } catch (IOException ended) {
+            return List.of();
+        }
+    }
+}

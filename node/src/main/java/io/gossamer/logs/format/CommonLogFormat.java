@@ -1,0 +1,98 @@
+package io.gossamer.logs.format;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The Common Log Format and what nginx, Apache, Traefik, Tomcat, Puma and Gunicorn put around it. */
+final class CommonLogFormat implements LogFormat {
+    @Override
+    public String name() {
+        return "access";
+    }
+
+    @Override
+    public @Nullable ParsedLine parse(String text) {
+        int close = text.indexOf("] \"");
+        int open = text.lastIndexOf(" [", close);
+        WrittenTime time = open < 0 ? null : TimeParser.at(text, open + 2);
+        AccessFields request = new AccessFields();
+        if (time == null || time.end() != close || !readClient(text.substring(0, open), request)) {
+            return null;
+        }
+        Cursor in = new Cursor(text, close + 2);
+        request.setRequestLine(in.value());
+        request.status = in.word();
+        if (Cursor.whole(request.status) < 0 && !request.status.equals("-")) {
+            return null;
+        }
+        request.bytes = in.word();
+        // The referrer and user agent are the client's text, so nothing is looked for in them.
+        for (int i = 0; i < 2 && in.peek() == '"'; i++) {
+            in.value();
+        }
+        ParsedLine line = new ParsedLine(this, text);
+        line.time = time;
+        line.messageStart = close + 2;
+        TraceIds.find(line, in.at);
+        readExtras(in, request);
+        return request.addTo(line);
+    }
+
+    /** Reads {@code [VHOST] CLIENT[, PROXY]... - USER}. */
+    private static boolean readClient(String head, AccessFields request) {
+        Cursor in = new Cursor(head, 0);
+        String word = in.word();
+        if (word.isEmpty() || word.startsWith("{") || word.contains("=") || TimeParser.at(head, 0) != null) {
+            return false;
+        }
+        if (!word.endsWith(",") && in.peek() != '-' && head.indexOf(' ', in.at) != head.lastIndexOf(' ')) {
+            request.server = word;
+            word = in.word();
+        }
+        request.client = word.endsWith(",") ? word.substring(0, word.length() - 1) : word;
+        while (word.endsWith(",")) {
+            word = in.word();
+        }
+        return in.word().equals("-") || (!in.word().isEmpty() && !in.hasMore());
+    }
+
+    /** A bare whole number is not taken for a duration, because it may as well be a size. */
+    private static void readExtras(Cursor in, AccessFields request) {
+        List<String> unnamed = new ArrayList<>();
+        while (in.hasMore()) {
+            String key = in.key();
+            String value = in.value();
+            while (value.endsWith(",")
+                    && (in.atDigit() || in.text.startsWith("unix:", in.at))
+                    && (!key.isEmpty() || request.seconds.isPresent())) {
+                value = in.value();
+            }
+            if (!key.isEmpty()) {
+                request.setVariable(key, value);
+                continue;
+            }
+            unnamed.add(value);
+            int point = value.indexOf('.');
+            if (request.seconds.isEmpty() && (value.endsWith("s") || (point > 0 && value.length() - point > 3))) {
+                request.seconds = AccessFields.duration(value);
+            }
+            // The first extra of nginx's "main" format is X-Forwarded-For, which may have a port too.
+            if (unnamed.size() > 1) {
+                request.setVariable("upstream_addr", value);
+            }
+        }
+        // Traefik: COUNT "ROUTER" "URL" 3ms
+        if (unnamed.size() == 4
+                && Cursor.whole(unnamed.get(0)) >= 0
+                && unnamed.get(3).endsWith("ms")) {
+            request.upstreamName = unnamed.get(1);
+            request.setUpstreamUrl(unnamed.get(2));
+        }
+    }
+
+    @Override
+    public boolean continues(ParsedLine first, ParsedLine next) {
+        return false;
+    }
+}

@@ -1,0 +1,58 @@
+package io.gossamer.logs.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Flattens a JSON object. */
+public final class JsonFields {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final int fieldsMax;
+
+    /** @param fieldsMax nested fields beyond this number are dropped, and others beyond twice this number */
+    public JsonFields(int fieldsMax) {
+        this.fieldsMax = fieldsMax;
+    }
+
+    /** The values of a JSON object under dotted names, or null if the text is not one. */
+    public @Nullable Map<String, String> flatten(String text) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        try (JsonParser parser = JSON.createParser(text)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                return null;
+            }
+            readObject(parser, "", fields, 0);
+            return parser.nextToken() == null ? fields : null;
+        } catch (IOException notJson) {
+            return null;
+        }
+    }
+
+    private void readObject(JsonParser parser, String prefix, Map<String, String> fields, int depth)
+            throws IOException {
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            readValue(parser, prefix + name, fields, depth);
+        }
+    }
+
+    private void readValue(JsonParser parser, String name, Map<String, String> fields, int depth) throws IOException {
+        if (depth > 16) {
+            throw new IOException("nested too deeply");
+        } else if (parser.currentToken() == JsonToken.START_OBJECT) {
+            readObject(parser, name + ".", fields, depth + 1);
+        } else if (parser.currentToken() == JsonToken.START_ARRAY) {
+            for (int index = 0; parser.nextToken() != JsonToken.END_ARRAY; index++) {
+                readValue(parser, name + "." + index, fields, depth + 1);
+            }
+        } else if (parser.currentToken() != JsonToken.VALUE_NULL
+                && (fields.size() < fieldsMax || (depth == 0 && fields.size() < 2 * fieldsMax))) {
+            fields.put(name, parser.getText());
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.gossamer.logs.format;
+
+import io.gossamer.storage.trace.Attributes;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/** What a format found in one line. */
+public final class ParsedLine {
+    final LogFormat format;
+    final String text;
+    final LogRecord.Builder log = LogRecord.newBuilder();
+
+    @Nullable
+    WrittenTime time;
+    /** The line itself, except for JSON. */
+    String body;
+    /** Where the header ends in the body. */
+    int messageStart;
+    /** The message inside a syslog line. */
+    @Nullable
+    ParsedLine inner;
+
+    ParsedLine(LogFormat format, String text) {
+        this.format = format;
+        this.text = text;
+        body = text;
+    }
+
+    public String formatName() {
+        return format.name();
+    }
+
+    /** The line without colour codes. */
+    public String text() {
+        return text;
+    }
+
+    boolean isPlain() {
+        return format instanceof TextFormat;
+    }
+
+    boolean hasNoHeader() {
+        return isPlain() && time == null;
+    }
+
+    /** Adds an attribute, unless the value is absent, which logs often write as a hyphen. */
+    void put(String key, @Nullable String value) {
+        if (value != null && !value.isEmpty() && !value.equals("-")) {
+            log.addAttributes(Attributes.of(key, value));
+        }
+    }
+
+    String get(String key) {
+        return Attributes.text(log.getAttributesList(), key);
+    }
+
+    boolean setLevel(String word) {
+        return Levels.set(log, word);
+    }
+}

@@ -1,0 +1,88 @@
+package io.gossamer.logs.format;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Any other line. It may begin with a time, and have a level near its start. */
+final class TextFormat implements LogFormat {
+    /** Further on, the name of a level is part of the message. */
+    private static final int LEVEL_WITHIN = 100;
+    /** The first line of a Java trace, and the last of a Python one. */
+    private static final Pattern EXCEPTION = Pattern.compile(
+            "(?:[\\w.$]{0,200}(?:\\wError|Exception)|[a-z][\\w.]{0,200}\\.(?:errors|exceptions|models)\\.[\\w.]++|KeyboardInterrupt|StopIteration)(?::|$)");
+
+    @Override
+    public String name() {
+        return "text";
+    }
+
+    @Override
+    public ParsedLine parse(String text) {
+        ParsedLine line = new ParsedLine(this, text);
+        WrittenTime time = TimeParser.at(text, text.startsWith("[") ? 1 : 0);
+        line.messageStart = time == null ? 0 : time.end() + (text.startsWith("]", time.end()) ? 1 : 0);
+        Cursor in = new Cursor(text, findLevel(line, line.messageStart));
+        if (time == null && in.at > 0 && in.at <= "[CRITICAL".length()) {
+            while (in.hasMore() && " :[]".indexOf(in.peek()) >= 0) {
+                in.at++;
+            }
+            time = TimeParser.at(text, in.at);
+        }
+        line.time = time;
+        TraceIds.find(line, 0);
+        return line;
+    }
+
+    /** A level is a whole word in capitals, alone in brackets, or after {@code level=}. Returns where it ends, or 0. */
+    static int findLevel(ParsedLine line, int from) {
+        String text = line.text;
+        int limit = Math.min(from + LEVEL_WITHIN, text.length());
+        boolean inUrl = false;
+        for (int start = from; start < limit; start++) {
+            char before = start == 0 ? ' ' : text.charAt(start - 1);
+            inUrl = before == '/' || before == '?' || (inUrl && " \t|]".indexOf(before) < 0);
+            int end = start;
+            while (end < text.length() && Character.isLetterOrDigit(text.charAt(end))) {
+                end++;
+            }
+            if (!inUrl
+                    && end - start >= 3
+                    && end - start <= 11
+                    && standsAsLevel(text, start, end)
+                    && line.setLevel(text.substring(start, end))) {
+                return end;
+            }
+            start = end;
+        }
+        return 0;
+    }
+
+    private static boolean standsAsLevel(String text, int start, int end) {
+        char before = start == 0 ? ' ' : text.charAt(start - 1);
+        char after = end == text.length() ? ' ' : text.charAt(end);
+        if (before == '=' || before == '"') {
+            return Stream.of("level=", "level=\"", "level\":\"", "severity=")
+                    .anyMatch(key -> text.startsWith(key, start - key.length()));
+        }
+        if (Character.isUpperCase(text.charAt(start + 1))) {
+            return before != '_' && "_=.".indexOf(after) < 0 && (before == '-') == (after == '-');
+        }
+        return before == '['
+                && !text.startsWith("log", start)
+                && text.substring(end, Math.min(text.length(), end + 8))
+                        .stripLeading()
+                        .startsWith("]");
+    }
+
+    static boolean isPartOfTrace(String line) {
+        if (line.isEmpty() || line.charAt(0) == ' ' || line.charAt(0) == '\t') {
+            return true;
+        }
+        return Character.isLetter(line.charAt(0))
+                && (line.startsWith("Caused by: ")
+                        || line.startsWith("Traceback (most recent")
+                        || line.startsWith("During handling of the above exception")
+                        || line.startsWith("The above exception was the direct cause")
+                        || EXCEPTION.matcher(line).lookingAt());
+    }
+}

@@ -1,0 +1,364 @@
+package io.gossamer.logs.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.core.identity.AtomicFile;
+import io.gossamer.proto.LogPositions;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.text.TextFiles;
+import io.gossamer.time.ManualClock;
+import io.gossamer.tracing.ingest.SkewedLogs;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LogFollowerTest {
+    private final ManualClock clock = new ManualClock();
+    /** Drops repeated records, as the store does. */
+    private final Set<LogEntry> stored = new LinkedHashSet<>();
+
+    private boolean failAfterStoring;
+
+    @TempDir
+    Path directory;
+
+    @TempDir
+    Path data;
+
+    private LogFollower.Settings settings(String pattern, String format, Optional<Charset> encoding) {
+        return new LogFollower.Settings(
+                List.of(new FileSource(directory + "/" + pattern, "", "", format, Optional.empty(), encoding, false)),
+                false,
+                false);
+    }
+
+    private LogFollower follower(String pattern) {
+        return new LogFollower(
+                "n1",
+                clock,
+                data,
+                settings(pattern, "auto", Optional.empty()),
+                new ProgramLogs(new StandardLogs(directory, directory), clock),
+                new LogCoverage(),
+                entries -> {
+                    stored.addAll(entries);
+                    if (failAfterStoring) {
+                        throw new IOException("no acknowledgement");
+                    }
+                });
+    }
+
+    private void append(String name, String text) throws IOException {
+        Files.writeString(directory.resolve(name), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    private List<String> run(LogFollower follower, int seconds) throws InterruptedException {
+        for (int i = 0; i < seconds; i++) {
+            follower.step();
+            clock.advance(TimeUnit.SECONDS.toNanos(1));
+        }
+        return stored.stream()
+                .map(entry -> entry.log().getBody().getStringValue())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "app.log, rename, false",
+        "app.log*, rename, false",
+        "app.log, copy, false",
+        "app.log*, copy, false",
+        "app.log, rename, true",
+        "app.log*, rename, true",
+        "app.log, copy, true",
+        "app.log*, copy, true"
+    })
+    void rotationLosesAndRepeatsNothing(String pattern, String method, boolean whileStopped) throws Exception {
+        append("app.log", "history\n");
+        LogFollower follower = follower(pattern);
+        run(follower, 1);
+        append("app.log", "same\nsame\n");
+        run(follower, 3);
+        if (whileStopped) {
+            follower.close();
+        }
+        append("app.log", "unread\n");
+        if (method.equals("rename")) {
+            Files.move(directory.resolve("app.log"), directory.resolve("app.log.1"));
+        } else {
+            Files.copy(directory.resolve("app.log"), directory.resolve("app.log.1"));
+            Files.writeString(directory.resolve("app.log"), "");
+        }
+        append("app.log", "a new line that is longer than the old file\n");
+        try (LogFollower next = whileStopped ? follower(pattern) : follower) {
+            assertThat(run(next, 60))
+                    .containsExactlyInAnyOrder("same", "same", "unread", "a new line that is longer than the old file");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
+    void anEncodingIsKeptAcrossARestartInTheMiddleOfACharacter(String charset, boolean marked) throws Exception {
+        // In UTF-16, one byte of 上 is that of a line feed.
+        byte[] bytes = ((marked ? "\uFEFF" : "") + "{\"msg\":\"é 上\"}\r\nsecond\r\nthird 上\r\n")
+                .getBytes(Charset.forName(charset));
+        Path file = Files.createFile(directory.resolve("app.log"));
+        try (LogFollower follower = follower("app.log")) {
+            run(follower, 1);
+            Files.write(file, Arrays.copyOf(bytes, bytes.length - 3), StandardOpenOption.APPEND);
+            assertThat(run(follower, 4)).containsExactly("é 上", "second");
+        }
+        Files.write(file, Arrays.copyOfRange(bytes, bytes.length - 3, bytes.length), StandardOpenOption.APPEND);
+        try (LogFollower restarted = follower("app.log")) {
+            assertThat(run(restarted, 4)).containsExactly("é 上", "second", "third 上");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app.log", "app.log*"})
+    void copytruncateLosesNothingOfAWriterThatDoesNotAppend(String pattern) throws Exception {
+        Path file = Files.createFile(directory.resolve("app.log"));
+        List<String> written = new ArrayList<>();
+        try (LogFollower follower = follower(pattern);
+                FileChannel writer = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            run(follower, 1);
+            for (int line = 1; line <= 160; line++) {
+                written.add("a line of the log with the number " + line);
+                writer.write(ByteBuffer.wrap((written.get(line - 1) + "\n").getBytes(UTF_8)));
+                if (line % 40 == 0 && line < 160) {
+                    Files.copy(file, directory.resolve("app.log." + line));
+                    Files.writeString(file, "");
+                } else {
+                    run(follower, 1);
+                }
+            }
+            assertThat(run(follower, 30)).containsExactlyInAnyOrderElementsOf(written);
+        }
+    }
+
+    @Test
+    void aBacklogIsReadWithoutPauseInBatchesThatTheStoreRecognisesAfterACrash() throws Exception {
+        append("app.log", "");
+        try (LogFollower follower = follower("app.log")) {
+            run(follower, 1);
+            append("app.log", "line\n".repeat(20_000));
+            for (boolean more = true; more; ) {
+                int before = stored.size();
+                clock.advance(TimeUnit.MILLISECONDS.toNanos(1));
+                more = follower.step();
+                assertThat(stored.size() - before).isLessThanOrEqualTo(4_096);
+            }
+            assertThat(stored.size()).isEqualTo(19_999);
+            assertThat(run(follower, 3).size()).isEqualTo(20_000);
+        }
+    }
+
+    @Test
+    void aBatchThatWasStoredJustBeforeACrashIsOfferedAgainUnchanged() throws Exception {
+        append("app.log", "");
+        try (LogFollower crashing = follower("app.log")) {
+            run(crashing, 1);
+            append("app.log", "one\ntwo\nthr");
+            failAfterStoring = true;
+            assertThat(run(crashing, 3)).containsExactly("one");
+            assertThat(crashing.problems()).containsExactly("Host logs are waiting to be stored: no acknowledgement");
+            failAfterStoring = false;
+            append("app.log", "ee\n");
+            try (LogFollower restarted = follower("app.log")) {
+                assertThat(run(restarted, 4)).containsExactly("one", "two", "three");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "app.log, copytruncate;compress",
+        "app.log*, copytruncate;compress;delaycompress",
+        "app.log, copytruncate;olddir old",
+        "app.log, copytruncate;compress;olddir ../archive",
+        "*.log, copytruncate;extension .log",
+        "*.log, create;extension .log",
+        "app.log, create;compress;olddir old"
+    })
+    void realLogrotateLosesAndRepeatsNothing(String pattern, String options) throws Exception {
+        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/sbin/logrotate")), "needs logrotate");
+        Files.createDirectories(directory.resolve("logs/old"));
+        Files.createDirectory(directory.resolve("archive"));
+        append(
+                "rotate.conf",
+                "\"" + directory + "/logs/app.log\" {\nrotate 2\n" + options.replace(';', '\n') + "\n}\n");
+        Files.setPosixFilePermissions(directory.resolve("rotate.conf"), PosixFilePermissions.fromString("rw-r--r--"));
+        Files.setPosixFilePermissions(directory.resolve("logs"), PosixFilePermissions.fromString("rwx------"));
+        List<String> written = new ArrayList<>();
+        LogFollower follower = follower("logs/" + pattern);
+        run(follower, 1);
+        for (int line = 1; line <= 361; line++) {
+            written.add("this is line " + line);
+            append("logs/app.log", written.get(line - 1) + "\n");
+            if (line % 60 == 0) {
+                boolean whileStopped = line % 180 == 0;
+                if (whileStopped) {
+                    follower.close();
+                }
+                Process logrotate = new ProcessBuilder(
+                                "/usr/sbin/logrotate", "-f", "-s", directory + "/state", "rotate.conf")
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+                assertThat(logrotate.getInputStream()).hasContent("");
+                assertThat(logrotate.waitFor()).isZero();
+                follower = whileStopped ? follower("logs/" + pattern) : follower;
+            } else if (line % 11 == 0) {
+                run(follower, 1);
+            }
+        }
+        assertThat(run(follower, 30)).containsExactlyElementsOf(written);
+        follower.close();
+    }
+
+    @Test
+    void aCopyThatIsFoundHalfWrittenIsNotReadAgain() throws Exception {
+        try (LogFollower follower = follower("*.log")) {
+            run(follower, 1);
+            append("app.log", "one\ntwo\n");
+            for (String part : List.of("", "one\n", "two\n")) {
+                run(follower, 4);
+                append("app.1.log", part);
+            }
+            Files.writeString(directory.resolve("app.log"), "three\n");
+            assertThat(run(follower, 4)).containsExactly("one", "two", "three");
+        }
+    }
+
+    @Test
+    void oldFilesMakeRoomAndAreFollowedAgainWhenTheyChange() throws Exception {
+        for (int day = 0; day < 520; day++) {
+            append(day + ".log", "history\n");
+            Files.setLastModifiedTime(directory.resolve(day + ".log"), FileTime.fromMillis(day * 1_000L));
+        }
+        try (LogFollower follower = follower("*.log")) {
+            run(follower, 1);
+            append("today.log", "today\n");
+            assertThat(run(follower, 4)).containsExactly("today");
+            assertThat(follower.problems()).isEmpty();
+        }
+        append("0.log", "late\n");
+        try (LogFollower restarted = follower("*.log")) {
+            assertThat(run(restarted, 4)).containsExactly("today", "late");
+        }
+    }
+
+    @Test
+    void noLinkLeadsToTheNodesOwnFiles() throws Exception {
+        Path security = Files.createDirectory(data.resolve("security"));
+        Path logs = Files.createDirectories(directory.resolve("logs/app"));
+        append("gossamer.yaml", "secret\n");
+        TextFiles.read(directory.resolve("gossamer.yaml"));
+        append("pod", "from a pod\n");
+        try (LogFollower follower = follower("logs/*/*")) {
+            run(follower, 1);
+            Files.createSymbolicLink(logs.resolve("soft"), Files.writeString(security.resolve("a"), "secret\n"));
+            Files.createLink(logs.resolve("hard"), Files.writeString(security.resolve("b"), "secret\n"));
+            Files.writeString(security.resolve("c"), "secret\n");
+            Files.createSymbolicLink(logs.resolveSibling("directory"), security);
+            Files.createSymbolicLink(logs.resolve("config"), directory.resolve("gossamer.yaml"));
+            Files.createSymbolicLink(logs.resolve("loop"), logs.resolve("loop"));
+            Files.createSymbolicLink(logs.resolve("container"), directory.resolve("pod"));
+            assertThat(run(follower, 5)).containsExactly("from a pod");
+            assertThat(follower.problems()).hasSize(4).allMatch(problem -> problem.contains("this node's own files"));
+        }
+    }
+
+    @Test
+    void namesOutsideAsciiWorkInAnyLocale() throws Exception {
+        Files.createDirectory(FileNames.path(directory + "/büro"));
+        Path utf8 = Files.createFile(FileNames.path(directory + "/büro/café +%.log"));
+        Path latin1 = Files.createFile(Path.of(URI.create(directory.toUri() + "b%C3%BCro/th%E9.log")));
+        for (String line : List.of("before\n", "after a restart\n")) {
+            try (LogFollower follower = follower("büro/*.log")) {
+                run(follower, 1);
+                Files.writeString(utf8, line, StandardOpenOption.APPEND);
+                Files.writeString(latin1, line, StandardOpenOption.APPEND);
+                run(follower, 3);
+            }
+        }
+        assertThat(stored).map(LogEntry::service).hasSize(4).contains("café +%");
+    }
+
+    @Test
+    void positionsInTheFormOfRelease04AreResumed() throws Exception {
+        append("app.log", "stored\nunread\n");
+        Path file = directory.resolve("app.log");
+        CRC32 head = new CRC32();
+        head.update("stored\n".getBytes(UTF_8));
+        LogPositions.Builder saved = LogPositions.newBuilder().addPatterns(file.toString());
+        saved.addFilesBuilder()
+                .setPattern(file.toString())
+                .setPath(file.toString())
+                .setFileKey(Files.getAttribute(file, "fileKey").toString())
+                .setHeadLength(7)
+                .setHeadChecksum((int) head.getValue())
+                .setOffset(7);
+        new AtomicFile(data.resolve("log-positions")).write(saved.build().toByteArray());
+        try (LogFollower follower = follower("app.log")) {
+            assertThat(run(follower, 3)).containsExactly("unread");
+        }
+    }
+
+    @Test
+    void changedSettingsKeepThePosition() throws Exception {
+        append("app.log", "history\n");
+        try (LogFollower follower = follower("app.log")) {
+            run(follower, 1);
+            Files.writeString(
+                    directory.resolve("app.log"),
+                    "503 /café\n",
+                    StandardCharsets.ISO_8859_1,
+                    StandardOpenOption.APPEND);
+            follower.configure(settings("*.log", "$status $uri", Optional.of(StandardCharsets.ISO_8859_1)));
+            assertThat(run(follower, 3)).containsExactly("503 /café");
+            follower.configure(settings("other.log", "auto", Optional.empty()));
+            append("app.log", "no longer wanted\n");
+            run(follower, 3);
+            assertThat(stored).map(LogEntry::severity).containsExactly(17);
+        }
+    }
+
+    @Test
+    void aFreshLineCountsNowAndABacklogAtItsOwnTime() throws Exception {
+        try (LogFollower follower = follower("app.log")) {
+            run(follower, 1);
+            append("app.log", "2001-01-01T00:00:00Z fresh\n");
+            run(follower, 4);
+        }
+        append("app.log", "2001-01-01T00:00:00Z backlog\n".repeat(2));
+        try (LogFollower restarted = follower("app.log")) {
+            run(restarted, 4);
+        }
+        assertThat(stored)
+                .map(entry -> SkewedLogs.countedNanos(entry) == entry.timeNanos())
+                .containsExactly(false, true, true);
+    }
+}

@@ -1,0 +1,127 @@
+package io.gossamer.logs.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import io.gossamer.logs.format.LogAttributes;
+import io.gossamer.proto.Program;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.time.ManualClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProgramLogsTest {
+    private static final String REQUEST =
+            "10.0.0.1:5 [29/Dec/2026:01:59:51.255] web shop/s1 0/0/0/1/1 200 1 - - ---- 1/1/0/0/0 0/0 \"GET / HTTP/1.1\"";
+
+    private final ManualClock clock = new ManualClock();
+    private final List<LogEntry> stored = new ArrayList<>();
+    private ProgramLogs programs;
+
+    @TempDir
+    Path root;
+
+    private LogFollower follower() throws IOException {
+        programs = new ProgramLogs(new StandardLogs(root.resolve("proc"), root.resolve("log")), clock);
+        return new LogFollower(
+                "n1",
+                clock,
+                Files.createDirectories(root.resolve("data")),
+                new LogFollower.Settings(List.of(), true, false),
+                programs,
+                new LogCoverage(),
+                stored::addAll);
+    }
+
+    private void append(String name, String text) throws IOException {
+        Files.createDirectories(root.resolve(name).getParent());
+        Files.writeString(root.resolve(name), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    private Program server(int pid, String name, Object uid, String... arguments) throws IOException {
+        append("proc/" + pid + "/cmdline", String.join("\0", arguments));
+        append("proc/" + pid + "/status", "Uid:\t" + uid + "\n");
+        return Program.newBuilder()
+                .setName(name)
+                .setCommand(name.toLowerCase(Locale.ROOT))
+                .setPid(pid)
+                .setState("listening")
+                .build();
+    }
+
+    private List<String> run(LogFollower follower) throws InterruptedException {
+        for (int i = 0; i < 5; i++) {
+            follower.step();
+            clock.advance(TimeUnit.SECONDS.toNanos(1));
+        }
+        return stored.stream()
+                .map(entry -> Attributes.text(entry.origin().resource().getAttributesList(), LogAttributes.PROGRAM)
+                        + ": " + entry.log().getBody().getStringValue())
+                .toList();
+    }
+
+    @Test
+    void logsAreFollowedAfterTheirProgramHasEndedAndTheDaemonHasRestarted() throws Exception {
+        List<String> files = List.of(
+                "log/redmine/default/production.log",
+                "log/shop.log",
+                "log/shop-worker.log",
+                "log/auth.log",
+                "srv/out",
+                "srv/foreign.log");
+        for (String file : files) {
+            append(file, "history\n");
+        }
+        Object owner = Files.getAttribute(root, "unix:uid");
+        try (LogFollower follower = follower()) {
+            programs.update(List.of(
+                    server(1, "puma", owner, "puma 5.6.5 (tcp://0.0.0.0:3000) [redmine]"),
+                    server(2, "shop", owner, "shop", "--log-file", root + "/srv/out"),
+                    server(3, "shop-worker", owner),
+                    server(4, "auth", 54_321, "auth", "--log-file=" + root + "/srv/foreign.log")));
+            programs.update(List.of());
+            assertThat(run(follower)).isEmpty();
+        }
+        for (String file : files) {
+            append(file, file + "\n");
+        }
+        try (LogFollower restarted = follower()) {
+            assertThat(run(restarted))
+                    .containsExactlyInAnyOrder(
+                            "puma: log/redmine/default/production.log",
+                            "shop: log/shop.log",
+                            "shop: srv/out",
+                            "shop-worker: log/shop-worker.log");
+        }
+    }
+
+    @Test
+    void aRequestThatRsyslogCopiesFromTheJournalCountsOnce() throws Exception {
+        try (LogFollower follower = follower()) {
+            programs.update(List.of(server(7, "HAProxy", 0)));
+            run(follower);
+            append("log/haproxy.log", "Dec 29 01:59:51 n1 haproxy[8]: " + REQUEST + "\n");
+            assertThat(run(follower)).hasSize(1);
+
+            JournalEntries journal = new JournalEntries("n1", ZoneOffset.UTC, programs, "");
+            journal.add(
+                    new Gson().toJson(Map.of("MESSAGE", REQUEST, "SYSLOG_IDENTIFIER", "haproxy", "PRIORITY", "3")), 0);
+            assertThat(journal.take(false, true, 0))
+                    .map(entry -> entry.service() + " " + entry.log().getSeverityText())
+                    .containsExactly("HAProxy info");
+            append("log/haproxy.log", "Dec 29 01:59:52 n1 haproxy[8]: " + REQUEST + "\n");
+            assertThat(run(follower)).hasSize(1);
+        }
+    }
+}
