@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -38,7 +39,10 @@ final class ProgramLogs {
         FileSearch search = new FileSearch();
         Map<String, ProgramLogPaths> next = new LinkedHashMap<>();
         Map<String, String> pids = new HashMap<>();
-        for (Program program : running) {
+        for (Program found : running) {
+            Program program = ownsUnit(found, running)
+                    ? found
+                    : found.toBuilder().clearUnit().build();
             pids.putIfAbsent(String.valueOf(program.getPid()), program.getName());
             // A container's paths are not the host's.
             List<String> patterns = program.getContainer().isEmpty() ? standard.patternsOf(program, search) : List.of();
@@ -59,6 +63,19 @@ final class ProgramLogs {
         byPid = pids;
         journalRequestNanos.keySet().removeIf(program -> !journalHasRequestsOf(program));
         restore(next.values().stream().limit(PROGRAMS_MAX).toList());
+    }
+
+    /** What cron or a supervisor starts runs in that one's unit, and must not be taken for the author of the unit's logs. */
+    private boolean ownsUnit(Program program, List<Program> running) {
+        String unit = program.getUnit();
+        if (unit.isEmpty() || unit.matches("(?:crond?|anacron|atd|rc-local)\\.service")) {
+            return false;
+        }
+        return unit.startsWith(program.getName().toLowerCase(Locale.ROOT))
+                || standard.isChildOfInit(program.getPid())
+                || running.stream()
+                        .noneMatch(other ->
+                                other.getUnit().equals(unit) && !other.getName().equals(program.getName()));
     }
 
     private static ProgramLogPaths merged(ProgramLogPaths first, ProgramLogPaths second) {

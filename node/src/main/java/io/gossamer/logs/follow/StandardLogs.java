@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Knows where programs write their logs on Debian and Red Hat. Arguments are searched for names and log files, and are not kept. */
+/** Knows where programs write their logs on Debian and Red Hat. Arguments are searched for names and log files, and are not kept. For one thread. */
 final class StandardLogs {
     private static final int ARGUMENT_BYTES_MAX = 32 << 10;
     private static final int PATTERNS_MAX = 32;
@@ -60,12 +60,12 @@ final class StandardLogs {
         add("clickhouse-serv", "clickhouse-server/*.err.log");
     }
 
-    private final Path procfs;
+    private final ProcFiles proc;
     private final String root;
 
     /** @param root stands for /var/log */
     StandardLogs(Path procfs, Path root) {
-        this.procfs = procfs;
+        proc = new ProcFiles(procfs);
         this.root = root + "/";
     }
 
@@ -150,8 +150,7 @@ final class StandardLogs {
 
     /** Any user can put any path on a command line, so it must be that user's. */
     private boolean belongsTo(Path path, int pid) {
-        long uid = ProcFiles.numberAfter(new ProcFiles(procfs).text(pid + "/status"), "Uid:")
-                .orElse(-1);
+        long uid = status(pid, "Uid:");
         try {
             return Files.getAttribute(path, "unix:uid").equals((int) uid) || uid == 0;
         } catch (IOException absent) {
@@ -159,8 +158,16 @@ final class StandardLogs {
         }
     }
 
+    boolean isChildOfInit(int pid) {
+        return status(pid, "PPid:") == 1;
+    }
+
+    private long status(int pid, String label) {
+        return ProcFiles.numberAfter(proc.text(pid + "/status"), label).orElse(-1);
+    }
+
     private List<String> arguments(int pid) {
-        try (InputStream in = Files.newInputStream(procfs.resolve(pid + "/cmdline"))) {
+        try (InputStream in = Files.newInputStream(proc.path(pid + "/cmdline"))) {
             return List.of(new String(in.readNBytes(ARGUMENT_BYTES_MAX), UTF_8).split("\0"));
         } catch (IOException ended) {
             return List.of();

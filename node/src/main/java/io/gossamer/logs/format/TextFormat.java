@@ -33,7 +33,7 @@ final class TextFormat implements LogFormat {
         return line;
     }
 
-    /** A level is a whole word in capitals, alone in brackets, or after {@code level=}. Returns where it ends, or 0. */
+    /** A level is a whole word in capitals, alone in brackets, after {@code level=}, or first and before a colon. Returns where it ends, or 0. */
     static int findLevel(ParsedLine line, int from) {
         String text = line.text;
         int limit = Math.min(from + LEVEL_WITHIN, text.length());
@@ -48,7 +48,7 @@ final class TextFormat implements LogFormat {
             if (!inUrl
                     && end - start >= 3
                     && end - start <= 11
-                    && standsAsLevel(text, start, end)
+                    && (standsAsLevel(text, start, end) || (start <= from + 1 && text.startsWith(": ", end)))
                     && line.setLevel(text.substring(start, end))) {
                 return end;
             }

@@ -107,6 +107,24 @@ class ProgramLogsTest {
     }
 
     @Test
+    void aUnitsEntriesAreNotGivenToWhatItStarts() throws IOException {
+        append("proc/5/status", "PPid:\t1\n");
+        programs = new ProgramLogs(new StandardLogs(root.resolve("proc"), root.resolve("log")), clock);
+        programs.update(List.of(
+                server(6, "shop", 0).toBuilder().setUnit("supervisor.service").build(),
+                server(5, "supervisord", 0).toBuilder()
+                        .setUnit("supervisor.service")
+                        .build(),
+                server(7, "backup", 0).toBuilder().setUnit("cron.service").build(),
+                server(8, "puma", 0).toBuilder().setUnit("redmine.service").build()));
+
+        assertThat(List.of("supervisor", "cron", "redmine"))
+                .map(unit -> programs.ofJournalEntry("99", unit + ".service", ""))
+                .containsExactly("supervisord", "", "puma");
+        assertThat(programs.ofJournalEntry("7", "cron.service", "")).isEqualTo("backup");
+    }
+
+    @Test
     void aRequestThatRsyslogCopiesFromTheJournalCountsOnce() throws Exception {
         try (LogFollower follower = follower()) {
             programs.update(List.of(server(7, "HAProxy", 0)));

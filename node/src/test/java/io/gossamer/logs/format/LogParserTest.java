@@ -76,6 +76,8 @@ class LogParserTest {
             [log-writer-1] ERROR failed | text | 17
             [error-reporter] [ALERT-1] INFO sent | text | 9
             GET /ok?filter=a,CRITICAL 200 | text | 0
+            panic: runtime error | text | 23
+            retrying after error: none | text | 0
             set ERROR_LIMIT and mode=FATAL | text | 0
             [2026-10-25 01:00:00] production.ERROR: no | text | 17
             2026-10-25 01:00:00,1 WARN  [io.agroal.pool] (agroal-11) refused | java | 13
