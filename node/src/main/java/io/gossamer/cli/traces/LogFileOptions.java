@@ -134,6 +134,9 @@ final class LogFileOptions {
         if (timed < logs.size()) {
             page.line("A record without a time gets the time at which the daemon reads it.");
         }
+        if (logs.stream().anyMatch(log -> log.getBody().contains("\r"))) {
+            page.line(Tone.WARN, "Some records contain a carriage return. Only a line feed ends a line.");
+        }
         if (isMismatch(reply)) {
             page.line(Tone.BAD, "No line has the given format. Leave out --format to see what is recognised.");
         }

@@ -16,11 +16,12 @@ final class JavaFormat extends HeaderFormat {
                 // Spring Boot
                 " ++" + LEVEL + " (?<pid>\\d++) --- (?:\\[[^]]*+] ){1,3}(?<logger>\\S++) ++: ",
                 // Quarkus, Keycloak and WildFly
-                " " + LEVEL + " ++(?:traceId=[^\\[]*+)?\\[(?<logger>[^]]++)] \\((?<thread>.*?)\\) ",
+                " (?:traceId=.{0,120}?sampled=\\w*+ )?" + LEVEL
+                        + " ++(?:traceId=[^\\[]*+)?\\[(?<logger>[^]]++)] \\((?<thread>.*?)\\) ",
                 // Tomcat and Hadoop
                 " " + LEVEL + " \\[(?<thread>[^]]++)] (?<logger>\\w++\\.[\\w.$]++):? ",
                 // java.util.logging, whose level and message are on a second line
-                " (?<logger>[\\w.$]++) [\\w$<>]++$");
+                " (?<logger>\\S++) \\S++\\s*+$");
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.gossamer.logs.format;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Flattens a JSON object. */
 public final class JsonFields {
-    private static final JsonFactory JSON = new JsonFactory();
+    /** Python writes NaN, and JSON from a template has raw tabs and stray commas. */
+    private static final JsonFactory JSON = new JsonFactoryBuilder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .build();
 
     private final int fieldsMax;
 

@@ -78,6 +78,7 @@ class LogParserTest {
             GET /ok?filter=a,CRITICAL 200 | text | 0
             panic: runtime error | text | 23
             retrying after error: none | text | 0
+            {"level":"warn","loss":NaN,} | json | 13
             set ERROR_LIMIT and mode=FATAL | text | 0
             [2026-10-25 01:00:00] production.ERROR: no | text | 17
             2026-10-25 01:00:00,1 WARN  [io.agroal.pool] (agroal-11) refused | java | 13
