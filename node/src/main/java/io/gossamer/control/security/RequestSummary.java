@@ -9,6 +9,7 @@ import com.google.protobuf.Value;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.MeshJson;
+import io.gossamer.proto.Redaction;
 import io.gossamer.text.Escape;
 import java.net.URL;
 import java.util.List;
@@ -68,7 +69,7 @@ final class RequestSummary {
     private static void appendValue(StringBuilder text, String name, FieldDescriptor field, Object value) {
         if (SENSITIVE_FIELD.matcher(name).find()
                 || value instanceof ByteString
-                || field.getOptions().getDebugRedact()) {
+                || field.getOptions().getExtension(Redaction.redacted)) {
             text.append(' ').append(name).append('=').append(MASK);
         } else if (value instanceof Message entry && field.isMapField()) {
             List<FieldDescriptor> pair = field.getMessageType().getFields();

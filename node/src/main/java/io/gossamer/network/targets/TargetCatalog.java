@@ -28,6 +28,7 @@ import io.gossamer.proto.ApplyTargetsReply;
 import io.gossamer.proto.ApplyTargetsRequest;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ProbeOptions;
+import io.gossamer.proto.Redaction;
 import io.gossamer.proto.RemoveTargetRequest;
 import io.gossamer.proto.TargetChanges;
 import io.gossamer.proto.TargetRecord;
@@ -198,7 +199,7 @@ final class TargetCatalog {
         if (!request.hasOptions() && stored.hasOptions()) {
             ProbeOptions options = stored.getOptions();
             boolean hasCredentials = options.getAllFields().keySet().stream()
-                    .anyMatch(field -> field.getOptions().getDebugRedact());
+                    .anyMatch(field -> field.getOptions().getExtension(Redaction.redacted));
             if (!sameUrl && hasCredentials) {
                 throw CallFailure.invalid(
                         "this target's stored headers or credentials are not sent to a new URL",

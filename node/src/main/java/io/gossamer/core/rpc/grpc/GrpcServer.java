@@ -10,10 +10,12 @@ import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.SocketKind;
 import io.gossamer.core.tls.GrpcNegotiator;
 import io.gossamer.model.Tally;
+import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
@@ -37,6 +39,7 @@ public final class GrpcServer implements AutoCloseable {
 
     private final InetSocketAddress address;
     private final Server server;
+    private final OpenCalls calls = new OpenCalls();
     private final HealthStatusManager health = new HealthStatusManager();
 
     /**
@@ -69,6 +72,7 @@ public final class GrpcServer implements AutoCloseable {
         RpcRegistry standard = new RpcRegistry();
         standard.grpcOnly(health.getHealthService(), Permission.PUBLIC);
         standard.grpcOnly(ProtoReflectionServiceV1.newInstance(), Permission.READ);
+        standard.grpcOnly(alphaReflection(), Permission.READ);
         List<Rpc<?, ?>> served = new ArrayList<>(rpcs);
         served.addAll(standard.all());
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
@@ -87,10 +91,16 @@ public final class GrpcServer implements AutoCloseable {
                 .permitKeepAliveTime(15, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .maxConnectionIdle(10, TimeUnit.MINUTES)
+                .intercept(calls)
                 .intercept(new AccessInterceptor(served, policy))
                 .intercept(new CallGate(settings.callsMax(), tally));
         policy.tls().ifPresent(tls -> builder.protocolNegotiator(new GrpcNegotiator(tls)));
         this.server = builder.addServices(GrpcServices.of(served, executor)).build();
+    }
+
+    @SuppressWarnings("deprecation") // many clients know only v1alpha
+    private static BindableService alphaReflection() {
+        return ProtoReflectionService.newInstance();
     }
 
     private static ServerChannel limited(ServerChannel listening, ConnectionLimit connections) {
@@ -121,7 +131,7 @@ public final class GrpcServer implements AutoCloseable {
         return server.getPort();
     }
 
-    /** Takes no new call, gives running ones a second, then ends them. */
+    /** Takes no new call, gives streams a moment and other calls a second, then ends them with UNAVAILABLE. */
     @Override
     public void close() {
         if (server.isShutdown()) {
@@ -130,7 +140,13 @@ public final class GrpcServer implements AutoCloseable {
         health.enterTerminalState();
         server.shutdown();
         try {
-            if (!server.awaitTermination(1, TimeUnit.SECONDS)) {
+            if (!server.awaitTermination(200, TimeUnit.MILLISECONDS)) {
+                calls.abortStreams();
+            }
+            if (!server.awaitTermination(800, TimeUnit.MILLISECONDS)) {
+                calls.abortAll();
+            }
+            if (!server.awaitTermination(200, TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();
                 server.awaitTermination(1, TimeUnit.SECONDS);
             }

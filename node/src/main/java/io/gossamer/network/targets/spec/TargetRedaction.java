@@ -3,6 +3,7 @@ package io.gossamer.network.targets.spec;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.gossamer.core.outbound.Proxy;
 import io.gossamer.proto.ProbeOptions;
+import io.gossamer.proto.Redaction;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -71,7 +72,7 @@ public final class TargetRedaction {
             case "ca_pem", "cert_pem" -> "set";
             case "expect_headers" -> new TreeMap<>(options.getExpectHeadersMap()).toString();
             case "expect_json" -> new TreeMap<>(options.getExpectJsonMap()).toString();
-            default -> field.getOptions().getDebugRedact() ? "***" : value.toString();
+            default -> field.getOptions().getExtension(Redaction.redacted) ? "***" : value.toString();
         };
     }
 }

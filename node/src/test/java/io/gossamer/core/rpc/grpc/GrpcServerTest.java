@@ -16,6 +16,7 @@ import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import io.gossamer.waiting.Eventually;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -27,6 +28,7 @@ import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
@@ -300,5 +302,32 @@ final class GrpcServerTest {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Test
+    void reflectionIsAlsoServedAsV1alpha() throws Exception {
+        // Both versions have the same messages.
+        var method = ServerReflectionGrpc.getServerReflectionInfoMethod().toBuilder()
+                .setFullMethodName("grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo")
+                .build();
+        CompletableFuture<ServerReflectionResponse> file = new CompletableFuture<>();
+        StreamObserver<ServerReflectionRequest> ask =
+                ClientCalls.asyncBidiStreamingCall(channel().newCall(method, CallOptions.DEFAULT), first(file));
+        ask.onNext(ServerReflectionRequest.newBuilder()
+                .setFileContainingSymbol("gossamer.v1.Mesh")
+                .build());
+        assertThat(file.get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS).hasFileDescriptorResponse())
+                .isTrue();
+        ask.onCompleted();
+    }
+
+    @Test
+    void aShutdownEndsAStreamAsUnavailable() {
+        Iterator<Event> events = MeshGrpc.newBlockingStub(channel())
+                .events(EventsRequest.newBuilder().setFollow(true).build());
+        await().until(() -> node.events.followers() == 1);
+        node.grpc.close();
+        assertThatThrownBy(events::next).hasMessageStartingWith("UNAVAILABLE: this node is shutting down");
+        await().until(() -> node.events.followers() == 0);
     }
 }
