@@ -37,6 +37,11 @@ public interface Notifier extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether a refresh also repeats recent resolutions, as its changed alerts. For a receiver that may lose a message unnoticed. */
+    default boolean restatesResolutions() {
+        return false;
+    }
+
     @Override
     void close();
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonParser;
 import io.gossamer.cluster.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
@@ -137,6 +138,27 @@ class ReceiverProgramsIT {
         methods.keySet()
                 .forEach(method ->
                         eventually(() -> assertThat(commands).content().contains(";" + method + ";0;[RESOLVED]")));
+    }
+
+    @Test
+    void aResolutionThatNagiosMissedIsRestated() throws Exception {
+        Path commands = programs.write("commands", "");
+        Path dump = programs.write("dump", "");
+        programs.write(
+                "nsca.cfg",
+                "server_address=127.0.0.1\nserver_port=%d\ncommand_file=$DIR/commands\nalternate_dump_file=$DIR/dump\nappend_to_file=1\ndecryption_method=1\n"
+                        .formatted(port));
+        programs.serve(port, "/usr/sbin/nsca", "-f", "-c", "$DIR/nsca.cfg", "--daemon");
+        NODE.configure("receivers: [{name: nagios, type: nagios, server: '127.0.0.1:" + port + "', refresh: 1s}]");
+        NODE.fire("missed");
+        eventually(() -> assertThat(commands).content().contains(";2;[FIRING]"));
+
+        Files.delete(commands); // as Nagios does when it stops
+        NODE.fire();
+        eventually(() -> assertThat(dump).content().contains(";0;[RESOLVED]"));
+        programs.write("commands", "");
+
+        eventually(() -> assertThat(commands).content().contains(";0;[RESOLVED] fault1: missed"));
     }
 
     @Test

@@ -65,9 +65,13 @@ record Batch(Message message, List<Duty> duties) {
         return message.groups().stream().map(Message.Group::key).toList();
     }
 
-    /** Restates {@code own}, the alerts that this node is responsible for. */
-    static Batch refresh(List<OutboxEntry> own, List<OutboxEntry> all, NotifyDriver.Sender sender) {
-        Message.Group group = new Message.Group("refresh", List.of(), active(own, sender));
+    /** Restates {@code own}, the alerts that this node is responsible for, and the resolutions of {@code ended}. */
+    static Batch refresh(
+            List<OutboxEntry> own, List<OutboxEntry> ended, List<OutboxEntry> all, NotifyDriver.Sender sender) {
+        Message.Group group = new Message.Group(
+                "refresh",
+                ended.stream().map(entry -> entry.duty().notification(sender)).toList(),
+                active(own, sender));
         return new Batch(
                 new Message("refresh", Message.Kind.REFRESH, sender, List.of(group), active(all, sender), List.of()),
                 List.of());

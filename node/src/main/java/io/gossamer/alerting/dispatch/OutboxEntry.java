@@ -82,6 +82,14 @@ record OutboxEntry(
         return isActive() || (firing.getState() == NotificationState.NOTIFICATION_FAILED && !hasEnded() && !isMuted());
     }
 
+    /** Whether the resolution has been sent or given up. */
+    boolean isResolutionAttempted() {
+        return reported
+                && resolved != null
+                && !isQueued(next())
+                && resolved.getState() != NotificationState.NOTIFICATION_SUPPRESSED;
+    }
+
     boolean hasEnded() {
         return alert.getPhase() == AlertPhase.PHASE_RESOLVED;
     }

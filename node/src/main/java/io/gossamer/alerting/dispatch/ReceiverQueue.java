@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,10 @@ final class ReceiverQueue {
 
     private static final int IMMEDIATE_IN_FLIGHT_MAX = 32;
     private static final long SOON_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long RESTATED_NANOS = Duration.ofDays(1).toNanos();
+    /** Each may take a connection, and new alerts wait meanwhile. */
+    private static final int RESTATED_MAX = 100;
 
     private final String name;
     private final Dispatcher.Environment environment;
@@ -244,10 +249,26 @@ final class ReceiverQueue {
                 .filter(interval ->
                         refreshedNanos.isEmpty() || now.localNanos() - refreshedNanos.getAsLong() >= interval.toNanos())
                 .isPresent();
-        if (due && own.stream().anyMatch(OutboxEntry::isStated)) {
+        List<OutboxEntry> ended = due && notifier.restatesResolutions() ? recentlyEnded(own, now) : List.of();
+        if (due && (!ended.isEmpty() || own.stream().anyMatch(OutboxEntry::isStated))) {
             refreshedNanos = OptionalLong.of(now.localNanos());
-            send(notifier, Batch.refresh(own, all, environment.sender()), own, now);
+            send(notifier, Batch.refresh(own, ended, all, environment.sender()), own, now);
         }
+    }
+
+    /** None without a quorum: another node may be reporting that to the same service. */
+    private static List<OutboxEntry> recentlyEnded(List<OutboxEntry> own, Dispatcher.Moment now) {
+        if (now.fallback().alerts().stream().anyMatch(alert -> !alert.hasResolvedAt())) {
+            return List.of();
+        }
+        ToLongFunction<OutboxEntry> ageNanos = entry ->
+                now.nanosFor(entry.alert()) - entry.alert().getResolvedAt().getStateNanos();
+        return own.stream()
+                .filter(OutboxEntry::isResolutionAttempted)
+                .filter(entry -> ageNanos.applyAsLong(entry) < RESTATED_NANOS)
+                .sorted(Comparator.comparingLong(ageNanos))
+                .limit(RESTATED_MAX)
+                .toList();
     }
 
     private void send(Notifier notifier, Batch batch, List<OutboxEntry> own, Dispatcher.Moment now) {

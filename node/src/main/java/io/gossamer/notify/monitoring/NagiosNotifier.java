@@ -60,6 +60,12 @@ public final class NagiosNotifier extends StateNotifier {
         password = settings.find(ReceiverSettings.PASSWORD).orElse("").getBytes(UTF_8);
     }
 
+    /** NSCA accepts results while Nagios is stopped, and Nagios never sees them. */
+    @Override
+    public boolean restatesResolutions() {
+        return true;
+    }
+
     @Override
     protected Delivery deliver(Message message) {
         return inParts(

@@ -10,6 +10,9 @@ import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -46,7 +49,7 @@ final class PassiveChecks {
     List<CheckResult> results(Message message) {
         Map<Service, List<AlertNotification>> firing = byService(message.active());
         List<CheckResult> results = new ArrayList<>();
-        byService(message.kind() == Message.Kind.REFRESH ? message.unchanged() : message.changed())
+        (message.kind() == Message.Kind.REFRESH ? restated(message) : byService(message.changed()))
                 .forEach((target, alerts) -> {
                     MessageModel model = new MessageModel(
                             message.about(firing.getOrDefault(target, alerts)),
@@ -56,6 +59,15 @@ final class PassiveChecks {
                             target.host(), target.name(), code, Escape.line(text.render(model, OUTPUT_MAX))));
                 });
         return results;
+    }
+
+    /** The alerts that fire, and the last resolution of each other service. */
+    private Map<Service, List<AlertNotification>> restated(Message refresh) {
+        Map<Service, List<AlertNotification>> services = new LinkedHashMap<>(byService(refresh.unchanged()));
+        byService(refresh.changed())
+                .forEach((target, ended) -> services.putIfAbsent(
+                        target, List.of(Collections.max(ended, Comparator.comparing(AlertNotification::getEndsAt)))));
+        return services;
     }
 
     private Map<Service, List<AlertNotification>> byService(List<AlertNotification> alerts) {
