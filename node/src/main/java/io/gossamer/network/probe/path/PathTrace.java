@@ -22,12 +22,20 @@ import java.util.Set;
  * </pre>
  */
 public final class PathTrace {
+    /** Linux answers a burst of six expired packets, and then one a second. */
+    private static final long PACE_NANOS = 1_050_000_000L;
+    /** Paced packets are slow, so a router gets no more than this many in all. */
+    private static final int PACED_PROBES_MAX = 10;
+    /** Keeps a long path within the time limit of a trace. */
+    private static final int PACED_PER_TRACE_MAX = 24;
+
     private final NodeId to;
     private final int sourcePort;
     private final Settings settings;
     private final long startedUnixMillis;
     private final List<Hop> done = new ArrayList<>();
     private int ttl = 1;
+    private int paced;
     private int sent;
     private int answered;
     private boolean targetAnswered;
@@ -75,6 +83,12 @@ public final class PathTrace {
         }
         if (out.isPresent() || end.isPresent()) {
             return Optional.empty();
+        }
+        if (mayBeRateLimited()) {
+            if (nowNanos - sentNanos < PACE_NANOS) {
+                return Optional.empty();
+            }
+            paced++;
         }
         int number = ttl << 16 | sent;
         sent++;
@@ -145,8 +159,14 @@ public final class PathTrace {
         endAttempt();
     }
 
+    /** After a router's first missing answer its packets are paced, so that a second one is a loss and not its limit. */
+    private boolean mayBeRateLimited() {
+        return sent - answered == 1 && answered > 0 && !targetAnswered;
+    }
+
     private void endAttempt() {
-        if (sent < settings.probes() || end.isPresent()) {
+        boolean pacedEnough = mayBeRateLimited() && (sent >= PACED_PROBES_MAX || paced >= PACED_PER_TRACE_MAX);
+        if ((sent < settings.probes() && !pacedEnough) || end.isPresent()) {
             return;
         }
         boolean reached = targetAnswered;

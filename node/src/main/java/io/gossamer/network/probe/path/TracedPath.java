@@ -1,7 +1,6 @@
 package io.gossamer.network.probe.path;
 
 import io.gossamer.model.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +13,11 @@ import java.util.Optional;
  * @param end why it ended there
  */
 public record TracedPath(NodeId to, int sourcePort, long startedUnixMillis, List<Hop> hops, End end) {
+    /** Hops are cleared only if they would seldom look so well behind the fault. */
+    private static final double CHANCE_MAX = 0.05;
+    /** A router that misses so much more than the last hop withholds its answers. */
+    private static final double EXCESS_MAX = 0.4;
+
     /** How a trace ends. */
     public enum End {
         /** The target answered. */
@@ -73,35 +77,63 @@ public record TracedPath(NodeId to, int sourcePort, long startedUnixMillis, List
             return Optional.empty();
         }
         int first = hops.size() - 1;
-        while (first > 0 && hops.get(first - 1).lost() > 0) {
+        while (first > 0 && showsLoss(hops.get(first - 1))) {
             first--;
         }
-        List<Hop> before = hops.subList(0, first);
-        Optional<Hop> last = before.isEmpty() ? Optional.empty() : Optional.of(before.get(first - 1));
-        Optional<Hop> next = Optional.empty();
-        List<Hop> silent = new ArrayList<>();
-        for (Hop hop : hops.subList(first, hops.size())) {
-            if (hop.answered() > 0) {
-                next = Optional.of(hop);
-                break;
+        double lastRatio = lossRatio(hops.get(hops.size() - 1));
+        List<Hop> losing = hops.subList(first, hops.size()).stream()
+                .filter(hop -> hop.answered() > 0 && lossRatio(hop) - lastRatio < EXCESS_MAX)
+                .toList();
+        Optional<Hop> next = losing.stream().findFirst();
+        Optional<Hop> last = lastCleared(
+                first,
+                losing.stream().mapToDouble(TracedPath::lossRatio).average().orElse(1));
+        List<Hop> between = hops.subList(
+                last.map(Hop::ttl).orElse(0), next.map(hop -> hop.ttl() - 1).orElse(hops.size()));
+        int silent = (int) between.stream().filter(hop -> hop.answered() == 0).count();
+        return Optional.of(new Segment(last, next, silent, between.size() == silent));
+    }
+
+    /** A router's first missing answer may be its rate limit; see {@link PathTrace}. */
+    private static boolean showsLoss(Hop router) {
+        return router.answered() == 0 || router.lost() > 1;
+    }
+
+    private static double lossRatio(Hop hop) {
+        return (double) hop.lost() / Math.max(1, hop.sent());
+    }
+
+    /** The last of the first {@code count} hops that is unlikely to lie behind a fault with this loss ratio. */
+    private Optional<Hop> lastCleared(int count, double loss) {
+        double chance = 1;
+        for (int i = count - 1; i >= 0; i--) {
+            Hop hop = hops.get(i);
+            if (!showsLoss(hop)) {
+                // Binomial: of losing no more than it did, which is none or one.
+                chance *= StrictMath.pow(1 - loss, hop.sent())
+                        + hop.lost() * (hop.sent() * loss) * StrictMath.pow(1 - loss, hop.sent() - 1);
+                if (chance <= CHANCE_MAX) {
+                    return Optional.of(hop);
+                }
             }
-            silent.add(hop);
         }
-        return Optional.of(new Segment(last, next, silent.size()));
+        return Optional.empty();
     }
 
     /**
      * Where the loss begins.
      *
-     * @param after the last place of which everything came back; absent: already at the first one some is lost
+     * @param after the last place that is cleared; absent: none is
      * @param before the first place beyond at which something still answers; absent: nothing does
      * @param silent places between them that never answered: the loss may begin at any of them
+     * @param exact no router between them answered
      */
-    public record Segment(Optional<Hop> after, Optional<Hop> before, int silent) {
+    public record Segment(Optional<Hop> after, Optional<Hop> before, int silent, boolean exact) {
         /** In words: "between 10.0.1.1 (hop 1) and 10.0.2.1 (hop 2)". */
         public String words() {
             String from = after.map(hop -> name(hop)).orElse("the source");
-            return before.map(hop -> "between " + from + " and " + name(hop))
+            return before.map(hop ->
+                            "between " + from + " and " + name(hop) + (exact ? "" : ", cannot tell at which hop"))
                     .orElse(after.isPresent() ? "after " + from : "on the way out of the source");
         }
 

@@ -3,10 +3,12 @@ package io.gossamer.network.probe.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.model.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
@@ -199,5 +201,51 @@ class PathTraceTest {
 
         assertThat(trace.path().hops()).map(Hop::from).containsExactly(List.of("r1"), List.of());
         assertThat(trace.path().suspect().orElseThrow().words()).isEqualTo("after r1 (hop 1)");
+    }
+
+    /** Answers a burst of six, and then one packet a second. */
+    private Place linux(String name, IntPredicate passes) {
+        long[] fullAtNanos = {0};
+        return new Place(
+                name,
+                packet -> {
+                    long next = Math.max(fullAtNanos[0], nowNanos) + 1_000 * MILLI;
+                    boolean answers = next - nowNanos <= 6_000 * MILLI;
+                    if (answers) {
+                        fullAtNanos[0] = next;
+                    }
+                    return answers;
+                },
+                passes);
+    }
+
+    @Test
+    void routersThatLimitTheirAnswersAreNotBlamedForALaterLoss() {
+        Random random = new Random(1);
+        List<TracedPath.Segment> found = new ArrayList<>();
+        for (int run = 0; run < 100; run++) {
+            trace(
+                            linux("r1", packet -> true),
+                            linux("r2", packet -> true),
+                            linux("r3", packet -> random.nextDouble() > 0.3),
+                            Place.good("target"))
+                    .suspect()
+                    .ifPresent(found::add);
+        }
+        assertThat(found)
+                .hasSizeGreaterThan(90)
+                .allSatisfy(
+                        segment -> assertThat(segment.words())
+                                .matches(
+                                        "between r3 .hop 3. and the target target .hop 4.|between .* and the target .*, cannot tell at which hop"));
+    }
+
+    @Test
+    void aCutBehindRoutersThatLimitTheirAnswersIsPlacedExactly() {
+        assertThat(trace(linux("r1", packet -> true), linux("r2", packet -> false), Place.good("target"))
+                        .suspect()
+                        .orElseThrow()
+                        .words())
+                .isEqualTo("after r2 (hop 2)");
     }
 }
