@@ -26,6 +26,11 @@ public final class LostNodes {
         return grown;
     }
 
+    /** Stands for a target among the lost, so that an alert which lists targets is sent again when another one fails. */
+    public static NodeId ofTarget(String name) {
+        return new NodeId(0, name.hashCode());
+    }
+
     /** Does the alert speak for this one? */
     public static boolean has(AlertRecord alert, NodeId node) {
         return alert.getLostList().contains(end(node));

@@ -92,9 +92,8 @@ public final class HistoryModule implements NodeModule {
         registry.metrics().addAll(store::tallies);
         registry.addProblems(store::problems);
         links.service().setPastMatrix(pastMatrix::gather);
-        links.windows().subscribe(store::keep);
-        links.windows().subscribe(deadLinks::onMeasured);
-        targets.windows().subscribe(store::keep);
+        links.windows().subscribe(window -> store.keep(deadLinks.onMeasured(window)));
+        targets.history().subscribe(store::keep);
         archiver.ifPresent(feed -> {
             registry.addProblems(feed::problems);
             links.deliveries().subscribe(feed::onDelivery);

@@ -60,6 +60,10 @@ class ArchivingTest {
     }
 
     private static LinkSummary window(int from, int to, long at) {
+        return window(from, to, at, LinkState.DOWN);
+    }
+
+    private static LinkSummary window(int from, int to, long at, LinkState state) {
         return new LinkSummary(
                 new LinkId(new NodeId(0, from), new NodeId(1, to)),
                 1,
@@ -68,7 +72,7 @@ class ArchivingTest {
                 Optional.empty(),
                 Optional.empty(),
                 OptionalLong.empty(),
-                LinkState.DOWN,
+                state,
                 at,
                 false,
                 false);
@@ -188,6 +192,13 @@ class ArchivingTest {
                         .toList());
         assertThat(dead.due(view, 0, start + DAY)).isEmpty();
         assertThat(dead.due(view, 0, start + DAY + 20_000)).hasSize(1);
+        assertThat(dead.onMeasured(List.of(window(1, 2, start + DAY + 30_000, LinkState.UP))))
+                .as("the last windows before the peer returned")
+                .map(row -> (row.window().startUnixMillis() - start - DAY) + " " + row.state())
+                .containsExactly("10000 DOWN", "20000 DOWN", "30000 UP");
+        assertThat(dead.onMeasured(List.of(window(1, 2, start + DAY + 60_000))))
+                .as("a gap in a link that was up")
+                .hasSize(1);
     }
 
     @Test

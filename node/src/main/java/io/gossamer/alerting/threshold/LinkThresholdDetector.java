@@ -26,6 +26,8 @@ final class LinkThresholdDetector implements Detector {
     /** Fewer probes make one lost packet look like heavy loss. */
     private static final int PROBES_MIN = 20;
 
+    private static final int POOLED_WINDOWS = 8;
+
     /** Loss is pooled this long, so a node's absence shows in it afterwards. */
     private static final Duration POOLED = Duration.ofSeconds(90);
 
@@ -88,7 +90,11 @@ final class LinkThresholdDetector implements Detector {
                     ? OptionalDouble.empty()
                     : OptionalDouble.of(evidence.recentRtt().nanos(0) / 1e9);
         }
-        boolean unreliable = evidence.pooled().sent() < PROBES_MIN
+        // A link that is probed seldom never has more, so there only a single loss is left unjudged.
+        boolean seldom = evidence.pooled().windows() >= POOLED_WINDOWS
+                && evidence.pooled().sent() > 0
+                && evidence.pooled().lost() != 1;
+        boolean unreliable = (evidence.pooled().sent() < PROBES_MIN && !seldom)
                 || ends.stream().anyMatch(node -> latelyGone.has(node, picture.nowNanos(), POOLED.toNanos()));
         return unreliable
                 ? OptionalDouble.empty()

@@ -9,10 +9,12 @@ import io.gossamer.detect.RuleDefinition;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.TargetReach;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -21,6 +23,8 @@ import java.util.TreeMap;
 /** Raises one alert per selected target when at least half of its selected vantage points measure more than the limit. */
 final class TargetThresholdDetector implements Detector {
     private static final long FRESH_NANOS = Duration.ofSeconds(35).toNanos();
+
+    private static final int PROBES_MIN = 20;
 
     private final Threshold threshold;
     private final Matchers targets;
@@ -65,16 +69,35 @@ final class TargetThresholdDetector implements Detector {
             TargetSummaryRecord summary = evidence.summary();
             boolean usable = evidence.ageNanos() <= FRESH_NANOS + target.getEveryNanos()
                     && summary.getTargetStateNanos() == target.getAt().getStateNanos()
-                    && summary.getSent() > 0
+                    && summary.getSilentResolver().isEmpty()
+                    && (summary.getSent() > 0 || summary.getReach() != TargetReach.REACH_UNKNOWN)
                     && !summary.getSelfImpaired()
                     && Threshold.selects(threshold.from(), picture, evidence.reporter());
             if (usable && threshold.metric() == Threshold.Metric.LOSS) {
-                values.put(evidence.reporter(), (double) summary.getLost() / summary.getSent());
+                loss(summary).ifPresent(ratio -> values.put(evidence.reporter(), ratio));
             } else if (usable && summary.hasRttNanosP50()) {
                 values.put(evidence.reporter(), summary.getRttNanosP50() / 1e9);
+            } else if (usable && summary.hasRttNanosLast()) {
+                values.put(evidence.reporter(), summary.getRttNanosLast() / 1e9);
             }
         }
         return values;
+    }
+
+    /** Over as many probes as lose two at the limit. One failure, or one outage that is over, is not a rate of loss. */
+    private OptionalDouble loss(TargetSummaryRecord summary) {
+        if (summary.getRecentProbes() <= 0) {
+            // A release before 0.5 reports only its last window.
+            return summary.getSent() == 0
+                    ? OptionalDouble.empty()
+                    : OptionalDouble.of((double) summary.getLost() / summary.getSent());
+        }
+        int probes = (int) Math.min(summary.getRecentProbes(), Math.max(PROBES_MIN, Math.ceil(2 / threshold.limit())));
+        BitSet lost =
+                BitSet.valueOf(summary.getRecentLost().asReadOnlyByteBuffer()).get(0, probes);
+        boolean recurs = lost.stream().filter(age -> !lost.get(age + 1)).count() > 1;
+        boolean lasts = lost.get(0) && lost.get(1);
+        return OptionalDouble.of(recurs || lasts ? (double) lost.cardinality() / probes : 0);
     }
 
     private static OptionalDouble median(Map<NodeId, Double> values) {

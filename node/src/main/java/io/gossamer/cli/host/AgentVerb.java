@@ -6,6 +6,7 @@ import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.LoadedConfig;
+import io.gossamer.core.outbound.Resolver;
 import io.gossamer.daemon.Daemon;
 import io.gossamer.daemon.ground.StartException;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ public final class AgentVerb extends Verb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
+        Resolver.disableJvmCache(); // loading the configuration may look up this host
         GossamerConfig config = load();
 
         // Before the start, which takes seconds: an unheard hang-up ends the process.

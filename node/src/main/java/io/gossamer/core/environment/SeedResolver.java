@@ -4,7 +4,6 @@ import io.gossamer.model.Endpoint;
 import io.gossamer.model.Tally;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,13 +16,6 @@ import java.util.TreeSet;
 public final class SeedResolver {
     /** One name with a thousand records must not become a thousand seeds. */
     static final int ADDRESSES_MAX = 64;
-
-    /** The JVM remembers failures for ten seconds unless told otherwise, and successes for thirty. */
-    private static final String FAILURES_KEPT_SECONDS = "1";
-
-    static {
-        Security.setProperty("networkaddress.cache.negative.ttl", FAILURES_KEPT_SECONDS);
-    }
 
     private final Tally tally = new Tally("seeds");
     private final Set<String> unknown = new TreeSet<>();

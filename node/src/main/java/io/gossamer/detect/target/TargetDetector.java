@@ -44,12 +44,19 @@ public final class TargetDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         List<Detection> found = new ArrayList<>();
+        ResolverFailure resolver = new ResolverFailure();
         for (TargetRecord target : picture.control().targets().values()) {
             TargetJudgement judgement = TargetJudgement.of(picture, target);
             if (partly ? judgement.isPartly() : judgement.isDown()) {
-                found.add(new Detection(finding(picture, target, judgement), true));
+                Finding finding = finding(picture, target, judgement);
+                if (ResolverFailure.explains(judgement) && !picture.isFiring(rule(), target.getName())) {
+                    resolver.add(finding, judgement);
+                } else {
+                    found.add(new Detection(finding, true));
+                }
             }
         }
+        resolver.detection(picture).ifPresent(found::add);
         return found;
     }
 
@@ -83,6 +90,9 @@ public final class TargetDetector implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
+        if (key.equals(ResolverFailure.KEY)) {
+            return ResolverFailure.judge(picture);
+        }
         Optional<TargetRecord> target =
                 Optional.ofNullable(picture.control().targets().get(key));
         if (target.isEmpty()) {

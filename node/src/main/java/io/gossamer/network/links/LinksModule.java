@@ -21,6 +21,7 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.model.Arrivals;
 import io.gossamer.model.Capability;
+import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
@@ -30,6 +31,7 @@ import io.gossamer.network.links.relay.SummaryIntake;
 import io.gossamer.network.links.relay.SummaryRoutes;
 import io.gossamer.network.links.relay.SummaryShipper;
 import io.gossamer.network.links.relay.SummarySpool;
+import io.gossamer.network.measure.HeardPeer;
 import io.gossamer.network.measure.LinkRows;
 import io.gossamer.network.probe.LinkMeter;
 import io.gossamer.network.probe.Neighbours;
@@ -45,6 +47,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Probes this node's neighbours, gossips the state of its links and sends their summaries to the voters. */
 public final class LinksModule implements NodeModule {
@@ -56,6 +59,8 @@ public final class LinksModule implements NodeModule {
 
     /** In a large mesh the spool is replayed once in so many ticks, or a returning voter would get every member's spool at once. */
     private static final int LARGE_MESH_REPLAY_TICKS = 60;
+
+    private static final long UNPROBED_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final NodeContext context;
     private final MembershipModule membership;
@@ -116,6 +121,11 @@ public final class LinksModule implements NodeModule {
                 context.scheduler().workers(),
                 context.apiTally());
         shipper.useRelays(voter -> SummaryRoutes.relays(membership.relays().plan(), node.view(), self, voter));
+        // Without a quorum the live member with the lowest id notifies, or this node if it is alone. Neither need be a
+        // voter.
+        shipper.useStandIns(() -> replication.consensus().view().quorum()
+                ? List.of()
+                : Stream.concat(Stream.of(self), node.alive().stream().limit(2)).toList());
         shipper.useZones(id -> node.view()
                 .member(id)
                 .map(member -> member.profile().zone().path())
@@ -161,6 +171,7 @@ public final class LinksModule implements NodeModule {
         membership.changes().subscribe(event -> context.scheduler().soon("probe planning", this::planProbes));
 
         watchLimits(registry.limits());
+        registry.addProblems(this::addressProblems);
         MetricsRegistry metrics = registry.metrics();
         metrics.add(meter.tally(), coordinates.tally(), aggregateTally);
         LinkSeries series =
@@ -211,6 +222,20 @@ public final class LinksModule implements NodeModule {
             context.scheduler().after(context.scheduler().background(), report.delay(), "summary delivery", ship);
         }
         context.scheduler().soon("coordinate update", () -> coordinates.onWindow(window));
+    }
+
+    /** A node behind NAT, or with several networks, may advertise an address that only it can reach. */
+    private List<String> addressProblems() {
+        long now = context.clock().monotonicNanos();
+        List<HeardPeer> peers = meter.heardFrom();
+        boolean neverProbed = peers.stream().allMatch(peer -> peer.heardNanos().isEmpty())
+                && peers.stream()
+                        .anyMatch(peer -> now - peer.expectedSinceNanos() > UNPROBED_NANOS + 3 * meter.periodNanos());
+        return neverProbed && meter.ownLinks().stream().anyMatch(link -> link.state() == LinkState.UP)
+                ? List.of("this node reaches its peers, but none has reached it at "
+                        + membership.profile().stamp()
+                        + ": set network.advertise to an address that they can reach, or open its ports")
+                : List.of();
     }
 
     private void replaySpool() {

@@ -41,11 +41,14 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
     private final Executor names;
     private final Clock clock;
     private final BooleanSupplier selfImpaired;
+    private final Consumer<List<LinkSummary>> windows;
     private final Consumer<List<LinkSummary>> history;
     private final Consumer<List<TargetSummaryRecord>> voters;
     private final Tally tally = new Tally("target");
     private List<TargetRecord> chosen = List.of();
     private Optional<TargetMeter> meter = Optional.empty();
+    private final CutOffFilter cutOff = new CutOffFilter();
+    private volatile List<TargetSummaryRecord> lastWindow = List.of();
     private boolean closed;
     private List<Long> chosenAt = List.of();
 
@@ -60,6 +63,7 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
             Executor names,
             Clock clock,
             BooleanSupplier selfImpaired,
+            Consumer<List<LinkSummary>> windows,
             Consumer<List<LinkSummary>> history,
             Consumer<List<TargetSummaryRecord>> voters) {
         this.self = self;
@@ -68,12 +72,17 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
         this.names = names;
         this.clock = clock;
         this.selfImpaired = selfImpaired;
+        this.windows = windows;
         this.history = history;
         this.voters = voters;
     }
 
     /** To be called about once a second. */
     public synchronized void onLook(MeshPicture picture) {
+        store(cutOff.onTick(
+                picture.membership().isolatedSinceNanos().isPresent()
+                        && !picture.raft().quorum(),
+                picture.nowNanos()));
         if (closed || (picture.control().targets().isEmpty() && chosen.isEmpty())) {
             return;
         }
@@ -103,6 +112,9 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
             return;
         }
         chosen = List.copyOf(mine);
+        if (chosen.isEmpty()) {
+            lastWindow = List.of();
+        }
         meter().use(chosen);
     }
 
@@ -116,8 +128,21 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
 
     @Override
     public void onWindow(List<TargetSummaryRecord> window) {
-        history.accept(window.stream().map(this::row).toList());
+        lastWindow = window;
+        windows.accept(window.stream().map(this::row).toList());
+        store(cutOff.onWindow(window, clock.monotonicNanos()));
         voters.accept(window);
+    }
+
+    private void store(List<TargetSummaryRecord> results) {
+        if (!results.isEmpty()) {
+            history.accept(results.stream().map(this::row).toList());
+        }
+    }
+
+    /** The results of this node's last closed window. */
+    List<TargetSummaryRecord> lastWindow() {
+        return lastWindow;
     }
 
     @Override
@@ -174,6 +199,7 @@ public final class TargetScheduler implements TargetMeter.Listener, AutoCloseabl
     @Override
     public synchronized void close() {
         closed = true;
+        store(cutOff.release(clock.monotonicNanos()));
         meter.ifPresent(TargetMeter::close);
     }
 }

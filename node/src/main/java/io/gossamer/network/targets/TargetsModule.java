@@ -14,13 +14,16 @@ import io.gossamer.proto.TargetsReply;
 import io.gossamer.proto.TargetsRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Probes targets outside the mesh, and manages their replicated list. */
 public final class TargetsModule implements NodeModule {
     private final Topic<MeshPicture> evaluations;
     private final Topic<List<LinkSummary>> windows = new Topic<>("closed target windows");
+    private final Topic<List<LinkSummary>> history = new Topic<>("target history");
     private final TargetScheduler scheduler;
     private final TargetCatalog catalog;
+    private final Supplier<MeshPicture> picture;
     private final TargetService service;
 
     public TargetsModule(
@@ -38,9 +41,10 @@ public final class TargetsModule implements NodeModule {
                 context.clock(),
                 links::isSelfImpaired,
                 windows::publish,
+                history::publish,
                 links.shipper()::shipTargets);
-        this.catalog = new TargetCatalog(
-                links.pictures()::takeOfTargets, replication.control()::view, replication.decisions());
+        this.picture = links.pictures()::takeOfTargets;
+        this.catalog = new TargetCatalog(picture, replication.control()::view, replication.decisions());
         this.service = new TargetService(catalog, scheduler, membership.fanout(), replication::votersToAsk);
     }
 
@@ -55,6 +59,7 @@ public final class TargetsModule implements NodeModule {
                         "spread the targets over more nodes (--from), or probe them less often (--every)",
                         () -> scheduler.tally().value("probes_skipped", "in_flight"));
         evaluations.subscribe(scheduler::onLook);
+        registry.addProblems(() -> UnmeasuredTargets.problems(picture.get(), scheduler.lastWindow()));
     }
 
     /** The id under which a target's windows are stored. Throws if there is no such target. */
@@ -75,6 +80,11 @@ public final class TargetsModule implements NodeModule {
     /** Closed windows of the targets that this node probes, as links to their {@link #historyId}. Published on the API loop. */
     public Topic<List<LinkSummary>> windows() {
         return windows;
+    }
+
+    /** The same windows as they are to be stored: see {@link CutOffFilter}. Published on any thread. */
+    public Topic<List<LinkSummary>> history() {
+        return history;
     }
 
     @Override

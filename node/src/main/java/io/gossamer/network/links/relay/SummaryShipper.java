@@ -33,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +75,7 @@ public final class SummaryShipper implements AutoCloseable {
     /** Since when each voter has taken what it was sent, by the monotonic clock. */
     private final Map<NodeId, Long> takesSinceNanos = new ConcurrentHashMap<>();
 
+    private volatile Supplier<List<NodeId>> standIns = List::of;
     private boolean spoolRead;
 
     /** The spool was read, and nothing of it waits: then the executor is not woken for it. Set under the lock. */
@@ -235,6 +237,11 @@ public final class SummaryShipper implements AutoCloseable {
         }
     }
 
+    /** Sets who gets the results of targets besides the voters. */
+    public void useStandIns(Supplier<List<NodeId>> nodes) {
+        standIns = nodes;
+    }
+
     /** Sets the relays through which batches go to a voter; none means directly. */
     public void useRelays(Function<NodeId, List<NodeId>> toVoter) {
         push.useRelays(toVoter);
@@ -262,7 +269,11 @@ public final class SummaryShipper implements AutoCloseable {
     }
 
     private void shipNow(Content told, long closedNanos) {
-        List<NodeId> wanted = List.copyOf(voters.get());
+        List<NodeId> wanted = told.targets().isEmpty()
+                ? List.copyOf(voters.get())
+                : Stream.concat(voters.get().stream(), standIns.get().stream())
+                        .distinct()
+                        .toList();
         long number = sequence.incrementAndGet();
         if (wanted.contains(self)) {
             takeMyself(

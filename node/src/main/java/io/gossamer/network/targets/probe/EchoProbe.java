@@ -2,24 +2,30 @@ package io.gossamer.network.targets.probe;
 
 import io.gossamer.network.probe.kernel.StampClock;
 import io.gossamer.network.probe.kernel.icmp.EchoSocket;
+import io.gossamer.network.probe.kernel.libc.LibC;
 import io.gossamer.network.targets.spec.Outcome;
 import io.gossamer.time.Clock;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * ICMP echo over one socket a family for all targets. The kernel stamps each reply as it comes in, so they are read only every
+ * ICMP echo over a few sockets for all targets. The kernel stamps each reply as it comes in, so they are read only every
  * {@value #SLOT_MILLIS} ms, and only while one is awaited; see ADR 8.
  */
 public final class EchoProbe implements TargetProbe, AutoCloseable {
     private static final int SLOT_MILLIS = 100;
+    /** A default send buffer holds about 250 echoes. */
+    private static final int SOCKETS_MAX = 8;
 
     private final EventLoop loop;
     private final Clock clock;
@@ -30,11 +36,11 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
     private long lastNumber;
     private boolean reading;
 
-    /** A family's socket, opened when it is first needed, or why there is none. */
+    /** A family's sockets, opened when they are first needed, or why there is none. */
     private static final class Door {
         private final boolean isSix;
         private final long cookie;
-        private EchoSocket socket;
+        private final List<EchoSocket> sockets = new ArrayList<>();
         private String problem = "";
 
         Door(boolean isSix, long cookie) {
@@ -43,15 +49,34 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
         }
 
         boolean open() {
-            if (socket == null) {
-                try {
-                    socket = EchoSocket.open(isSix, cookie);
-                    problem = "";
-                } catch (IOException refused) {
-                    problem = refused.getMessage();
+            try {
+                sockets.add(EchoSocket.open(isSix, cookie));
+                return true;
+            } catch (IOException refused) {
+                problem = refused.getMessage();
+                return false;
+            }
+        }
+
+        /**
+         * Returns the outcome if the echo was not sent. Echoes to dead neighbours stay in their socket's send buffer until ARP gives up, so
+         * a full socket is passed over.
+         */
+        Optional<Outcome> send(InetAddress address, long number) {
+            for (int i = 0; i < SOCKETS_MAX; i++) {
+                if (i == sockets.size() && !open()) {
+                    return Optional.of(Outcome.unknown(problem));
+                }
+                int error = sockets.get(i).send(address, number);
+                if (error != LibC.EAGAIN && error != LibC.ENOBUFS) {
+                    return error == 0
+                            ? Optional.empty()
+                            : Optional.of(Outcome.failed("cannot send: " + LibC.strerror(error)));
                 }
             }
-            return socket != null;
+            return Optional.of(
+                    Outcome.unknown(
+                            "this host has no buffer space to send the echo: raise sysctl net.core.wmem_default, or ping fewer dead hosts"));
         }
     }
 
@@ -87,7 +112,7 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
 
         void send(InetAddress address) {
             Door door = address instanceof Inet6Address ? six : four;
-            if (!door.open()) {
+            if (door.sockets.isEmpty() && !door.open()) {
                 finish(Outcome.unknown(door.problem));
                 return;
             }
@@ -97,12 +122,7 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
             number = ++lastNumber;
             awaited.put(number, this);
             sentNanos = clock.monotonicNanos();
-            String refusal = door.socket.send(address, number);
-            if (!refusal.isEmpty()) {
-                finish(Outcome.failed("cannot send: " + refusal));
-            } else {
-                readSoon();
-            }
+            door.send(address, number).ifPresentOrElse(this::finish, EchoProbe.this::readSoon);
         }
 
         void onReply(OptionalLong stampNanos, long nowNanos) {
@@ -146,11 +166,8 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
 
     void read() {
         readClocks();
-        if (four.socket != null) {
-            four.socket.receive(this::onReply);
-        }
-        if (six.socket != null) {
-            six.socket.receive(this::onReply);
+        for (Door door : List.of(four, six)) {
+            List.copyOf(door.sockets).forEach(socket -> socket.receive(this::onReply));
         }
     }
 
@@ -170,10 +187,8 @@ public final class EchoProbe implements TargetProbe, AutoCloseable {
     @Override
     public void close() {
         for (Door door : new Door[] {four, six}) {
-            if (door.socket != null) {
-                door.socket.close();
-                door.socket = null;
-            }
+            door.sockets.forEach(EchoSocket::close);
+            door.sockets.clear();
         }
     }
 }

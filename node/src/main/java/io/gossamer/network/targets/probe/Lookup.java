@@ -16,8 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
 /**
- * Addresses of names, as this host looks them up, files and all: on threads that may wait for a name server. The virtual
- * machine keeps an address for half a minute, so most look-ups of a target that is probed often ask nobody.
+ * Addresses of names, as this host looks them up, files and all: on threads that may wait for a name server.
  *
  * <p>A silent name server holds its thread for up to half a minute, so each name has one of its own, and one only: whoever asks for it
  * again waits for the same answer.
@@ -45,6 +44,7 @@ final class Lookup {
         private final String host;
         private final LinkedHashSet<Asked> askers = new LinkedHashSet<>();
         private boolean runs;
+        private volatile String resolver = NameServers.UNKNOWN;
 
         Search(String host) {
             this.host = host;
@@ -65,7 +65,7 @@ final class Lookup {
         Outcome late() {
             search.askers.remove(this);
             return search.runs
-                    ? Outcome.failed("timed out looking up the host name")
+                    ? Outcome.unresolved(search.resolver)
                     : Outcome.unknown("too many name lookups are pending on this node");
         }
     }
@@ -110,15 +110,22 @@ final class Lookup {
     }
 
     private void resolve(Search search) {
-        List<InetAddress> found = null;
+        search.resolver = NameServers.describe();
         try {
-            found = Resolver.system(search.host);
-        } catch (UnknownHostException none) {
-            // said below
+            finish(search, Resolver.system(search.host), null);
+        } catch (UnknownHostException failure) {
+            finish(
+                    search,
+                    null,
+                    NameServers.gaveNoAnswer(failure)
+                            ? Outcome.unresolved(search.resolver)
+                            : Outcome.failed("host name not found"));
         }
-        List<InetAddress> addresses = found;
+    }
+
+    private void finish(Search search, List<InetAddress> addresses, Outcome why) {
         loop.execute(() -> {
-            end(search, addresses, addresses == null ? Outcome.failed("host name not found") : null);
+            end(search, addresses, why);
             runNext();
         });
     }

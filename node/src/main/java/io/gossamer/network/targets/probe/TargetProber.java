@@ -95,7 +95,9 @@ public final class TargetProber implements AutoCloseable {
     /** A shortage on this node says nothing about the target. */
     private static Outcome failed(Throwable failure) {
         String why = NetworkException.describe(failure);
-        boolean local = failure.getCause() instanceof Error || why.contains("Too many open files");
+        boolean local = failure.getCause() instanceof Error
+                || why.contains("Too many open files")
+                || why.contains("No buffer space available");
         return local ? Outcome.unknown("this node could not run the probe: " + why) : Outcome.failed(why);
     }
 
@@ -116,7 +118,13 @@ public final class TargetProber implements AutoCloseable {
                     .with(phases, certificate);
         }
         String words = outcome.kind() == Outcome.Kind.ANSWERED ? run.progress().failedAddresses() : outcome.words();
-        return new Outcome(outcome.kind(), outcome.rttNanos(), words, new TreeMap<>(phases), certificate);
+        return new Outcome(
+                outcome.kind(),
+                outcome.rttNanos(),
+                words,
+                new TreeMap<>(phases),
+                certificate,
+                outcome.silentResolver());
     }
 
     private static TestTargetReply reply(TargetSpec target, Outcome outcome, Progress progress) {

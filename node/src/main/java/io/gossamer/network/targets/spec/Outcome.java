@@ -14,13 +14,15 @@ import java.util.TreeMap;
  * @param words why it was not answered, or why nobody can tell; if it was answered, the addresses that failed first
  * @param phaseNanos how long each step took, as far as it came: lookup, connect, tls, first_byte, whole
  * @param certificate what a TLS server showed, also where it was not accepted
+ * @param silentResolver this host's name servers, if the probe failed because they gave no answer; else empty
  */
 public record Outcome(
         Kind kind,
         OptionalLong rttNanos,
         String words,
         SortedMap<String, Long> phaseNanos,
-        Optional<Certificate> certificate) {
+        Optional<Certificate> certificate,
+        String silentResolver) {
 
     /** Answered as expected, not so, or not to be told from this host. */
     public enum Kind {
@@ -34,6 +36,26 @@ public record Outcome(
 
     public Outcome {
         phaseNanos = Collections.unmodifiableSortedMap(new TreeMap<>(phaseNanos));
+    }
+
+    private Outcome(
+            Kind kind,
+            OptionalLong rttNanos,
+            String words,
+            SortedMap<String, Long> phaseNanos,
+            Optional<Certificate> certificate) {
+        this(kind, rttNanos, words, phaseNanos, certificate, "");
+    }
+
+    /** The name servers said neither what the name's address is nor that it has none. */
+    public static Outcome unresolved(String resolver) {
+        return new Outcome(
+                Kind.FAILED,
+                OptionalLong.empty(),
+                "no answer for the host name from DNS resolver " + resolver,
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                resolver);
     }
 
     public static Outcome answered(long rttNanos) {
@@ -58,6 +80,6 @@ public record Outcome(
     }
 
     public Outcome with(Map<String, Long> phases, Optional<Certificate> shown) {
-        return new Outcome(kind, rttNanos, words, new TreeMap<>(phases), shown);
+        return new Outcome(kind, rttNanos, words, new TreeMap<>(phases), shown, silentResolver);
     }
 }

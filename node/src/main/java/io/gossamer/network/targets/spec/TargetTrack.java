@@ -1,11 +1,14 @@
 package io.gossamer.network.targets.spec;
 
+import com.google.protobuf.ByteString;
 import io.gossamer.proto.TargetReach;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
 import io.gossamer.text.Escape;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What one node's probes of one target come to: windows, and whether it answers. Two failures in a row make it fail, one answer
@@ -17,9 +20,17 @@ public final class TargetTrack {
     static final int SAMPLES_MAX = 64;
 
     private static final int WORDS_MAX = 200;
+    /** Enough to judge a loss of 0.5%. */
+    private static final int RECENT_MAX = 400;
 
     private final TargetRecord target;
     private final long[] rttNanos = new long[SAMPLES_MAX];
+    /** A bit per failed probe, the newest lowest. */
+    private BitSet recentLost = new BitSet();
+
+    private int recentProbes;
+    private OptionalLong lastRttNanos = OptionalLong.empty();
+    private String silentResolver = "";
     private int sent;
     private int lost;
     private int answered;
@@ -50,6 +61,11 @@ public final class TargetTrack {
     /** Is {@code true} when it changed whether the target answers. */
     public boolean take(Outcome outcome, long nowUnixMillis) {
         sent++;
+        silentResolver = outcome.silentResolver();
+        lastRttNanos = outcome.rttNanos();
+        if (outcome.kind() != Outcome.Kind.UNKNOWN && silentResolver.isEmpty()) {
+            remember(outcome.kind() == Outcome.Kind.FAILED);
+        }
         String words = Escape.truncate(outcome.words(), WORDS_MAX);
         lastError = outcome.kind() == Outcome.Kind.ANSWERED ? "" : words;
         note = outcome.kind() == Outcome.Kind.ANSWERED ? words : "";
@@ -78,6 +94,14 @@ public final class TargetTrack {
         }
     }
 
+    private void remember(boolean failed) {
+        BitSet shifted = new BitSet();
+        recentLost.stream().filter(age -> age + 1 < RECENT_MAX).forEach(age -> shifted.set(age + 1));
+        shifted.set(0, failed);
+        recentLost = shifted;
+        recentProbes = Math.min(RECENT_MAX, recentProbes + 1);
+    }
+
     private boolean becomes(TargetReach next, long nowUnixMillis) {
         boolean changed = reach != next;
         if (changed || reachSinceUnixMillis == 0) {
@@ -100,6 +124,9 @@ public final class TargetTrack {
                 .setReachSinceUnixMillis(reachSinceUnixMillis)
                 .setLastError(lastError)
                 .setNote(note)
+                .setSilentResolver(silentResolver)
+                .setRecentProbes(recentProbes)
+                .setRecentLost(ByteString.copyFrom(recentLost.toByteArray()))
                 .setSelfImpaired(selfImpaired);
         if (answered > 0) {
             long[] sorted = Arrays.copyOf(rttNanos, answered);
@@ -107,6 +134,8 @@ public final class TargetTrack {
             summary.setRttNanosMin(sorted[0])
                     .setRttNanosP50(sorted[(answered - 1) / 2])
                     .setRttNanosMax(sorted[answered - 1]);
+        } else {
+            lastRttNanos.ifPresent(summary::setRttNanosLast);
         }
         newest.ifPresent(outcome -> {
             summary.putAllPhaseNanos(outcome.phaseNanos());

@@ -1,5 +1,6 @@
 package io.gossamer.network.probe.kernel.icmp;
 
+import com.sun.jna.Native;
 import io.gossamer.network.probe.kernel.ControlMessages;
 import io.gossamer.network.probe.kernel.DatagramBatch;
 import io.gossamer.network.probe.kernel.libc.LibC;
@@ -106,8 +107,8 @@ public final class EchoSocket implements AutoCloseable {
         LibC.setsockopt(fd, IPPROTO_ICMPV6, FILTER, scratch.address(), FILTER6_BYTES);
     }
 
-    /** Empty when it went out; else why not, in the system's words. */
-    public String send(InetAddress to, long number) {
+    /** Returns 0 when it went out, else {@code errno}. */
+    public int send(InetAddress to, long number) {
         ByteBuffer packet = scratch.bytes().duplicate().order(ByteOrder.BIG_ENDIAN);
         packet.put(0, (byte) (six ? 128 : 8)).put(1, (byte) 0).putShort(2, (short) 0);
         packet.putShort(4, (short) cookie).putShort(6, (short) number);
@@ -122,7 +123,7 @@ public final class EchoSocket implements AutoCloseable {
                 to instanceof Inet6Address ? SocketAddresses.AF_INET6 : SocketAddresses.AF_INET);
         long sent = LibC.sendto(
                 fd, scratch.address(), PACKET_BYTES, MSG_DONTWAIT, scratch.address() + PACKET_BYTES, addressBytes);
-        return sent == PACKET_BYTES ? "" : LibC.lastError();
+        return sent == PACKET_BYTES ? 0 : Native.getLastError();
     }
 
     /** RFC 1071. */

@@ -11,6 +11,7 @@ import com.sun.jna.NativeLibrary;
 public final class LibC {
     public static final int EINTR = 4;
     public static final int EAGAIN = 11;
+    public static final int ENOBUFS = 105;
 
     /** Levels of socket options and of what the kernel says beside a datagram. */
     public static final int SOL_SOCKET = 1;
@@ -55,6 +56,8 @@ public final class LibC {
     public static native long write(int fd, long bytes, long length);
 
     public static native String strerror(int error);
+
+    public static native String gai_strerror(int error);
 
     /** What went wrong in the call before, in the system's words. */
     public static String lastError() {
