@@ -137,6 +137,12 @@ public final class AlertLoop implements AutoCloseable {
         lookIsDue.set(false);
         try {
             MeshPicture now = picture.get();
+            if (now.membership()
+                    .member(now.self())
+                    .filter(self -> !self.state().isCounted())
+                    .isPresent()) {
+                return; // peers ignore a node that shuts down, so it would take itself for cut off
+            }
             largeMesh = now.isLarge();
             // First those that need nobody: a fault in what the leader does must not silence them.
             parts.fallback().onTick(now);

@@ -197,7 +197,8 @@ final class AlertBook {
         if (fires) {
             after.setPhase(AlertPhase.PHASE_FIRING).setFiringAt(now);
         }
-        if (LostNodes.put(after, detection.lostNodes())) {
+        boolean grown = LostNodes.put(after, detection.lostNodes());
+        if (grown) {
             after.setGrownAt(now);
         }
         if (QueryAlerts.owns(before.getKey())) {
@@ -205,7 +206,7 @@ final class AlertBook {
                     .flatMap(source -> source.sources(before.getKey()))
                     .ifPresentOrElse(after::setSources, after::clearSources);
         }
-        describe(after, detection, fires, now);
+        describe(after, detection, fires || (grown && before.getLocal()), now);
         return after.build();
     }
 

@@ -3,6 +3,7 @@ package io.gossamer.alerting.state;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.control.ControlView;
 import io.gossamer.control.PendingRecipients;
 import io.gossamer.control.StateTime;
 import io.gossamer.detect.Detection;
@@ -110,8 +111,10 @@ public final class FallbackBook {
         AlertBook book = speaks(picture, alone) ? speaking : listening;
         stateTime.observe(picture.control(), picture.nowNanos());
         long aheadNanos = picture.nowNanos() - stateTime.now(picture.nowNanos());
+        ControlView view = LocalView.of(picture.control(), open, resolved, aheadNanos, picture.wallUnixMillis());
+        detections.replaceAll(detection -> LocalFailures.addTo(detection, picture, view));
         List<AlertChange> changes = book.step(
-                LocalView.of(picture.control(), open, resolved, aheadNanos, picture.wallUnixMillis()),
+                view,
                 detections,
                 (rule, key) -> judge(picture, rule, key),
                 (rule, key) -> alone && rule.equals(Rules.NO_QUORUM) ? Rules.ALONE : "",

@@ -30,11 +30,14 @@ public final class NoQuorumDetector implements Detector {
     /** Who has just started does not know all others yet, nor who of them has said that it stops. */
     private static final long UNKNOWN_NANOS = 40_000_000_000L;
 
+    /** Enough to shut down a whole mesh. With the rule's hold and the route's wait, the page still comes within a minute. */
+    private static final long STOP_GRACE_NANOS_MAX = 30_000_000_000L;
+
     private final long stopGraceNanos;
 
-    /** @param stopGraceNanos so long a reboot pages nobody */
+    /** @param stopGraceNanos so long a reboot pages nobody; at most 30 s of it apply without a quorum */
     public NoQuorumDetector(long stopGraceNanos) {
-        this.stopGraceNanos = stopGraceNanos;
+        this.stopGraceNanos = Math.min(stopGraceNanos, STOP_GRACE_NANOS_MAX);
     }
 
     @Override
@@ -49,7 +52,11 @@ public final class NoQuorumDetector implements Detector {
         boolean hasGroup = raft.groupId().isPresent()
                 && raft.role() != Role.WAITING
                 && !raft.voters().isEmpty();
-        return hasGroup && !raft.quorum() && !isNewHere(picture) && !isOnlyRebooting(picture)
+        boolean neverLed = raft.role() == Role.OBSERVER
+                && raft.voters().isEmpty()
+                && picture.control().index() <= 0
+                && picture.upNanos() >= UNKNOWN_NANOS;
+        return (hasGroup || neverLed) && !raft.quorum() && !isNewHere(picture) && !isOnlyRebooting(picture)
                 ? List.of(new Detection(finding(picture), true))
                 : List.of();
     }
@@ -108,10 +115,12 @@ public final class NoQuorumDetector implements Detector {
         int voters = picture.raft().voters().size();
         int needed = voters / 2 + 1;
         String self = picture.nameOf(picture.self());
-        String why = answering >= needed
-                ? "%d of %d voters are alive, but %s knows no leader".formatted(answering, voters, self)
-                        + ownDisk(picture, self)
-                : "%d of %d voters answer %s, %d are needed".formatted(answering, voters, self, needed);
+        String why = voters == 0
+                ? "no voter has answered %s since it started".formatted(self)
+                : answering >= needed
+                        ? "%d of %d voters are alive, but %s knows no leader".formatted(answering, voters, self)
+                                + ownDisk(picture, self)
+                        : "%d of %d voters answer %s, %d are needed".formatted(answering, voters, self, needed);
         String summary = "no quorum: " + why + unreached(picture) + "; other alerts are suspended until it is restored";
         return new Finding(rule(), Rules.MESH_KEY, "mesh", summary, new TreeMap<>(), evidence);
     }

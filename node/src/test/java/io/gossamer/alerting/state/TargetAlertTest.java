@@ -4,23 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetReports;
+import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.threshold.Threshold;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
+import io.gossamer.control.StateTime;
 import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
 import io.gossamer.detect.Verdict;
 import io.gossamer.detect.target.CertificateDetector;
 import io.gossamer.detect.target.TargetDetector;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.Tally;
+import io.gossamer.network.targets.spec.Outcome;
+import io.gossamer.network.targets.spec.TargetTrack;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.NotificationOutcome;
+import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateStamp;
 import io.gossamer.proto.TargetReach;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is made of several vantage points' words on one target. */
 class TargetAlertTest {
@@ -172,5 +190,102 @@ class TargetAlertTest {
             assertThat(summary(detector.detect(picture())))
                     .isEqualTo(days == 13 ? "the certificate of web (CN=web) expires in 13 days" : "");
         }
+    }
+
+    private List<String> pages(FallbackBook book, int seconds, TargetReach reach) {
+        List<String> summaries = new ArrayList<>();
+        for (int i = 0; i < seconds; i++) {
+            mesh.advance(1_000_000_000L);
+            says("n1", reach, false);
+            book.onTick(picture());
+            for (AlertRecord alert : book.alerts()) {
+                for (NotificationRecord record : alert.getNotificationsList()) {
+                    if (record.getState() == NotificationState.NOTIFICATION_QUEUED) {
+                        summaries.add(alert.getSummary());
+                        book.settle(NotificationOutcome.newBuilder()
+                                .setAlertId(alert.getId())
+                                .setReceiver(record.getReceiver())
+                                .setTransition(record.getTransition())
+                                .setSequence(record.getSequence())
+                                .setState(NotificationState.NOTIFICATION_SENT)
+                                .build());
+                    }
+                }
+            }
+        }
+        return summaries;
+    }
+
+    @Test
+    void thePageAboutALostQuorumIsUpdatedOnceForEachNewFailure() {
+        FallbackBook book = new FallbackBook(
+                AlertRules.shipped(Duration.ofMinutes(5)), List.of(new Receiver("pager", true)), new StateTime());
+        mesh.quorum = false;
+        mesh.state("n2", MemberState.STOPPED);
+        assertThat(pages(book, 50, TargetReach.REACH_ANSWERS))
+                .singleElement()
+                .asString()
+                .doesNotContain("web");
+        assertThat(pages(book, 100, TargetReach.REACH_FAILS))
+                .singleElement()
+                .asString()
+                .endsWith("down: web");
+        mesh.state("n3", MemberState.UNREACHABLE, "n1");
+        assertThat(pages(book, 100, TargetReach.REACH_FAILS))
+                .singleElement()
+                .asString()
+                .contains("not reached: n3");
+    }
+
+    /** Whether the limit is exceeded after each window, over 80 probes. */
+    private List<Boolean> exceeded(Threshold.Metric metric, int everySeconds, IntPredicate fails) {
+        Detector detector = new Threshold(
+                        "limit",
+                        metric,
+                        0.05,
+                        Matchers.ANY,
+                        Matchers.ANY,
+                        Optional.of(Matchers.ANY),
+                        "warning",
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        Map.of())
+                .detector();
+        TargetTrack track = new TargetTrack(control.view().targets().get("web"));
+        List<Boolean> found = new ArrayList<>();
+        for (int second = 0; second < 80 * everySeconds; second++) {
+            mesh.advance(1_000_000_000L);
+            if (second % everySeconds == 0) {
+                track.take(
+                        fails.test(second / everySeconds) ? Outcome.failed("no") : Outcome.answered(90_000_000),
+                        mesh.wallMillis);
+            }
+            if (second % 10 == 9) {
+                reports.accept(
+                        mesh.id("n1"),
+                        List.of(track.summary(mesh.wallMillis - 10_000, mesh.wallMillis, false)),
+                        mesh.nowNanos);
+                track.close();
+                found.add(!detector.detect(picture()).isEmpty());
+            }
+        }
+        return found;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 300})
+    void limitsHoldWithoutABreakAtAnyInterval(int every) {
+        assertThat(exceeded(Threshold.Metric.LOSS, every, probe -> probe % 4 == 3).stream()
+                        .skip(every))
+                .containsOnly(true);
+        assertThat(exceeded(Threshold.Metric.RTT, every, probe -> false)).containsOnly(true);
+        assertThat(exceeded(Threshold.Metric.LOSS, every, probe -> probe == 5)).containsOnly(false);
+        assertThat(exceeded(Threshold.Metric.LOSS, every, probe -> probe < 20 && probe % 4 == 3))
+                .contains(true)
+                .endsWith(false);
+        assertThat(exceeded(Threshold.Metric.LOSS, every, probe -> probe > 60 && probe < 75))
+                .as("an outage")
+                .contains(true)
+                .endsWith(false);
     }
 }

@@ -36,7 +36,9 @@ class NoQuorumDetectorTest {
         mesh.state("d", MemberState.ALIVE);
         mesh.state("c", MemberState.STOPPED);
         assertThat(detections()).isEmpty();
-        mesh.advance(GRACE_NANOS);
+        mesh.advance(29_000_000_000L);
+        assertThat(detections()).isEmpty();
+        mesh.advance(1_000_000_000L);
         assertThat(summary()).contains("2 of 4 voters answer a, 3 are needed; stopped: b, c;");
     }
 

@@ -1,0 +1,81 @@
+package io.gossamer.alerting.state;
+
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.mute.Silences;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlView;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.LostNodes;
+import io.gossamer.detect.Rules;
+import io.gossamer.detect.target.TargetDetector;
+import io.gossamer.model.Finding;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.text.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/** Adds what this side of the mesh sees failing to an alert that is decided without a quorum, since no other alert can report it. */
+@NullMarked
+final class LocalFailures {
+    /** Leaves room for the state of five voters. */
+    private static final int EVIDENCE_MAX = 7;
+
+    private LocalFailures() {}
+
+    /**
+     * Each new failure makes the alert grow, which sends an update.
+     *
+     * @param mutes silences and drains, on the picture's clock
+     */
+    static Detection addTo(Detection detection, MeshPicture picture, ControlView mutes) {
+        Finding found = detection.finding();
+        NavigableSet<NodeId> lost = new TreeSet<>(detection.lostNodes());
+        if (found.kind().equals(Rules.NO_QUORUM)) {
+            picture.members().stream()
+                    .filter(member -> member.state() == MemberState.UNREACHABLE || member.state() == MemberState.DEAD)
+                    .map(Member::id)
+                    .filter(node -> !mutes.isDrained(node, picture.nowNanos()))
+                    .forEach(lost::add);
+        }
+        List<Finding> targets = TargetDetector.down().detect(picture).stream()
+                .map(Detection::finding)
+                .filter(target -> !isSilenced(target, mutes, picture.nowNanos()))
+                .toList();
+        targets.forEach(target -> lost.add(LostNodes.ofTarget(target.key())));
+        List<Finding.Evidence> evidence = new ArrayList<>(found.evidence());
+        targets.stream()
+                .limit(EVIDENCE_MAX)
+                .forEach(target -> evidence.add(new Finding.Evidence(picture.self(), target.summary(), false)));
+        String summary = targets.isEmpty()
+                ? found.summary()
+                : ControlLimits.joined(
+                        found.summary(),
+                        ControlLimits.ending("; down: "
+                                + Names.firstFew(
+                                        targets.stream().map(Finding::subject).toList())));
+        return new Detection(
+                new Finding(found.kind(), found.key(), found.subject(), summary, found.labels(), evidence),
+                detection.ripe(),
+                detection.sides(),
+                lost,
+                detection.pairs(),
+                detection.known());
+    }
+
+    private static boolean isSilenced(Finding target, ControlView mutes, long nowNanos) {
+        AlertRecord alert = AlertRecord.newBuilder()
+                .setRule(target.kind())
+                .setKey(target.key())
+                .setSubject(target.subject())
+                .putAllLabels(target.labels())
+                .build();
+        return !Silences.silencedBy(mutes, alert, Optional.empty(), nowNanos).isEmpty();
+    }
+}
