@@ -9,6 +9,7 @@ import io.gossamer.bench.analysis.RttSeriesBench;
 import io.gossamer.bench.analysis.VirtualLabBench;
 import io.gossamer.bench.blame.BlameBench;
 import io.gossamer.bench.daemon.ConnectBench;
+import io.gossamer.bench.daemon.DepartureBench;
 import io.gossamer.bench.daemon.FailoverBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.HostWatchBench;
@@ -95,6 +96,7 @@ public final class Bench {
         all.put("start-orders", StartOrdersBench::run);
         all.put("footprint", FootprintBench::run);
         all.put("failover", FailoverBench::run);
+        all.put("departure", DepartureBench::run);
         all.put("verify-time", call -> VerifyTimeBench.run());
         all.put("redaction", call -> RedactionBench.run());
         all.put("tls-cost", TlsCostBench::run);

@@ -1,11 +1,13 @@
 package io.gossamer.daemon;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.raft.RefusedException;
 import io.gossamer.control.raft.node.ConsensusNode;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.environment.StartupException;
 import io.gossamer.core.logging.LogLevels;
 import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.outbound.Resolver;
 import io.gossamer.core.rpc.Replies;
 import io.gossamer.daemon.ground.StartException;
 import io.gossamer.proto.ChangeReply;
@@ -25,9 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Daemon {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
-    private static final long HAND_OVER_SECONDS = 3;
-
-    private static final long RESIGN_SECONDS = 10;
+    private static final long ARCHIVE_SECONDS = 10;
     /** Time for the last word, stopped or left, to reach the others by gossip. */
     private static final long LAST_WORD_MILLIS = 700;
 
@@ -36,6 +36,7 @@ public final class Daemon {
     private final ConsensusNode consensus;
     private final Callable<GossamerConfig> reread;
     private final AtomicBoolean ending = new AtomicBoolean();
+    private final AtomicBoolean leaving = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     private Daemon(Modules modules, Callable<GossamerConfig> reread) {
@@ -51,6 +52,7 @@ public final class Daemon {
 
     /** @param reread makes the configuration anew for {@link #reload}, or throws with a sentence */
     public static Daemon start(GossamerConfig config, Callable<GossamerConfig> reread) throws StartException {
+        Resolver.disableJvmCache();
         LogLevels.apply(config.log());
         CompletableFuture<Daemon> self = new CompletableFuture<>();
         Modules.Lifecycle lifecycle = new Modules.Lifecycle() {
@@ -82,7 +84,7 @@ public final class Daemon {
         stopped.await();
     }
 
-    /** Says that this node stops, hands over leadership, closes cleanly. Idempotent; blocks until it is done. */
+    /** Says that this node stops, hands over leadership and its vote, closes cleanly. Idempotent; blocks until it is done. */
     public void stop() {
         if (!ending.compareAndSet(false, true)) {
             awaitQuietly();
@@ -90,32 +92,61 @@ public final class Daemon {
         }
         LOG.info("stopping: notifying peers of a temporary shutdown");
         membership.node().change((machine, now) -> machine.stop(now));
-        await("the leadership transfer", consensus.handOver("stopping", node -> true), HAND_OVER_SECONDS);
-        pause();
-        close();
+        long announcedNanos = System.nanoTime();
+        try {
+            consensus.prepareToStop();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            pause(announcedNanos);
+            close();
+        }
     }
 
-    /** Leaves for good: gives up its vote, says so, forgets the mesh, then ends this process's work. */
+    /** Leaves for good. Answers once the others can do without this node, and fails if they cannot. */
     private CompletableFuture<ChangeReply> leave() {
-        if (!ending.compareAndSet(false, true)) {
+        if (ending.get() || !leaving.compareAndSet(false, true)) {
             return CompletableFuture.failedFuture(new IllegalStateException("this node is already stopping"));
         }
-        Thread leaving = new Thread(
-                () -> {
-                    LOG.info("leaving the mesh permanently");
-                    // First the word: the leader drops a voter only once gossip says that it left.
-                    membership.node().change((machine, now) -> machine.leave(now));
-                    await("removal from the voters", consensus.resign(), RESIGN_SECONDS);
-                    await("archiving of the Raft log", consensus.leaveGroup(), RESIGN_SECONDS);
-                    pause();
-                    membership.forgetMesh();
-                    close();
-                },
-                "gossamer-leave");
-        leaving.start();
-        return CompletableFuture.completedFuture(
-                Replies.changed(
-                        "this node is leaving permanently; its history stays in its data directory, and `gossamer agent --join` adds it again as a new member"));
+        CompletableFuture<ChangeReply> reply = new CompletableFuture<>();
+        new Thread(() -> leave(reply), "gossamer-leave").start();
+        return reply;
+    }
+
+    private void leave(CompletableFuture<ChangeReply> reply) {
+        AtomicBoolean announced = new AtomicBoolean();
+        Runnable announce = () -> {
+            if (!announced.getAndSet(true)) {
+                membership.node().change((machine, now) -> machine.leave(now));
+            }
+        };
+        boolean meshEnds;
+        try {
+            meshEnds = consensus.prepareToLeave(announce);
+        } catch (RefusedException | InterruptedException | RuntimeException refused) {
+            leaving.set(false);
+            String outcome = announced.get()
+                    ? "this node stops, but keeps its vote until you start it again: "
+                    : "this node has not left: ";
+            reply.completeExceptionally(new IllegalStateException(outcome + refused.getMessage(), refused));
+            if (announced.get()) {
+                stop();
+            }
+            return;
+        }
+        if (!ending.compareAndSet(false, true)) {
+            reply.completeExceptionally(new IllegalStateException("this node was stopped before it had left"));
+            return;
+        }
+        LOG.info("leaving the mesh permanently");
+        announce.run();
+        reply.complete(Replies.changed("this node is leaving permanently; its history stays in its data directory"
+                + (meshEnds ? "" : ", and it rejoins if it is started again")));
+        long announcedNanos = System.nanoTime();
+        await("archiving of the Raft log", consensus.leaveGroup(), ARCHIVE_SECONDS);
+        pause(announcedNanos);
+        membership.forgetMesh(meshEnds);
+        close();
     }
 
     /** Reads the configuration again and uses what can be changed at run time. */
@@ -144,9 +175,9 @@ public final class Daemon {
         }
     }
 
-    private static void pause() {
+    private static void pause(long announcedNanos) {
         try {
-            Thread.sleep(LAST_WORD_MILLIS);
+            TimeUnit.NANOSECONDS.sleep(announcedNanos + LAST_WORD_MILLIS * 1_000_000 - System.nanoTime());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
         name = "leave",
         description = {
             "Permanently remove this node from the mesh and stop it. No alert is raised.",
+            "A voter first hands over its vote, and refuses to leave if it cannot.",
             "For a temporary shutdown, stop the process instead.",
             "Example: gossamer leave"
         })
@@ -42,7 +43,7 @@ public final class LeaveVerb extends ChangeVerb<ChangeReply> {
         if (handOver || offerHandOver(mesh)) {
             handOver(mesh);
         }
-        return mesh.ask(stub -> stub.leave(LeaveRequest.getDefaultInstance()));
+        return mesh.ask(stub -> stub.leave(LeaveRequest.getDefaultInstance()), Duration.ofSeconds(30));
     }
 
     @Override

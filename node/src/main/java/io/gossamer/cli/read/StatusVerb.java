@@ -28,7 +28,9 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
     private static final long POLL_MILLIS = 250;
     private static final Duration WAIT_DEFAULT = Duration.ofSeconds(60);
 
-    @Option(names = "--wait", description = "Wait until a daemon answers and its mesh is complete.")
+    @Option(
+            names = "--wait",
+            description = "Wait until a daemon answers, its mesh is complete and a host can safely be stopped.")
     boolean wait;
 
     @Option(
@@ -78,11 +80,14 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
         String last;
         do {
             try {
-                StatusReply reply = mesh.ask(stub -> stub.status(StatusRequest.getDefaultInstance()));
-                if (reply.getComplete()) {
+                StatusReply reply = mesh.ask(stub -> stub.status(
+                        StatusRequest.newBuilder().setCheckStop(true).build()));
+                if (reply.getComplete() && reply.getStopRisk().isEmpty()) {
                     return reply;
                 }
-                last = reply.getVerdict();
+                last = reply.getComplete()
+                        ? "no host can safely be stopped: " + reply.getStopRisk()
+                        : reply.getVerdict();
             } catch (CommandException notYet) {
                 if (notYet.code() != ExitCode.NO_DAEMON && notYet.code() != ExitCode.TIMED_OUT) {
                     throw notYet;

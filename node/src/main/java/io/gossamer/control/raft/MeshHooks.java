@@ -13,4 +13,9 @@ public interface MeshHooks {
 
     /** This node took part in founding a mesh: store it durably before returning, then tell gossip. Idempotent. */
     void meshFounded(NodeId meshId, boolean solo);
+
+    /** Whether this node left a mesh that went on without it, and has joined none since. It then founds none by itself. */
+    default boolean hasLeft() {
+        return false;
+    }
 }

@@ -2,6 +2,8 @@ package io.gossamer.control.raft;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.CheckVoteReply;
+import io.gossamer.proto.CheckVoteRequest;
 import io.gossamer.proto.ConsensusGrpc;
 import io.gossamer.proto.ControlUpdate;
 import io.gossamer.proto.PrepareVoterReply;
@@ -56,6 +58,11 @@ public final class PeerCalls {
                 .setLeaderId(ByteString.copyFrom(self.bytes()))
                 .build();
         return call(to, PREPARE_MILLIS, (stub, reply) -> stub.prepareVoter(request, reply));
+    }
+
+    /** Fails with UNIMPLEMENTED on releases before 0.5. */
+    public CompletableFuture<CheckVoteReply> checkVote(NodeId to, CheckVoteRequest request) {
+        return call(to, QUICK_MILLIS, (stub, reply) -> stub.checkVote(request, reply));
     }
 
     public CompletableFuture<VoteFoundersReply> vote(NodeId to, VoteFoundersRequest request) {

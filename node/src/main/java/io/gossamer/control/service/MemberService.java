@@ -27,6 +27,7 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.PeerGrpc;
 import io.gossamer.proto.SignedChange;
 import io.gossamer.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -108,7 +109,8 @@ final class MemberService {
             return leaveMesh.get();
         }
         SignedChange order = orders.leave(NodeId.parse(target.getId()));
-        return fanout.one(target, Fanout.call(PeerGrpc.getForwardChangeMethod(), order))
+        return fanout.withTimeout(Duration.ofSeconds(25))
+                .one(target, Fanout.call(PeerGrpc.getForwardChangeMethod(), order))
                 .thenApply(done -> Replies.changed(done.getText()))
                 .exceptionally(failure -> {
                     throw notReached(target, failure);

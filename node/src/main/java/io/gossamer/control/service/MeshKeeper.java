@@ -82,4 +82,9 @@ final class MeshKeeper implements MeshHooks {
             LOG.error("the mesh id could not be stored: {}", full.getMessage());
         }
     }
+
+    @Override
+    public boolean hasLeft() {
+        return mesh.isEmpty() && file.hasLeft();
+    }
 }

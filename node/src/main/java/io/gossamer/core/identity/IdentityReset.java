@@ -39,7 +39,11 @@ public final class IdentityReset {
         Path aside = held.path().resolve("identity.old-" + STAMP.format(now));
         List<Path> parts = new ArrayList<>();
         // The key goes last: until then the old identity is whole, and a second run finishes the work.
-        for (Path part : List.of(held.raft(), held.path().resolve(MeshFile.FILE), held.identity())) {
+        for (Path part : List.of(
+                held.raft(),
+                held.path().resolve(MeshFile.FILE),
+                held.path().resolve(MeshFile.LEFT_FILE),
+                held.identity())) {
             if (Files.exists(part)) {
                 parts.add(part);
             }

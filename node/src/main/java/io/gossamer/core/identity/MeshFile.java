@@ -20,14 +20,17 @@ import java.util.regex.Pattern;
  */
 public final class MeshFile {
     static final String FILE = "mesh";
+    static final String LEFT_FILE = "mesh-left";
     private static final Pattern CONTENT = Pattern.compile("mesh ([0-9a-f]{32})\nsolo (true|false)\n(?s:.*)");
     private final AtomicFile file;
+    private final AtomicFile left;
 
     /** @param solo made by this node for itself alone: it gives way to a larger mesh that it meets */
     public record Mesh(NodeId id, boolean solo) {}
 
     public MeshFile(DataDirectory directory) {
         this.file = new AtomicFile(directory.path().resolve(FILE));
+        this.left = new AtomicFile(directory.path().resolve(LEFT_FILE));
     }
 
     /** Empty at the first start. A damaged file is an error: guessing could found a second mesh. */
@@ -47,10 +50,29 @@ public final class MeshFile {
     /** On disk when this returns. */
     public void write(Mesh mesh) throws DataDirectoryException {
         file.write(("mesh " + mesh.id() + "\nsolo " + mesh.solo() + "\n").getBytes(StandardCharsets.US_ASCII));
+        delete(left);
     }
 
     /** This node left its mesh: what it does next, it does as a stranger. */
     public void remove() throws DataDirectoryException {
+        delete(file);
+    }
+
+    /** Records, until the next {@link #write}, that this node left a mesh which goes on, and the seeds that it had then. */
+    public void markLeft(String seeds) throws DataDirectoryException {
+        left.write(seeds.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** What {@link #markLeft} recorded. */
+    public Optional<String> seedsWhenLeft() throws DataDirectoryException {
+        return left.read().map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    public boolean hasLeft() {
+        return Files.exists(left.path()) && !Files.exists(file.path());
+    }
+
+    private static void delete(AtomicFile file) throws DataDirectoryException {
         try {
             Files.deleteIfExists(file.path());
         } catch (IOException refused) {

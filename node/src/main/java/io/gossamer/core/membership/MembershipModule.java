@@ -113,9 +113,7 @@ public final class MembershipModule implements NodeModule {
                 context.clock().wallMillis(),
                 context.config().section(EdgeConfig.SECTION).traits());
         node.start(
-                new Swim.Self(environment.signer(), environment.epoch(), profile()),
-                mesh,
-                environment.rememberedPeers());
+                new Swim.Self(environment.signer(), environment.epoch(), profile()), mesh, persistence.peersToCall());
     }
 
     @Override
@@ -164,9 +162,9 @@ public final class MembershipModule implements NodeModule {
         persistence.setDepartures(departures);
     }
 
-    /** Erases the saved peers and mesh id after this node has left. Blocks on the disk. */
-    public void forgetMesh() {
-        persistence.erase();
+    /** Erases the mesh id after this node has left. The peers of a mesh that goes on are kept, for the next start. Blocks on the disk. */
+    public void forgetMesh(boolean meshEnds) {
+        persistence.leave(meshEnds);
     }
 
     /** The latest membership snapshot. */

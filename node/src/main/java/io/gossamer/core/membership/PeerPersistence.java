@@ -1,6 +1,7 @@
 package io.gossamer.core.membership;
 
 import io.gossamer.core.identity.DataDirectoryException;
+import io.gossamer.core.identity.MeshFile;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.Member;
@@ -13,6 +14,8 @@ import io.gossamer.wire.record.MemberRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,13 +45,13 @@ final class PeerPersistence {
         return departure != null && Long.compareUnsigned(departure.getIncarnation(), record.incarnation()) >= 0;
     }
 
-    void save() {
+    synchronized void save() {
         MembershipView view = membership.view();
         boolean left = view.member(view.self())
                 .filter(self -> self.state() == MemberState.LEFT)
                 .isPresent();
-        if (left) {
-            return; // who left for good forgets the mesh
+        if (left || context.environment().meshFile().hasLeft()) {
+            return; // the saved peers are the way back
         }
         try {
             memory.tend();
@@ -59,6 +62,10 @@ final class PeerPersistence {
             return;
         }
         rememberedVersion = view.version();
+        savePeers(view);
+    }
+
+    private void savePeers(MembershipView view) {
         List<Endpoint> peers = new ArrayList<>();
         for (Member member : view.members()) {
             if (member.state() != MemberState.LEFT
@@ -76,9 +83,34 @@ final class PeerPersistence {
         }
     }
 
-    void erase() {
+    /** The saved peers, unless this node left their mesh and has been given other seeds since. */
+    List<Endpoint> peersToCall() {
+        MeshFile mesh = context.environment().meshFile();
         try {
-            context.environment().peersFile().write(List.of());
+            if (mesh.hasLeft() && !seeds().isEmpty() && !mesh.seedsWhenLeft().equals(Optional.of(seeds()))) {
+                return List.of();
+            }
+        } catch (DataDirectoryException unreadable) {
+            LOG.warn("Calling the peers of the previous mesh: {}", unreadable.getMessage());
+        }
+        return context.environment().rememberedPeers();
+    }
+
+    private String seeds() {
+        return context.config().network().join().stream()
+                .map(seed -> seed + "\n")
+                .sorted()
+                .collect(Collectors.joining());
+    }
+
+    synchronized void leave(boolean meshEnds) {
+        try {
+            if (meshEnds) {
+                context.environment().peersFile().write(List.of());
+            } else {
+                savePeers(membership.view());
+                context.environment().meshFile().markLeft(seeds());
+            }
             context.environment().membersFile().write(KnownMembers.getDefaultInstance());
             context.environment().meshFile().remove();
         } catch (DataDirectoryException unwritable) {

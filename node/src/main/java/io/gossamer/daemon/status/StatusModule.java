@@ -94,10 +94,19 @@ public final class StatusModule implements NodeModule {
     private CompletableFuture<StatusReply> status(Registry registry, StatusRequest request) {
         NodeRef wanted = membership.directory().resolveOrSelf(request.getNode());
         if (membership.directory().isSelf(wanted)) {
-            return CompletableFuture.completedFuture(localStatus(registry));
+            StatusReply status = localStatus(registry);
+            return request.getCheckStop()
+                    ? replication.consensus().stopRisk().thenApply(risk -> status.toBuilder()
+                            .setStopRisk(risk.orElse(""))
+                            .build())
+                    : CompletableFuture.completedFuture(status);
         }
         Fanout fanout = membership.fanout();
-        return fanout.one(wanted, Fanout.call(MeshGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()))
+        return fanout.one(
+                        wanted,
+                        Fanout.call(
+                                MeshGrpc.getStatusMethod(),
+                                request.toBuilder().clearNode().build()))
                 .exceptionally(failure -> {
                     throw fanout.refused(wanted, failure);
                 });

@@ -97,7 +97,7 @@ public final class Founding {
      * Not so after a restart: then the mesh is a mesh like any other.
      */
     public boolean goesOn(Optional<NodeId> mesh) {
-        if (!isFounder() || seat.key().isPresent()) {
+        if (!isFounder() || seat.key().isPresent() || setup.hooks().hasLeft()) {
             return false;
         }
         if (mesh.isEmpty()) {

@@ -22,7 +22,10 @@ import io.gossamer.control.raft.voter.NewerEpoch;
 import io.gossamer.control.raft.voter.Orphan;
 import io.gossamer.control.raft.voter.RaftHome;
 import io.gossamer.control.raft.voter.Resignation;
+import io.gossamer.control.raft.voter.StopCheck;
 import io.gossamer.control.raft.voter.Succession;
+import io.gossamer.control.raft.voter.VoteQuery;
+import io.gossamer.control.raft.voter.VoterManager;
 import io.gossamer.control.raft.voter.VoterSeat;
 import io.gossamer.core.rpc.RelayPlan;
 import io.gossamer.model.NodeId;
@@ -67,7 +70,8 @@ public final class ConsensusNode implements CommandLog {
 
     private static final long SETTLED_NANOS = 30_000_000_000L;
     private static final long BEAT_MILLIS = 1_500;
-    private static final long RESIGN_MILLIS = 6_000;
+    /** Starting a Raft server takes a second or two; a disk that hangs takes for ever. */
+    private static final long PREPARE_WAIT_MILLIS = 2_000;
 
     private final ConsensusSetup setup;
     private final Tally tally = new Tally("consensus");
@@ -90,6 +94,9 @@ public final class ConsensusNode implements CommandLog {
     private final Founding founding;
     private final Autopilot autopilot;
     private final Orphan orphan;
+    private final VoterManager voters;
+    private final Candidacy candidacy;
+    private final StopCheck stopCheck;
     private final NewerEpoch newerEpoch;
     private final Recovery recovery;
     private final Resignation resignation;
@@ -103,9 +110,7 @@ public final class ConsensusNode implements CommandLog {
     private Optional<RaftSeat> publishedSeat = Optional.empty();
     private long viewChangedNanos;
     private volatile boolean closed;
-    private volatile boolean resigning;
-    /** A leader that is configured never to vote removes itself from the group. */
-    private CompletableFuture<Void> withdrawal = CompletableFuture.completedFuture(null);
+    private volatile boolean stopping;
 
     public ConsensusNode(ConsensusSetup setup) {
         this(setup, LogLimits.SHIPPED);
@@ -125,19 +130,24 @@ public final class ConsensusNode implements CommandLog {
         this.relayFeed = new ControlFeed(applied, follower::relayHeader, tally);
         this.founding = new Founding(setup, home, seat, peers, follower::epochSeen, control::run);
         this.autopilot = new Autopilot(setup, peers, tally, this::changed);
-        this.orphan = new Orphan(setup, seat, peers, control::run);
+        this.handOver = new HandOver(setup, seat, work, tally);
+        this.voters = new VoterManager(setup, seat, autopilot, handOver);
+        VoteQuery votes = new VoteQuery(setup, seat, peers, request -> control.ask(() -> voters.answer(request)));
+        this.stopCheck = new StopCheck(setup, seat, peers, votes);
+        this.orphan = new Orphan(setup, seat, peers, votes, control::run);
         this.newerEpoch = new NewerEpoch(setup, seat, peers, tally, control::run);
         this.recovery = new Recovery(setup, home, seat, follower, peers, applied);
         this.bootstrap = new Bootstrap(setup, seat, founding);
-        Candidacy candidacy = new Candidacy(setup, home, seat, follower::epochHeard);
+        this.candidacy = new Candidacy(setup, home, seat, follower::epochHeard);
         this.succession = new Succession(setup, seat, peers, tally);
-        this.handOver = new HandOver(setup, seat, work, tally);
+
         this.movedVoters = new MovedVoters(setup, seat, handOver);
         this.meshChange = new MeshChange(seat, candidacy, follower);
-        this.resignation = new Resignation(setup, seat, peers, work);
+        this.resignation = new Resignation(setup, seat, peers, votes, this::view);
         this.views = new ConsensusView(setup, seat, follower, founding, applied, orphan::isVouchedFor);
         this.proposals = new Proposals(setup.self(), peers, seat::division, views::leader, work, tally);
-        this.service = new ConsensusService(feed, relayFeed, proposals, new ControlSeats(control, candidacy, founding));
+        this.service = new ConsensusService(
+                feed, relayFeed, proposals, new ControlSeats(control, candidacy, founding, voters));
         applied.onApplied(this::pushSoon);
     }
 
@@ -186,6 +196,7 @@ public final class ConsensusNode implements CommandLog {
             resume();
         } else if (mesh.isEmpty()
                 && !setup.hasJoin()
+                && !setup.hooks().hasLeft()
                 && setup.config().founders().isEmpty()) {
             bootstrap.found(0);
         }
@@ -217,11 +228,11 @@ public final class ConsensusNode implements CommandLog {
             seat.watch();
             movedVoters.check();
             seat.sow();
+            followOrFound(); // first, because retiring the Raft server takes a while
             orphan.check();
             newerEpoch.check();
             succession.check();
-            driveAutopilot();
-            followOrFound();
+            voters.tick();
             publish();
         } catch (IOException | RuntimeException | Error failure) {
             tally.count("ticks_failed");
@@ -242,16 +253,6 @@ public final class ConsensusNode implements CommandLog {
         return autopilot.lastFailure();
     }
 
-    private void driveAutopilot() {
-        if (seat.division().isPresent() && seat.key().isPresent() && !seat.isSeeding() && !resigning) {
-            if (!neverVotes()) {
-                autopilot.tick(seat.division().get(), seat.key().get());
-            } else if (withdrawal.isDone() && seat.division().get().isLeader()) {
-                withdrawal = resignation.run().orTimeout(RESIGN_MILLIS, TimeUnit.MILLISECONDS);
-            }
-        }
-    }
-
     private boolean neverVotes() {
         return NodeTrait.NON_VOTER.isOn(setup.membership().get(), setup.self());
     }
@@ -267,7 +268,7 @@ public final class ConsensusNode implements CommandLog {
         if (founding.goesOn(mesh)) {
             founding.tick();
         }
-        if (seat.wasVoter() || seat.isVoter()) {
+        if (seat.isVoter() || (seat.wasVoter() && seat.status().isEmpty())) {
             follower.stop();
         } else {
             follower.tick(mesh);
@@ -286,12 +287,22 @@ public final class ConsensusNode implements CommandLog {
         if (views.refresh()) {
             viewChangedNanos = setup.clock().monotonicNanos();
             tellView();
+            beatSoon();
         }
     }
 
     private void tellView() {
         RaftView view = view();
         viewListeners.forEach(listener -> listener.accept(view));
+    }
+
+    /** Observers send their writes to the leader that they last heard of. */
+    private void beatSoon() {
+        try {
+            work.execute(this::beat);
+        } catch (RejectedExecutionException closing) {
+            tally.count("pushes_dropped", "stopping");
+        }
     }
 
     private void pushSoon() {
@@ -380,16 +391,48 @@ public final class ConsensusNode implements CommandLog {
         return handOver.run(reason, isFit);
     }
 
-    /** Before {@code leave}: gives up its vote, so that the group does not count on it; completes within seconds. */
-    public CompletableFuture<Void> resign() {
-        resigning = true; // or the autopilot would undo it
-        return resignation
-                .run()
-                .orTimeout(RESIGN_MILLIS, TimeUnit.MILLISECONDS)
-                .whenComplete((done, failure) -> resigning = failure == null);
+    /** Before a shutdown: hands over leadership, and gives this node's vote to a spare if there is one. Blocks for seconds. */
+    public void prepareToStop() throws InterruptedException {
+        stopping = true;
+        endCandidacy();
+        if (resignation.beforeStop()) {
+            control.run(orphan::released);
+        }
     }
 
-    /** After {@link #resign}, whatever came of it: or the next start would go on with the mesh that was left. */
+    /**
+     * Before {@code leave}: blocks until the group no longer counts on this node. See {@link Resignation#beforeLeave}.
+     *
+     * @return whether the mesh ends with this node
+     */
+    public boolean prepareToLeave(Runnable announce) throws RefusedException, InterruptedException {
+        endCandidacy();
+        try {
+            resignation.beforeLeave(announce);
+            return resignation.isLastMember();
+        } catch (RefusedException refused) {
+            if (!stopping) {
+                candidacy.resume();
+            }
+            throw refused;
+        }
+    }
+
+    /** Also waits for a promotion that the control thread is accepting just now. */
+    private void endCandidacy() {
+        candidacy.end();
+        control.ask(() -> true)
+                .exceptionally(busy -> false)
+                .completeOnTimeout(false, PREPARE_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Completes with why stopping a host now could cost the quorum, or empty if it is safe. */
+    public CompletableFuture<Optional<String>> stopRisk() {
+        return stopCheck.risk(view());
+    }
+
+    /** After {@link #prepareToLeave}: archives the Raft log, or the next start would go on with it. */
     public CompletableFuture<Boolean> leaveGroup() {
         return control.ask(meshChange::leave);
     }
@@ -434,7 +477,9 @@ public final class ConsensusNode implements CommandLog {
         if (closed) {
             return;
         }
-        handOver("this node is stopping", node -> true).join();
+        if (!stopping) {
+            handOver("this node is stopping", node -> true).join();
+        }
         closed = true;
         control.end(false);
         follower.stop();

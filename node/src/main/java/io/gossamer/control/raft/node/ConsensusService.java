@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.gossamer.control.raft.CommandLog;
 import io.gossamer.control.raft.observer.ControlFeed;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.CheckVoteReply;
+import io.gossamer.proto.CheckVoteRequest;
 import io.gossamer.proto.ConsensusGrpc;
 import io.gossamer.proto.ControlUpdate;
 import io.gossamer.proto.PrepareVoterReply;
@@ -30,6 +32,8 @@ final class ConsensusService extends ConsensusGrpc.ConsensusImplBase {
         CompletableFuture<PrepareVoterReply> prepare(PrepareVoterRequest request);
 
         CompletableFuture<VoteFoundersReply> vote(VoteFoundersRequest request);
+
+        CompletableFuture<CheckVoteReply> checkVote(CheckVoteRequest request);
     }
 
     ConsensusService(ControlFeed feed, ControlFeed relayFeed, Proposals proposals, Seats seats) {
@@ -78,6 +82,11 @@ final class ConsensusService extends ConsensusGrpc.ConsensusImplBase {
     @Override
     public void voteFounders(VoteFoundersRequest request, StreamObserver<VoteFoundersReply> out) {
         answer(seats.vote(request), out);
+    }
+
+    @Override
+    public void checkVote(CheckVoteRequest request, StreamObserver<CheckVoteReply> out) {
+        answer(seats.checkVote(request), out);
     }
 
     private static <T> void answer(CompletableFuture<T> reply, StreamObserver<T> out) {

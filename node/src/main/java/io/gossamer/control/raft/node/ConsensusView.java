@@ -32,6 +32,11 @@ final class ConsensusView {
     private static final String LEFT_OUT = "the other voters have a Raft leader that this node cannot reach: check this"
             + " node's disk and connectivity between the Raft ports (`gossamer raft`)";
 
+    private static final String NO_PEER =
+            "this node has not found its mesh: no peer responds. Check its network, and that network.join names a live node";
+    private static final String LEFT =
+            "this node left its mesh, and none of its former peers responds. To join a mesh: gossamer join HOST. To start a new one: gossamer raft bootstrap";
+
     private final ConsensusSetup setup;
     private final VoterSeat seat;
     private final ControlFollower follower;
@@ -159,7 +164,12 @@ final class ConsensusView {
                     .orElse("");
         }
         if (now.role() == Role.WAITING) {
-            return unfounded(setup.hasJoin() && knowsNobody());
+            if (setup.hooks().hasLeft()) {
+                return LEFT;
+            }
+            boolean hadMesh =
+                    setup.hooks().meshId().isPresent() && !setup.hooks().solo();
+            return hadMesh && !setup.hasJoin() && knowsNobody() ? NO_PEER : unfounded(setup.hasJoin() && knowsNobody());
         }
         if (now.quorum()) {
             return LEFT_OUT;
@@ -170,8 +180,7 @@ final class ConsensusView {
                 .sorted()
                 .toList();
         if (!silent.isEmpty() && knowsNobody()) {
-            return "this node has not found its mesh: no peer responds. Check its network, and that network.join"
-                    + " names a live node";
+            return NO_PEER;
         }
         return leaderless(silent, now.voters().size());
     }

@@ -329,7 +329,8 @@ public final class ControlFollower {
             last = Optional.of(new Heard(header, now, leaderNanos));
             boolean news = before.isEmpty()
                     || before.get().header().term() != header.term()
-                    || !before.get().header().leader().equals(header.leader());
+                    || !before.get().header().leader().equals(header.leader())
+                    || !before.get().header().voters().equals(header.voters());
             if (news) {
                 changed.run();
             }

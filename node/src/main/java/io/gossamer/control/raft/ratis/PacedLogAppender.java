@@ -23,6 +23,8 @@ final class PacedLogAppender extends GrpcLogAppender {
     /** An average of 500 kB/s over repeated transfers. */
     private static final long PAUSE_NANOS_PER_BYTE = 2_000;
 
+    private static final long COMMIT_NEWS_MILLIS = 50;
+
     private long nextTransferNanos = System.nanoTime();
     private boolean snapshotDeferred;
 
@@ -61,5 +63,22 @@ final class PacedLogAppender extends GrpcLogAppender {
     @Override
     public long getWaitTimeMs() {
         return snapshotDeferred ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
+    }
+
+    /**
+     * A follower that stored an entry after the majority did has missed the news of its commit. A write through that follower would wait
+     * for the next regular heartbeat.
+     */
+    @Override
+    public long getHeartbeatWaitTimeMs() {
+        long regular = super.getHeartbeatWaitTimeMs();
+        FollowerInfo follower = getFollower();
+        boolean lags = follower.getCommitIndex()
+                < Math.min(follower.getMatchIndex(), getRaftLog().getLastCommittedIndex());
+        return lags && followerAnswers()
+                ? Math.min(
+                        regular,
+                        COMMIT_NEWS_MILLIS - follower.getLastRpcSendTime().elapsedTimeMs())
+                : regular;
     }
 }

@@ -33,6 +33,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ public final class RatisDivision implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final EntryStateMachine machine;
-    private final LogLimits limits;
+    private final RatisSettings settings;
     private final RaftGroupId groupId;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -73,13 +74,13 @@ public final class RatisDivision implements AutoCloseable {
         }
     }
 
-    private RatisDivision(RaftServer server, RaftGroupId groupId, EntryStateMachine machine, LogLimits limits)
+    private RatisDivision(RaftServer server, RaftGroupId groupId, EntryStateMachine machine, RatisSettings settings)
             throws IOException {
         this.server = server;
         this.groupId = groupId;
         this.division = server.getDivision(groupId);
         this.machine = machine;
-        this.limits = limits;
+        this.settings = settings;
     }
 
     /**
@@ -117,7 +118,7 @@ public final class RatisDivision implements AutoCloseable {
             // stored configuration is read by start().
             server.getServerRpc().addRaftPeers(peers(addresses));
             server.start();
-            return new RatisDivision(server, groupId, machine, settings.limits());
+            return new RatisDivision(server, groupId, machine, settings);
         } catch (IOException | RuntimeException | Error failure) {
             closeQuietly(server);
             // ExitException (an unchecked one) is what is left of Ratis's System.exit
@@ -348,7 +349,7 @@ public final class RatisDivision implements AutoCloseable {
 
     /** Takes a snapshot early if large entries made the log long before their number did. */
     public void boundLog() {
-        if (machine.bytesSinceSnapshot() > limits.snapshotBytesMax()) {
+        if (machine.bytesSinceSnapshot() > settings.limits().snapshotBytesMax()) {
             call(() -> server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
                             client, server.getId(), groupId, calls.incrementAndGet(), 30_000, 1)))
                     .exceptionally(failure -> null); // asked again by the next call
@@ -384,7 +385,17 @@ public final class RatisDivision implements AutoCloseable {
 
     @Override
     public void close() {
-        closeQuietly(server);
+        TimedClose.run("the Raft server", server::close, TimedClose.CLOSE_MILLIS_MAX, this::isReleased);
+    }
+
+    /** Whether the log and the port are free. After that Ratis only waits out Netty's quiet period of two seconds. */
+    private boolean isReleased() {
+        try {
+            checkPort(settings.bindHost(), settings.port());
+            return division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
+        } catch (IOException stillListening) {
+            return false;
+        }
     }
 
     private static void closeQuietly(RaftServer server) {

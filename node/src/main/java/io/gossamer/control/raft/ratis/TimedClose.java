@@ -1,6 +1,7 @@
 package io.gossamer.control.raft.ratis;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ final class TimedClose {
     static final long CLOSE_MILLIS_MAX = 10_000;
 
     private static final long INTERRUPTED_MILLIS_MAX = 2_000;
+    private static final long POLL_MILLIS = 100;
 
     private TimedClose() {}
 
@@ -25,6 +27,11 @@ final class TimedClose {
 
     /** False: it did not end in time; what it still holds is left to it. An interrupted caller does not wait. */
     static boolean run(String what, Closing closing, long millisMax) {
+        return run(what, closing, millisMax, () -> false);
+    }
+
+    /** The same, but leaves the rest to the background once {@code released} holds. */
+    static boolean run(String what, Closing closing, long millisMax, BooleanSupplier released) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -37,9 +44,11 @@ final class TimedClose {
         thread.setDaemon(true);
         thread.start();
         try {
-            thread.join(millisMax);
-            if (!thread.isAlive()) {
-                return true;
+            for (long waited = 0; waited < millisMax; waited += POLL_MILLIS) {
+                thread.join(POLL_MILLIS);
+                if (!thread.isAlive() || released.getAsBoolean()) {
+                    return true;
+                }
             }
             LOG.warn("{} did not close within {} s; continuing", what, TimeUnit.MILLISECONDS.toSeconds(millisMax));
             thread.interrupt();

@@ -45,6 +45,10 @@ public final class Autopilot {
     private final Runnable changed;
     private final Map<NodeId, Exclusion> excluded = new HashMap<>();
     private volatile boolean underWay;
+    private List<NodeId> adding = List.of();
+    /** The peers that the last change removed. */
+    private volatile List<String> dropped = List.of();
+
     private long pauseUntilNanos = Long.MIN_VALUE;
     private int failuresInRow;
     private volatile Optional<String> lastFailure = Optional.empty();
@@ -69,21 +73,50 @@ public final class Autopilot {
         return lastFailure;
     }
 
-    /** On the control thread, about once a second and after every change. */
-    public void tick(RatisDivision division, GroupKey key) {
-        long now = setup.clock().monotonicNanos();
-        boolean paused = pauseUntilNanos != Long.MIN_VALUE && now - pauseUntilNanos < 0;
-        if (underWay || paused || !division.isLeader()) {
-            return;
+    /** Whether a change has been started and has not ended. */
+    boolean isUnderWay() {
+        return underWay;
+    }
+
+    /** Whether the change under way makes this node a voter. */
+    boolean isAdding(NodeId node) {
+        return underWay && adding.contains(node);
+    }
+
+    int failuresInRow() {
+        return failuresInRow;
+    }
+
+    /** Forgets earlier failures: a voter that departs cannot wait for a back-off. */
+    synchronized void hurry() {
+        excluded.clear();
+        failuresInRow = 0;
+        pauseUntilNanos = Long.MIN_VALUE;
+    }
+
+    /**
+     * On the control thread, about once a second and after every change.
+     *
+     * @return whether a change is under way or due
+     */
+    boolean tick(RatisDivision division, GroupKey key, MembershipView view) {
+        if (underWay) {
+            return true;
         }
         RatisDivision.Status status = division.status();
         if (!status.settled()) {
-            return;
+            return true;
         }
-        VoterPlan.next(inputs(status, now)).ifPresent(change -> carryOut(division, key, status.voters(), change));
+        long now = setup.clock().monotonicNanos();
+        Optional<Change> change = VoterPlan.next(inputs(status, view, now));
+        boolean paused = pauseUntilNanos != Long.MIN_VALUE && now - pauseUntilNanos < 0;
+        if (change.isPresent() && !paused) {
+            carryOut(division, key, status.voters(), change.get());
+        }
+        return change.isPresent();
     }
 
-    private synchronized VoterPlan.Inputs inputs(RatisDivision.Status status, long now) {
+    private synchronized VoterPlan.Inputs inputs(RatisDivision.Status status, MembershipView view, long now) {
         List<Voter> voters = new ArrayList<>();
         for (Peer peer : status.voters()) {
             Optional<NodeId> node = RaftHome.nodeOf(peer.id());
@@ -102,13 +135,14 @@ public final class Autopilot {
         return new VoterPlan.Inputs(
                 setup.self(),
                 voters,
-                setup.membership().get(),
+                view,
                 leftAlone,
                 setup.config().voterReplaceAfter().toNanos(),
                 now);
     }
 
     private void carryOut(RatisDivision division, GroupKey key, List<Peer> current, Change change) {
+        adding = change.add();
         underWay = true;
         tally.count("voter_changes_tried");
         List<CompletableFuture<Peer>> prepared = new ArrayList<>();
@@ -135,6 +169,12 @@ public final class Autopilot {
         }
         return peers.prepare(node, key)
                 .thenCompose(reply -> {
+                    if (dropped.contains(reply.getPeerId())
+                            && !runsSameVersion(setup.membership().get(), node)) {
+                        // Before 0.5, it would read its removal while it catches up, and retire.
+                        return CompletableFuture.<Peer>failedFuture(
+                                new IOException("it is still giving up its earlier vote"));
+                    }
                     boolean own = RaftHome.nodeOf(reply.getPeerId()).equals(Optional.of(node));
                     return reply.getReady() && own
                             ? CompletableFuture.completedFuture(new Peer(reply.getPeerId(), reply.getAddress()))
@@ -171,6 +211,7 @@ public final class Autopilot {
     private void finished(RatisDivision division, Change change, Throwable failure) {
         if (failure == null) {
             tally.count("voter_changes_done");
+            dropped = change.drop();
             failuresInRow = 0;
             lastFailure = Optional.empty();
             pauseUntilNanos = Long.MIN_VALUE;
@@ -215,5 +256,11 @@ public final class Autopilot {
                         EXCLUDED_NANOS_MAX,
                         now - before.untilNanos() < 0 ? before.lengthNanos() : 2 * before.lengthNanos());
         excluded.put(node, new Exclusion(now + length, length));
+    }
+
+    static boolean runsSameVersion(MembershipView view, NodeId node) {
+        return view.member(node)
+                .map(member -> member.profile().version())
+                .equals(view.member(view.self()).map(self -> self.profile().version()));
     }
 }

@@ -21,7 +21,7 @@ public final class Candidacy {
     private final RaftHome home;
     private final VoterSeat seat;
     private final LongSupplier epochFollowed;
-    private boolean leaves;
+    private volatile boolean leaves;
 
     /** @param epochFollowed of the newest group whose voters this node has heard; 0 if none */
     public Candidacy(ConsensusSetup setup, RaftHome home, VoterSeat seat, LongSupplier epochFollowed) {
@@ -34,6 +34,11 @@ public final class Candidacy {
     /** A leader that has not heard of it yet must not bind this node to the mesh that it leaves. */
     public void end() {
         leaves = true;
+    }
+
+    /** This node stays after all. */
+    public void resume() {
+        leaves = false;
     }
 
     public PrepareVoterReply prepare(PrepareVoterRequest request) throws IOException {
@@ -74,6 +79,9 @@ public final class Candidacy {
         }
         if (seat.key().isPresent()) {
             boolean ready = seat.key().get().equals(key) && seat.status().isPresent();
+            if (ready) {
+                seat.invite();
+            }
             return ready ? "" : "busy with another group or with its own log";
         }
         try {

@@ -5,6 +5,7 @@ import io.gossamer.control.raft.ratis.RatisDivision;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -54,13 +55,29 @@ public final class HandOver {
     }
 
     private Optional<String> bestFollower(RatisDivision division, Predicate<NodeId> isFit) {
-        return division.status().followerSilentMillis().entrySet().stream()
+        RatisDivision.Status status = division.status();
+        long freshMillis = setup.config().electionTimeoutMax().toMillis();
+        return status.followerSilentMillis().entrySet().stream()
+                .filter(follower -> status.isVoter(follower.getKey()) && follower.getValue() < freshMillis)
                 .filter(follower -> RaftHome.nodeOf(follower.getKey())
                         .filter(isFit)
                         .flatMap(node -> setup.membership().get().member(node))
                         .map(member -> member.state() == MemberState.ALIVE)
                         .orElse(false))
-                .min(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .min(Comparator.comparing((Map.Entry<String, Long> follower) -> !runsSameVersion(follower.getKey()))
+                        .thenComparing(Map.Entry.comparingByValue())
+                        .thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey);
+    }
+
+    /** During an upgrade, a leader of an earlier release would not replace a voter that stops. */
+    private boolean runsSameVersion(String peerId) {
+        return RaftHome.nodeOf(peerId)
+                .filter(node -> Autopilot.runsSameVersion(setup.membership().get(), node))
+                .isPresent();
+    }
+
+    boolean hasSuccessor(RatisDivision division, Predicate<NodeId> isFit) {
+        return bestFollower(division, isFit).isPresent();
     }
 }

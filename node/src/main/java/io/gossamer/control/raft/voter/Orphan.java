@@ -9,6 +9,8 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeProfile.RaftSeat;
+import io.gossamer.proto.CheckVoteReply;
+import io.gossamer.proto.CheckVoteRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +43,15 @@ public final class Orphan {
     private final VoterSeat seat;
     private final PeerCalls peers;
     private final Executor control;
+    private final VoteQuery query;
+    private long checkedNanos = Long.MIN_VALUE;
     private Optional<Long> leaderlessSinceNanos = Optional.empty();
     private long askedNanos = Long.MIN_VALUE;
     private int turn;
     private volatile Optional<Long> vouchedNanos = Optional.empty();
 
-    public Orphan(ConsensusSetup setup, VoterSeat seat, PeerCalls peers, Executor control) {
+    public Orphan(ConsensusSetup setup, VoterSeat seat, PeerCalls peers, VoteQuery query, Executor control) {
+        this.query = query;
         this.setup = setup;
         this.seat = seat;
         this.peers = peers;
@@ -74,12 +79,12 @@ public final class Orphan {
         if (leaderlessSinceNanos.isEmpty()) {
             leaderlessSinceNanos = Optional.of(now);
         }
-        boolean prepared = status.isPresent() && !seat.wasVoter();
-        if (prepared && seat.upNanos() > PREPARED_NANOS_MAX) {
-            LOG.info("was prepared as a voter but never added");
-            seat.retire();
-            return;
+        if (checkedNanos == Long.MIN_VALUE || now - checkedNanos >= ASK_NANOS / 2) {
+            checkedNanos = now;
+            askLeader();
         }
+        // Time alone proves nothing: a leader that is down may have this node in its log.
+        boolean prepared = status.isPresent() && !seat.wasVoter() && seat.upNanos() <= PREPARED_NANOS_MAX;
         boolean asked = askedNanos != Long.MIN_VALUE && now - askedNanos < ASK_NANOS;
         if (!prepared && now - leaderlessSinceNanos.get() > ASK_TIMEOUTS * electionNanos() && !asked) {
             askedNanos = now;
@@ -100,7 +105,43 @@ public final class Orphan {
 
     /** By its own log, once the change is committed; what a new voter replays from before its time does not count. */
     private boolean isVotedOut(RatisDivision.Status status) {
-        return seat.wasVoter() && status.settled() && !status.voters().isEmpty() && !status.isVoter(seat.peerId());
+        return seat.wasVoter()
+                && !isInvited()
+                && status.settled()
+                && !status.voters().isEmpty()
+                && !status.isVoter(seat.peerId());
+    }
+
+    /** A peer that is added again first replays its own removal. To retire then would take a vote that the leader already counts on. */
+    private boolean isInvited() {
+        return seat.wasInvitedSince(setup.clock().monotonicNanos() - PREPARED_NANOS_MAX);
+    }
+
+    private void askLeader() {
+        long askedAtNanos = setup.clock().monotonicNanos();
+        String asked = seat.peerId();
+        query.ask(CheckVoteRequest.Intent.STAY)
+                .thenAcceptAsync(
+                        reply -> {
+                            if (reply.getVote() == CheckVoteReply.Vote.RELEASED
+                                    && asked.equals(seat.peerId())
+                                    && !seat.wasInvitedSince(askedAtNanos)) {
+                                released();
+                            }
+                        },
+                        control);
+    }
+
+    /** The leader has confirmed that the group goes on without this node's vote. On the control thread. */
+    public void released() {
+        try {
+            if (seat.key().isPresent()) {
+                LOG.info("no longer a voter");
+                seat.retire();
+            }
+        } catch (IOException disk) {
+            LOG.error("Failed to archive the old Raft log: {}", disk.toString());
+        }
     }
 
     private void askAnotherVoter() {
@@ -115,7 +156,15 @@ public final class Orphan {
         }
         if (!voters.isEmpty()) {
             NodeId voter = voters.get(Math.floorMod(turn++, voters.size()));
-            peers.header(voter).thenAcceptAsync(this::believe, control);
+            String asked = seat.peerId();
+            peers.header(voter)
+                    .thenAcceptAsync(
+                            header -> {
+                                if (asked.equals(seat.peerId())) {
+                                    believe(header);
+                                }
+                            },
+                            control);
         }
     }
 
@@ -135,7 +184,7 @@ public final class Orphan {
             return;
         }
         try {
-            if (isOwnGroup) {
+            if (isOwnGroup && !isInvited()) {
                 LOG.info("was removed from the voters while offline");
                 seat.retire();
             } else if (theirs.epoch() > own.get().epoch() && leaderlessNanos > YIELD_TIMEOUTS * electionNanos()) {

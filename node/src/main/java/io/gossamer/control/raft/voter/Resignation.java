@@ -1,104 +1,137 @@
 package io.gossamer.control.raft.voter;
 
 import io.gossamer.control.raft.ConsensusSetup;
+import io.gossamer.control.raft.GroupHeader;
 import io.gossamer.control.raft.PeerCalls;
-import io.gossamer.control.raft.ratis.RatisDivision;
-import io.gossamer.control.raft.ratis.RatisDivision.Peer;
-import io.gossamer.model.Member;
+import io.gossamer.control.raft.RefusedException;
 import io.gossamer.model.MemberState;
-import io.gossamer.model.MembershipView;
-import io.gossamer.model.NodeId;
-import io.gossamer.model.NodeTrait;
-import java.util.ArrayList;
-import java.util.List;
+import io.gossamer.model.RaftView;
+import io.gossamer.proto.CheckVoteReply;
+import io.gossamer.proto.CheckVoteReply.Vote;
+import io.gossamer.proto.CheckVoteRequest;
+import io.gossamer.proto.CheckVoteRequest.Intent;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Gives up this node's vote before it leaves for good. A leader takes itself out (the only voter of two nodes first takes
- * the other in), and with it voters that are not there, if the others could not decide otherwise; a follower hands nothing over and waits until the leader, who hears of its leaving by gossip, has
- * dropped it: a voter that is gone before it is dropped costs a small group its quorum.
- */
+/** A departing voter's side of a departure: it goes on voting until the leader's {@link VoterManager} has moved its vote. Blocks. */
+@NullMarked
 public final class Resignation {
-    private static final long LOOK_MILLIS = 100;
+    private static final Logger LOG = LoggerFactory.getLogger(Resignation.class);
+    private static final long POLL_MILLIS = 50;
+    /** The others finish the replacement without this node. */
+    private static final Duration STOP_WAIT = Duration.ofSeconds(2);
+    /** While the quorum depends on this node. Container runtimes kill a process after 10 s. */
+    private static final Duration NEEDED_STOP_WAIT = Duration.ofSeconds(8);
+
+    /** As long as a hand-over may take. After that, the leader has stopped too. */
+    private static final Duration LEADERLESS_WAIT = Duration.ofSeconds(3);
+
+    private static final Duration LEAVE_WAIT = Duration.ofSeconds(20);
+    /** An earlier release does not say whether its list of voters is committed. One that lasts this long with a quorum is. */
+    private static final Duration LEGACY_SETTLED = Duration.ofSeconds(1);
 
     private final ConsensusSetup setup;
     private final VoterSeat seat;
     private final PeerCalls peers;
-    private final ScheduledExecutorService work;
+    private final VoteQuery query;
+    private final Supplier<RaftView> view;
 
-    public Resignation(ConsensusSetup setup, VoterSeat seat, PeerCalls peers, ScheduledExecutorService work) {
+    public Resignation(
+            ConsensusSetup setup, VoterSeat seat, PeerCalls peers, VoteQuery query, Supplier<RaftView> view) {
         this.setup = setup;
         this.seat = seat;
         this.peers = peers;
-        this.work = work;
+        this.query = query;
+        this.view = view;
     }
 
-    public CompletableFuture<Void> run() {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        work.execute(() -> step(done));
-        return done;
-    }
-
-    private void step(CompletableFuture<Void> done) {
-        if (done.isDone()) {
-            return;
-        }
-        Optional<RatisDivision> division = seat.division();
-        if (division.isEmpty() || !seat.isVoter()) {
-            done.complete(null);
-            return;
-        }
-        RatisDivision.Status status = division.get().status();
-        CompletableFuture<Void> change = CompletableFuture.completedFuture(null);
-        if (status.leaderReady() && status.settled()) {
-            change = status.voters().size() > 1 ? dropSelf(division.get(), status) : addOther(division.get(), status);
-            if (change == null) {
-                done.complete(null); // nobody is there to take over: the group ends with this node
-                return;
+    /** Returns whether the leader released this node from its vote. */
+    public boolean beforeStop() throws InterruptedException {
+        long start = setup.clock().monotonicNanos();
+        Duration limit = STOP_WAIT;
+        boolean answered = false;
+        long answeredNanos = start;
+        while (seat.key().isPresent()) {
+            CheckVoteReply reply = query.ask(Intent.STOP).join();
+            if (reply.getVote() == Vote.RELEASED || reply.getVote() == Vote.KEPT) {
+                return reply.getVote() == Vote.RELEASED;
             }
+            if (reply.getVote() == Vote.CHANGING) {
+                answered = true;
+                answeredNanos = setup.clock().monotonicNanos();
+                limit = reply.getNeeded() ? NEEDED_STOP_WAIT : STOP_WAIT;
+            } else if (!answered && !view.get().quorum()) {
+                return false;
+            }
+            if (isOver(start, limit) || isOver(answeredNanos, LEADERLESS_WAIT)) {
+                LOG.info("Stopping before the leader has confirmed a replacement for this voter");
+                return false;
+            }
+            Thread.sleep(POLL_MILLIS);
         }
-        change.whenComplete((changed, failure) -> work.schedule(() -> step(done), LOOK_MILLIS, TimeUnit.MILLISECONDS));
-    }
-
-    private CompletableFuture<Void> dropSelf(RatisDivision division, RatisDivision.Status status) {
-        MembershipView members = setup.membership().get();
-        List<Peer> next = heirs(status.voters(), seat.peerId(), peer -> RaftHome.nodeOf(peer.id())
-                .flatMap(members::member)
-                .filter(member -> member.state() == MemberState.ALIVE)
-                .isPresent());
-        return division.changeVoters(status.voters(), next);
+        return false;
     }
 
     /**
-     * Who votes once the leader is gone: all others, or where too few of them are there to decide, an odd number of those that are. The
-     * next leader takes in more. With nobody there it makes no difference.
+     * Returns once the group no longer counts on this node.
+     *
+     * @param announce gossips that this node has left, which cannot be undone; run only for a leader of an earlier release, which needs it
      */
-    static List<Peer> heirs(List<Peer> voters, String leaving, Predicate<Peer> isThere) {
-        List<Peer> others =
-                voters.stream().filter(peer -> !peer.id().equals(leaving)).toList();
-        List<Peer> there = others.stream().filter(isThere).toList();
-        boolean canDecide = there.size() > others.size() / 2;
-        return canDecide || there.isEmpty() ? others : there.subList(0, there.size() - (there.size() + 1) % 2);
+    public void beforeLeave(Runnable announce) throws RefusedException, InterruptedException {
+        long start = setup.clock().monotonicNanos();
+        long listedNanos = start;
+        while (seat.key().isPresent()) {
+            Vote vote = query.ask(Intent.LEAVE).join().getVote();
+            if (vote == Vote.RELEASED || (vote == Vote.KEPT && isLastMember())) {
+                return;
+            }
+            Optional<GroupHeader> legacy = vote == Vote.NOT_LEADER ? legacyLeader() : Optional.empty();
+            legacy.ifPresent(header -> announce.run());
+            if (legacy.filter(header -> !header.hasPeer(seat.peerId())).isEmpty()) {
+                listedNanos = setup.clock().monotonicNanos();
+            } else if (isOver(listedNanos, LEGACY_SETTLED)) {
+                return;
+            }
+            if (vote == Vote.KEPT && isOver(start, NEEDED_STOP_WAIT)) {
+                throw new RefusedException(
+                        "no other member can take this node's vote: start one that may vote, or remove the others first with `gossamer leave` or `gossamer forget`");
+            }
+            if (isOver(start, LEAVE_WAIT)) {
+                throw new RefusedException("the voters did not release this node within " + LEAVE_WAIT.toSeconds()
+                        + " s, and leaving could cost their quorum: see `gossamer status`, and try again");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
     }
 
-    private CompletableFuture<Void> addOther(RatisDivision division, RatisDivision.Status status) {
-        Optional<NodeId> other = setup.membership().get().members().stream()
-                .filter(member ->
-                        member.state() == MemberState.ALIVE && !member.id().equals(setup.self()))
-                .filter(member -> !NodeTrait.NON_VOTER.isOn(member))
-                .map(Member::id)
-                .findFirst();
-        return other.map(node -> peers.prepare(node, seat.key().orElseThrow()).thenCompose(reply -> {
-                    List<Peer> next = new ArrayList<>(status.voters());
-                    next.add(new Peer(reply.getPeerId(), reply.getAddress()));
-                    return reply.getReady()
-                            ? division.changeVoters(status.voters(), next)
-                            : CompletableFuture.<Void>completedFuture(null);
-                }))
-                .orElse(null);
+    /** Whether every other member has left. */
+    public boolean isLastMember() {
+        return view.get().voters().size() == 1
+                && view.get().isLeader()
+                && setup.membership().get().members().stream()
+                        .allMatch(member -> member.id().equals(setup.self()) || member.state() == MemberState.LEFT);
+    }
+
+    /** The leader's header, if it runs a release before 0.5 and has a quorum. */
+    private Optional<GroupHeader> legacyLeader() {
+        return view.get()
+                .leader()
+                .filter(leader -> query.call(leader, CheckVoteRequest.getDefaultInstance())
+                        .handle((reply, failure) -> VoteQuery.isUnsupported(failure))
+                        .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+                        .join())
+                .flatMap(leader -> peers.header(leader)
+                        .handle((header, failure) -> Optional.ofNullable(header))
+                        .join())
+                .filter(GroupHeader::quorum);
+    }
+
+    private boolean isOver(long sinceNanos, Duration limit) {
+        return setup.clock().monotonicNanos() - sinceNanos >= limit.toNanos();
     }
 }

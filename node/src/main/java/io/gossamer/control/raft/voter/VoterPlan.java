@@ -29,7 +29,7 @@ final class VoterPlan {
      * waited for no longer than a dead one.
      */
     private static final long REBORN_SILENT_NANOS = 10_000_000_000L;
-    /** A stopped or unreachable voter is waited for so many times longer than a dead one. */
+    /** An unreachable voter, or a stopped one without a spare, is waited for so many times longer than a dead one. */
     private static final int PATIENCE_FACTOR = 10;
 
     private final Inputs in;
@@ -60,6 +60,7 @@ final class VoterPlan {
         this.in = in;
         this.members = (int) in.view().members().stream()
                 .filter(member -> member.state() != MemberState.LEFT && !NodeTrait.NON_VOTER.isOn(member))
+                .filter(member -> member.state() != MemberState.STOPPED || isVoter(member))
                 .count();
         for (Voter voter : in.voters()) {
             (isGone(voter) ? leaving : staying).add(voter);
@@ -75,7 +76,44 @@ final class VoterPlan {
         return members < 3 ? 1 : members < 5 ? 3 : 5;
     }
 
+    private boolean isVoter(Member member) {
+        return in.voters().stream().anyMatch(voter -> voter.node().equals(member.id()));
+    }
+
     private Optional<Change> next() {
+        if (in.voters().size() == 1 && isDeparting(in.voters().get(0))) {
+            return toSpare(List.of(), "takes over from the only voter");
+        }
+        return replaceStopped().or(this::resize);
+    }
+
+    private boolean isDeparting(Voter voter) {
+        return stateOf(voter) == MemberState.STOPPED || hasWithdrawn(voter);
+    }
+
+    /** The longest silent goes first: one that is still shutting down can help to commit the change. */
+    private Optional<Change> replaceStopped() {
+        Optional<Voter> stopped = staying.stream()
+                .filter(voter ->
+                        stateOf(voter) == MemberState.STOPPED && !voter.node().equals(in.self()))
+                .max(Comparator.comparingLong(voter -> voter.silentNanos().orElse(0L)));
+        if (stopped.isEmpty() || !leaving.isEmpty()) {
+            return Optional.empty();
+        }
+        if (in.voters().size() == 2) {
+            return staying.stream().allMatch(this::isDeparting)
+                    ? Optional.empty()
+                    : drop(List.of(stopped.get()), "the other voter stops");
+        }
+        return toSpare(List.of(stopped.get().peerId()), "replaces a stopped voter");
+    }
+
+    private Optional<Change> toSpare(List<String> dropped, String reason) {
+        List<NodeId> spare = spread(candidates(), 1);
+        return spare.isEmpty() ? Optional.empty() : Optional.of(new Change(spare, dropped, reason));
+    }
+
+    private Optional<Change> resize() {
         int target = votersFor(members);
         List<Member> candidates = candidates();
         int goal = odd(Math.min(target, staying.size() + candidates.size()));
@@ -104,7 +142,9 @@ final class VoterPlan {
     }
 
     private Optional<Change> shrink(int goal) {
-        boolean allLeft = leaving.stream().allMatch(this::hasWithdrawn);
+        boolean allLeft = leaving.stream()
+                .allMatch(voter ->
+                        hasWithdrawn(voter) || in.view().member(voter.node()).isEmpty());
         int total = in.voters().size();
         int survivableNow = staying.size() - (total / 2 + 1);
         int survivableThen = (goal - 1) / 2;
@@ -178,7 +218,8 @@ final class VoterPlan {
      */
     private List<Member> candidates() {
         boolean young = in.voters().size() < 3 && !in.view().frozen();
-        long needed = young ? STABLE_YOUNG_NANOS : STABLE_NANOS;
+        boolean urgent = !in.view().frozen() && in.voters().stream().anyMatch(this::isDeparting);
+        long needed = urgent ? 0 : young ? STABLE_YOUNG_NANOS : STABLE_NANOS;
         return in.view().members().stream()
                 .filter(member -> member.state() == MemberState.ALIVE && aliveNanos(member) >= needed)
                 .filter(member -> member.profile().ports().raft() > 0
@@ -195,6 +236,7 @@ final class VoterPlan {
         for (Voter voter : staying) {
             in.view()
                     .member(voter.node())
+                    .filter(member -> member.state() != MemberState.STOPPED)
                     .ifPresent(member -> zones.add(member.profile().zone()));
         }
         List<Member> open = new ArrayList<>(candidates);

@@ -59,6 +59,7 @@ public final class VoterSeat {
     private boolean dialsTls;
     private final TermNotes termNotes;
     private volatile boolean wasVoter;
+    private Optional<Long> invitedNanos = Optional.empty();
 
     public VoterSeat(
             ConsensusSetup setup,
@@ -158,6 +159,15 @@ public final class VoterSeat {
     /** Was this server ever among the voters since it was started? */
     public boolean wasVoter() {
         return wasVoter;
+    }
+
+    /** A leader is about to add this peer again, with the log that it still has. */
+    void invite() {
+        invitedNanos = Optional.of(setup.clock().monotonicNanos());
+    }
+
+    boolean wasInvitedSince(long nanos) {
+        return invitedNanos.filter(at -> at - nanos >= 0).isPresent();
     }
 
     /** Goes on with the group whose log is on the disk, if there is one. */

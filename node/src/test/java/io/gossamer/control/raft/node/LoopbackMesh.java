@@ -28,12 +28,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -46,7 +46,7 @@ import java.util.function.Predicate;
 final class LoopbackMesh implements AutoCloseable {
     private static final long LONG_AGO_NANOS = 60_000_000_000L;
 
-    final Map<String, Host> hosts = new LinkedHashMap<>();
+    final Map<String, Host> hosts = new ConcurrentSkipListMap<>();
     final Set<String> cutOff = ConcurrentHashMap.newKeySet();
     Duration electionMin = Duration.ofMillis(300);
     Duration electionMax = Duration.ofMillis(600);
@@ -187,8 +187,10 @@ final class LoopbackMesh implements AutoCloseable {
         Zone zone = Zone.NONE;
         volatile ConsensusNode node;
         volatile Server grpc;
+        volatile int grpcPort = 1;
         volatile MemberState memberState = MemberState.STOPPED;
         volatile long sinceNanos;
+        volatile boolean stoppedCleanly;
         volatile NodeId mesh;
         volatile Optional<NodeProfile.RaftSeat> seat = Optional.empty();
         /** Grows with every tick of the node. */
@@ -217,6 +219,7 @@ final class LoopbackMesh implements AutoCloseable {
                     .addService(starting.service())
                     .build()
                     .start();
+            grpcPort = grpc.getPort();
             node = starting;
             memberState = MemberState.ALIVE;
             sinceNanos = System.nanoTime() - LONG_AGO_NANOS;
@@ -251,7 +254,7 @@ final class LoopbackMesh implements AutoCloseable {
             List<Member> members = new ArrayList<>();
             for (Host host : List.copyOf(hosts.values())) {
                 boolean heard = host == this || cutOff.contains(host.name) == cutOff.contains(name);
-                if (heard && (host.running() || host.memberState != MemberState.STOPPED)) {
+                if (heard && (host.running() || host.stoppedCleanly || host.memberState != MemberState.STOPPED)) {
                     members.add(host.member());
                 }
             }
@@ -261,8 +264,8 @@ final class LoopbackMesh implements AutoCloseable {
         }
 
         private Member member() {
-            Server served = grpc;
-            NodePorts ports = new NodePorts(1, 1, raftPort, served == null ? 1 : served.getPort(), 1);
+
+            NodePorts ports = new NodePorts(1, 1, raftPort, grpcPort, 1);
             NodeProfile profile = new NodeProfile(name, zone, "127.0.0.1", ports, Map.of(), "test", 0, seat);
             return new Member(id, profile, memberState, 1, sinceNanos, List.of(), 1);
         }
@@ -271,8 +274,8 @@ final class LoopbackMesh implements AutoCloseable {
             return find(host -> host.id.equals(to) && cutOff.contains(host.name) == cutOff.contains(name))
                     .filter(host -> host.grpc != null)
                     .map(host -> channels.computeIfAbsent(
-                            host.name + ":" + host.grpc.getPort(),
-                            key -> NettyChannelBuilder.forAddress("127.0.0.1", host.grpc.getPort())
+                            host.name + ":" + host.grpcPort,
+                            key -> NettyChannelBuilder.forAddress("127.0.0.1", host.grpcPort)
                                     .usePlaintext()
                                     .build()));
         }
@@ -286,6 +289,32 @@ final class LoopbackMesh implements AutoCloseable {
                 grpc = null;
                 becomes(MemberState.UNREACHABLE);
             }
+        }
+
+        /** As the daemon does on SIGTERM. */
+        void stop() {
+            stoppedCleanly = true;
+            becomes(MemberState.STOPPED);
+            try {
+                node.prepareToStop();
+            } catch (InterruptedException interrupted) {
+                throw new AssertionError(interrupted);
+            }
+            close();
+        }
+
+        void leave() throws IOException, InterruptedException {
+            node.prepareToLeave(() -> {});
+            becomes(MemberState.LEFT);
+            node.leaveGroup().join();
+            close();
+        }
+
+        private void close() {
+            grpc.shutdownNow();
+            node.close();
+            node = null;
+            grpc = null;
         }
 
         void becomes(MemberState now) {

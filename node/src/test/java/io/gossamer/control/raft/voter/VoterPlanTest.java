@@ -199,15 +199,33 @@ class VoterPlanTest {
     }
 
     @Test
-    void aStoppedVoterIsWaitedForTenTimesLonger() {
+    void aStoppedVoterKeepsItsVoteUntilThereIsASpare() {
+        members(3);
+        voters(1, 2, 3);
+        state(3, MemberState.STOPPED, 0);
+        assertThat(next()).isEmpty();
+        member(4, MemberState.ALIVE, 0, "", false);
+        assertThat(next().orElseThrow()).returns(ids(4), Change::add).returns(List.of("p3"), Change::drop);
+    }
+
+    @Test
+    void anUnreachableVoterIsWaitedForTenTimesLonger() {
         members(4);
         voters(1, 2);
         voter(3, 300);
-        state(3, MemberState.STOPPED, 300);
+        state(3, MemberState.UNREACHABLE, 300);
         assertThat(next()).isEmpty();
         voters.remove(2);
         voter(3, 601);
         assertThat(next().orElseThrow().drop()).containsExactly("p3");
+    }
+
+    @Test
+    void aForgottenVoterIsDroppedWithoutASpare() {
+        members(2);
+        voters(1, 2);
+        voter(3, 61);
+        assertThat(next().orElseThrow().drop()).containsExactly("p3", "p2");
     }
 
     @Test
