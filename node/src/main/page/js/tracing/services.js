@@ -70,7 +70,7 @@ export function ServicePage({ args: [service], query }) {
   const node = graph.data?.nodes.find((/** @type {any} */ one) => one.name === service);
   const outside = node && node.type !== "service";
   const figure = (/** @type {any} */ label, /** @type {(row: any) => string} */ text) => [label, text(total), before && "was " + text(before)];
-  const operation = (/** @type {any} */ row) => html`<a href=${href("explore", [], { service, operation: row.operation })}>${row.operation || "(unnamed)"}</a>`;
+  const operation = (/** @type {any} */ row) => html`<a href=${row.slowestTraceId ? href("explore", [], { service, operation: row.operation }) : href("logs", [], {})}>${row.operation || "(unnamed)"}</a>`;
   return html`<${Heading} title=${service} note=${outside && `${node.type}, known from its callers' spans`}><${Filters} values=${stats.data?.filterValues} query=${query} />
       ${!outside && Object.entries({ explore: "Traces", logs: "Logs", metrics: "Metrics" }).map(([view, label]) => html`<a class="button" href=${href(view, [], { service })}>${label}</a>`)}<//>
     ${node?.downNodes.length > 0 && html`<p class=${"card banner is-" + (node.state === "down" ? "bad" : "warn")}><${Availability} node=${node} />${" "}
@@ -98,7 +98,7 @@ function StatsTable({ heading, rows, earlier = [], name }) {
   const before = new Map(earlier.map((row) => [keyOf(row), row]));
   /** @type {((row: any) => any)[]} */
   const figures = [(row) => rate(row.perSecond), (row) => html`<${ErrorRate} row=${row} />`, ...["p50", "p95", "p99"].map((field) => (/** @type {any} */ row) => duration(row[field + "Seconds"])),
-    (row) => html`<${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//>`];
+    (row) => (row.slowestTraceId ? html`<${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//>` : duration(row.maxSeconds))];
   const cell = (/** @type {any} */ row, /** @type {(row: any) => any} */ text) => (row.count === undefined ? "–"
     : html`${text(row)}${before.has(keyOf(row)) && html`<div class="soft small">was ${text(before.get(keyOf(row)))}</div>`}`);
   return html`<${Card}><${Table} id="stats" label=${heading + " statistics"}

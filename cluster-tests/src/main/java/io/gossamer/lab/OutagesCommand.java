@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @NullMarked
 @Command(
         name = "outages",
-        description = "Break three applications of stock software, and record and score the pages.",
+        description = "Break applications of stock software, and record and score the pages.",
         mixinStandardHelpOptions = true,
         subcommands = {
             OutagesCommand.ListScenarios.class,
@@ -51,7 +51,7 @@ final class OutagesCommand {
                 names = "--application",
                 split = ",",
                 paramLabel = "NAME",
-                description = "node, python or spring (default: all).")
+                description = "node, python, spring, wordpress, redmine or keycloak (default: all).")
         private List<String> applications = List.of();
 
         @Option(names = "--scenarios", paramLabel = "DIR", description = "Default: cluster-tests/stock/scenarios.")
@@ -88,7 +88,7 @@ final class OutagesCommand {
         public Integer call() throws IOException {
             for (OutageScenario each : selection.scenarios()) {
                 System.out.printf(
-                        "%-7s %-28s %-8s %s%n",
+                        "%-9s %-28s %-8s %s%n",
                         each.application(), each.name(), each.outage().word(), each.title());
             }
             return LabMain.RIGHT;

@@ -53,6 +53,21 @@ class ArchitectureTest {
     }
 
     @Test
+    void groupingAndRankingKnowNoSpansLogsOrSockets() {
+        assertNoDependency(
+                (from, to) -> Layers.isWithinAny(from, Layers.CAUSE_LOGIC)
+                        && (Layers.isWithinAny(to, Layers.SOURCE_DATA) || Layers.isWithin(to, "io.opentelemetry")),
+                "a source turns its data into observations");
+        assertThat(CLASSES.stream()
+                        .filter(type -> Layers.isWithinAny(type.getPackageName(), Layers.CAUSE_LOGIC))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(dependency -> dependency.getTargetClass().getName())
+                        .distinct())
+                .isNotEmpty()
+                .noneMatch(name -> name.matches(".*[.$]\\w*(Span|Socket|CauseSample|Log(?![a-z])).*"));
+    }
+
+    @Test
     void confinedLibrariesStayBehindTheirAdapters() {
         Layers.CONFINED_LIBRARIES.forEach((library, users) -> assertNoDependency(
                 (from, to) -> Layers.isWithin(to, library)

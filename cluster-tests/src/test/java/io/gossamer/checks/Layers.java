@@ -12,18 +12,26 @@ final class Layers {
 
     /** The top-level packages of {@code node}, from the bottom up. Each may use the libraries and those before it. */
     static final List<String> NODE = names(
-            "text config core control aggregate detect network notify alerting history host metrics tracing logs diagnosis daemon cli");
+            "text config core control aggregate detect network notify alerting history topology host metrics tracing logs diagnosis daemon cli");
 
     /** The top-level packages of {@code cluster-tests}, which may use everything. */
     static final List<String> TOOLING = names("cluster replay swarm sim lab bench");
 
     /** Packages that use no clock, ambient randomness, thread, socket or file. Includes their subpackages. */
-    static final List<String> PURE =
-            names("model wire coordinate linkstate swim flight aggregate detect network.measure"
+    static final List<String> PURE = names(
+            "model wire coordinate linkstate swim flight aggregate detect network.measure"
                     + " alerting.state alerting.match alerting.mute alerting.route alerting.rule alerting.threshold"
                     + " network.probe.path network.probe.trial network.probe.mtu network.probe.classes"
                     + " network.probe.pace network.probe.live network.probe.packet"
-                    + " logs.format diagnosis.explain diagnosis.group lab.fabric lab.script lab.verdict");
+                    + " logs.format topology diagnosis.spans diagnosis.explain diagnosis.group lab.fabric lab.script lab.verdict");
+
+    /** The model, and the grouping and ranking of causes. */
+    static final List<String> CAUSE_LOGIC = names("topology diagnosis.explain diagnosis.group");
+
+    /** The packages of spans, logs and sockets, which {@link #CAUSE_LOGIC} may not use. */
+    static final List<String> SOURCE_DATA =
+            names("storage logs host.programs tracing.query tracing.tree tracing.requests"
+                    + " diagnosis.spans diagnosis.sample diagnosis.source");
 
     /** Pure packages whose subpackages are not pure. */
     static final List<String> PURE_ALONE = names("control");

@@ -34,6 +34,7 @@ import io.gossamer.daemon.status.QuarantineModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
 import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.diagnosis.TopologyModule;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.HistoryStore;
 import io.gossamer.history.hosts.HostsModule;
@@ -137,7 +138,8 @@ final class Modules implements AutoCloseable {
         tracing.keepMetricsIn(metrics.otlp());
         ChangesModule changes = add(new ChangesModule(context, store, membership, tracing::requireSender));
         HostsModule hosts = add(new HostsModule(context, store, membership, links, instruments, tracing.spans()));
-        metrics.addSources(hosts, store, replication.control()::view, tracing.spans());
+        metrics.addSources(
+                hosts, store, replication.control()::view, List.of(tracing.spans(), tracing.loggedRequests()));
         TraceQueryModule traceQuery =
                 add(new TraceQueryModule(context, membership, tracing, store.reader(), hosts.evidence(), instruments));
         add(new PathsModule(context, membership, links));
@@ -172,13 +174,15 @@ final class Modules implements AutoCloseable {
                 rules::budgets,
                 alerting.mailer()));
         add(new SpanSeriesModule(context, tracing, traceQuery));
-        add(new MonitoringModule(context, membership, replication, links, targets, tracing.spans()));
+        add(new MonitoringModule(context, membership, replication, links, targets, tracing));
 
         tracing.spans().subscribe(new ChangeWatcher(config.node().name(), clock, changes.log()::record)::add);
         ServiceAlertsModule serviceAlerts = add(new ServiceAlertsModule(
                 context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));
         AnalysisModule analysis =
                 add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
+        TopologyModule topology = add(new TopologyModule(
+                context, membership, alerting, hostWatch, tracing, traceQuery, metrics.stored(), changes.log()));
         DiagnosisModule diagnosis = add(new DiagnosisModule(
                 context,
                 membership,
@@ -190,7 +194,8 @@ final class Modules implements AutoCloseable {
                 hosts.evidence(),
                 serviceAlerts.monitor(),
                 changes.log(),
-                history));
+                history,
+                topology));
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));

@@ -14,7 +14,25 @@ public final class FirstStep {
 
     /** One sentence, or empty if the alert's own text says all that is known. */
     public static String of(String rule, String subject, CauseSuspect cause) {
-        return rule.equals("root_cause") && !cause.getHeadline().isEmpty() ? ofCause(cause) : ofRule(rule, subject);
+        return !cause.getHeadline().isEmpty() ? ofMechanism(cause) : ofRule(rule, subject);
+    }
+
+    private static String ofMechanism(CauseSuspect cause) {
+        String subject = cause.getSubject();
+        return switch (cause.getMechanism()) {
+            case "stopped", "restarted" ->
+                "Read the log of " + subject + " to see why it ended, and start it if it is down.";
+            case "frozen" -> "Resume or restart " + subject + ".";
+            case "closed", "misdirected" -> "Check the addresses in the configuration of " + subject + ".";
+            case "blocked" -> "Check the firewall rules on " + subject + ".";
+            case "unresolved" -> "Check the DNS record and the resolver for " + subject + ".";
+            case "certificate" -> "Renew or replace the certificate of " + subject + ".";
+            case "full_link" -> "Send less data over " + subject + ", or give it more capacity.";
+            case "limit", "crowded" -> "Free what " + subject + " has run out of, or raise its limit.";
+            case "no_answer", "saturated", "busy" -> "Look for locks, slow work or too few workers in " + subject + ".";
+            case "error", "changed" -> "Read the log of " + subject + ", and undo its latest change if there was one.";
+            default -> ofCause(cause);
+        };
     }
 
     private static String ofCause(CauseSuspect cause) {

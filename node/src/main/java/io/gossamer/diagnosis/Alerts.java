@@ -2,9 +2,9 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Absent;
 import io.gossamer.diagnosis.group.NetworkAlerts;
 import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.spans.Absent;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;

@@ -69,7 +69,7 @@ public final class BackgroundAnalyst implements CauseDetector.Analyst {
             return;
         }
         Set<String> firing = symptoms.stream()
-                .filter(SymptomAlerts::isFiring)
+                .filter(alert -> SymptomAlerts.isFiring(alert) || !SymptomAlerts.isSymptom(alert))
                 .map(AlertRecord::getId)
                 .collect(Collectors.toSet());
         boolean news = !findings.examined().containsAll(firing);

@@ -2,10 +2,10 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.diagnosis.spans.Baseline;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import java.time.Duration;
 import java.util.List;

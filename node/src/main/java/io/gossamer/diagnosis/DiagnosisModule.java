@@ -74,7 +74,8 @@ public final class DiagnosisModule implements NodeModule {
             HostEvidence hosts,
             ServiceMonitor monitor,
             ChangeLog changes,
-            HistoryModule history) {
+            HistoryModule history,
+            Neighbourhood neighbourhood) {
         this.history = history;
         this.monitor = monitor;
         this.context = context;
@@ -93,20 +94,23 @@ public final class DiagnosisModule implements NodeModule {
                 traces.queries()::nodeAt);
         Function<Duration, MeshEvidence> evidence =
                 timeout -> new MeshEvidence(new AnalysisNodes(nodes, timeout), traces.queries(), hosts, changes);
+        TopologyAnalysis topology = new TopologyAnalysis(context.clock(), this::control, monitor, neighbourhood);
         analysis = new RootCauseAnalysis(new RootCauseAnalysis.Sources(
                 context.clock(),
                 this::control,
                 config,
                 () -> evidence.apply(AnalysisNodes.QUERY_TIMEOUT),
                 traces.queries().memory(),
-                probes::diagnose));
+                probes::diagnose,
+                topology));
         analyst = new BackgroundAnalyst(
                 new LiveAnalysis(
                         context.clock(),
                         this::control,
                         config,
                         monitor,
-                        () -> evidence.apply(AnalysisNodes.ALERT_TIMEOUT)),
+                        () -> evidence.apply(AnalysisNodes.ALERT_TIMEOUT),
+                        topology),
                 context.clock(),
                 config,
                 background,

@@ -1,13 +1,13 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Absent;
-import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Sample;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.diagnosis.spans.Absent;
+import io.gossamer.diagnosis.spans.Baseline;
+import io.gossamer.diagnosis.spans.Sample;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.tracing.alerts.ServiceId;
 import io.gossamer.tracing.alerts.ServiceRule;

@@ -3,10 +3,10 @@ package io.gossamer.diagnosis;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Sample;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.diagnosis.spans.Sample;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
@@ -59,6 +59,7 @@ public final class LiveAnalysis {
     private final Supplier<ServiceAlertConfig> config;
     private final ServiceMonitor monitor;
     private final Supplier<Evidence> sources;
+    private final TopologyAnalysis topology;
 
     /** The baselines of the ongoing trouble, the latest first. */
     private volatile List<Cached> cached = List.of();
@@ -68,7 +69,9 @@ public final class LiveAnalysis {
             Supplier<ControlView> control,
             Supplier<ServiceAlertConfig> config,
             ServiceMonitor monitor,
-            Supplier<Evidence> sources) {
+            Supplier<Evidence> sources,
+            TopologyAnalysis topology) {
+        this.topology = topology;
         this.clock = clock;
         this.control = control;
         this.config = config;
@@ -77,7 +80,9 @@ public final class LiveAnalysis {
     }
 
     Explanation explain(List<AlertRecord> alerts) {
-        return Waves.explain(alerts, wave -> explain(wave, alerts));
+        List<AlertRecord> ofServices =
+                alerts.stream().filter(SymptomAlerts::isSymptom).toList();
+        return topology.explain(alerts, Waves.explain(ofServices, wave -> explain(wave, ofServices)));
     }
 
     /** Examines the time since the wave's service alerts began, or their last window. */

@@ -2,13 +2,13 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Explainer;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Sample;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.diagnosis.spans.Baseline;
+import io.gossamer.diagnosis.spans.Explainer;
+import io.gossamer.diagnosis.spans.Sample;
 import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.host.changes.ChangeLog;
 import io.gossamer.proto.AlertRecord;

@@ -4,9 +4,8 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Infrastructure;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.group.NetworkAlerts;
+import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CallAttribution;
@@ -63,7 +62,8 @@ final class MeshInfrastructure implements Infrastructure {
                                         .build())
                                 : each)
                         .toList(),
-                explanation.components());
+                explanation.components(),
+                explanation.facts());
     }
 
     private static boolean restsOnCalls(CauseSuspect suspect) {
@@ -79,7 +79,7 @@ final class MeshInfrastructure implements Infrastructure {
         long onsetMillis = calls.onsetNanos() / 1_000_000;
         boolean onsetSeen = onsetMillis > range.startMillis() + EDGE_MILLIS;
         return calls.calleeNodes().stream()
-                .flatMap(node -> NetworkAlerts.outage(alerts, node, onsetMillis, onsetSeen).stream())
+                .flatMap(node -> HostOutages.outage(alerts, node, onsetMillis, onsetSeen).stream())
                 .findFirst();
     }
 
@@ -124,7 +124,7 @@ final class MeshInfrastructure implements Infrastructure {
     @Override
     public List<HostFinding> shortages(Set<String> names) {
         // A starved host may be too slow to answer, but its peers have heard that its daemon stalls.
-        return Stream.concat(measuredShortages(names).stream(), NetworkAlerts.overloads(alerts, names).stream())
+        return Stream.concat(measuredShortages(names).stream(), HostOutages.overloads(alerts, names).stream())
                 .toList();
     }
 

@@ -5,13 +5,14 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Baseline;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Sample;
+import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.diagnosis.spans.Baseline;
+import io.gossamer.diagnosis.spans.Sample;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.DiagnoseReply;
@@ -24,6 +25,8 @@ import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import io.gossamer.tracing.query.ReadMemory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +37,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Answers a root-cause query: chooses the periods, draws the samples and explains the range. Blocking and thread-safe. */
@@ -55,7 +59,8 @@ final class RootCauseAnalysis {
             Supplier<ServiceAlertConfig> config,
             Supplier<MeshEvidence> evidence,
             ReadMemory memory,
-            Function<DiagnoseRequest, CompletableFuture<DiagnoseReply>> probes) {}
+            Function<DiagnoseRequest, CompletableFuture<DiagnoseReply>> probes,
+            TopologyAnalysis topology) {}
 
     private final Sources sources;
 
@@ -104,7 +109,8 @@ final class RootCauseAnalysis {
         Baseline baseline = choice.baseline();
         Evidence.Scope whole =
                 new Evidence.Scope(range, period, firing, Alerts.absent(firing, List.of()), request.getService());
-        List<Cause> causes = evidence.explain(sample, baseline, whole).causes();
+        Explanation charged = evidence.explain(sample, baseline, whole);
+        List<Cause> causes = charged.causes();
         if (given.isEmpty()
                 && baseline.isTooSmall()
                 && sample.traces().size() >= 3 * CauseThresholds.BASELINE_TRACES_MIN) {
@@ -128,11 +134,22 @@ final class RootCauseAnalysis {
         if (baseline.isTooSmall() && !causes.isEmpty()) {
             warnings.add("The baseline has too few traces to compare with, so delays may have been missed.");
         }
+        Predicate<String> wanted =
+                name -> request.getService().isEmpty() || name.equalsIgnoreCase(request.getService());
+        if (asked.toNanos() >= settledNanos()) {
+            List<AlertRecord> open = SymptomAlerts.withSigns(sources.control().get()).stream()
+                    .filter(alert -> wanted.test(SymptomAlerts.service(alert).name()))
+                    .toList();
+            causes = sources.topology()
+                    .explain(open, new Explanation(causes, charged.components(), charged.facts()))
+                    .causes();
+        }
         TimeRange examined = range;
         List<CauseSuspect> suspects = causes.stream()
                 .limit(SUSPECTS_MAX)
                 .map(cause -> Onsets.correct(cause.suspect(), examined, firing))
                 .toList();
+        suspects = withRecorded(suspects, firing, wanted);
         if (request.getService().isEmpty()) {
             suspects = NetworkSuspects.merge(
                     suspects,
@@ -154,6 +171,32 @@ final class RootCauseAnalysis {
                     .setBaselineEnd(Timestamps.fromNanos(period.extent().toNanos()));
         }
         return reply.build();
+    }
+
+    /** Sockets and log patterns are kept only for minutes, so the incidents of the range supply what they showed. */
+    private static List<CauseSuspect> withRecorded(
+            List<CauseSuspect> found, List<AlertRecord> firing, Predicate<String> service) {
+        Set<String> named = found.stream()
+                .filter(suspect -> suspect.getConfidence().equals(Cause.HIGH))
+                .map(CauseSuspect::getSubject)
+                .collect(Collectors.toCollection(HashSet::new));
+        double ceiling = found.stream()
+                .filter(suspect -> suspect.getConfidence().equals(Cause.HIGH))
+                .mapToDouble(CauseSuspect::getScore)
+                .min()
+                .orElse(CauseThresholds.CONFIDENT_SCORE);
+        Stream<CauseSuspect> recorded = firing.stream()
+                .sorted(Comparator.comparingLong(alert -> -alert.getPendingAt().getStateNanos()))
+                .map(alert -> alert.hasResolvedAt() || alert.hasClearSince()
+                        ? alert.getCause().toBuilder().setScore(ceiling).build()
+                        : alert.getCause())
+                .filter(cause -> !cause.getMechanism().isEmpty()
+                        && cause.getAffectedServicesList().stream().anyMatch(service)
+                        && named.add(cause.getSubject()));
+        return Stream.concat(found.stream(), recorded)
+                .sorted(Comparator.comparingDouble(suspect -> -suspect.getScore()))
+                .limit(SUSPECTS_MAX)
+                .toList();
     }
 
     /** Failures that last through the whole range do not stand out from its first third, so they are taken from the analysis without it. */

@@ -5,6 +5,7 @@ import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.topology.Facts;
 import io.gossamer.tracing.alerts.ServiceId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,6 +58,7 @@ final class Waves {
         if (waves.size() == 1) {
             return analysis.apply(waves.get(0));
         }
+        Facts facts = new Facts();
         Map<String, Cause> causes = new LinkedHashMap<>();
         Map<ServiceId, Integer> components = Map.of();
         for (List<AlertRecord> wave : waves) {
@@ -67,6 +69,7 @@ final class Waves {
                     .toList();
             if (!open.isEmpty()) {
                 Explanation found = analysis.apply(open);
+                facts.addAll(found.facts());
                 Set<String> ids = open.stream().map(SymptomAlerts::id).collect(Collectors.toSet());
                 found.causes().stream()
                         .filter(cause -> ids.stream().anyMatch(id -> cause.share(id) >= CauseThresholds.SHARE_MIN))
@@ -80,7 +83,8 @@ final class Waves {
                         .sorted(Comparator.comparingDouble(
                                 cause -> -cause.suspect().getScore()))
                         .toList(),
-                components);
+                components,
+                facts);
     }
 
     /** A fault that has ended does not explain other waves. */

@@ -19,6 +19,7 @@ import io.gossamer.metrics.builtin.LinkSource;
 import io.gossamer.metrics.builtin.NodeSource;
 import io.gossamer.metrics.ingest.RemoteWriteReceiver;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.otlp.OtlpStore;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.metrics.query.PrometheusApi;
@@ -32,6 +33,7 @@ import io.gossamer.metrics.series.SeriesService;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -105,11 +107,12 @@ public final class MetricsModule implements NodeModule {
         self.start().join();
     }
 
-    /** Adds the history of this host, its links and its targets, and records the counts of spans from the first one on. */
-    public void addSources(HostsModule hosts, HistoryStore history, Supplier<ControlView> control, Topic<?> spans) {
+    /** Adds the history of this host, its links and its targets, and records the counts of requests from the first one on. */
+    public void addSources(
+            HostsModule hosts, HistoryStore history, Supplier<ControlView> control, List<Topic<?>> requests) {
         source.add(new HostSource(this::ownLabels, context.clock(), hosts));
         source.add(new LinkSource(this::ownLabels, context.clock(), history, membership::view, control));
-        spans.subscribe(any -> self.start());
+        requests.forEach(topic -> topic.subscribe(any -> self.start()));
     }
 
     /** Where application metrics go. */
@@ -119,6 +122,11 @@ public final class MetricsModule implements NodeModule {
 
     public MeshQueries queries() {
         return queries;
+    }
+
+    /** The series that this node has stored. */
+    public SeriesSource stored() {
+        return series;
     }
 
     /** Writes series to this node's store. */

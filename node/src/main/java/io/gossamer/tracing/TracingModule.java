@@ -41,6 +41,9 @@ import io.gossamer.tracing.keep.Sampler;
 import io.gossamer.tracing.keep.TracePeers;
 import io.gossamer.tracing.keep.TraceRouter;
 import io.gossamer.tracing.keep.TransferService;
+import io.gossamer.tracing.query.LoggedTotals;
+import io.gossamer.tracing.requests.AccessLogs;
+import io.gossamer.tracing.requests.LoggedRequest;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -91,6 +94,10 @@ public final class TracingModule implements NodeModule {
     private final CompletableFuture<Void> storeUsed = new CompletableFuture<>();
     private final AtomicLong diskBytes = new AtomicLong();
     private final Topic<List<SpanRecord>> spans = new Topic<>("stored spans");
+    private final Topic<List<LogEntry>> sentLogs = new Topic<>("received logs");
+    private final Topic<List<LogEntry>> hostLogs = new Topic<>("host logs");
+    private final Topic<List<LoggedRequest>> loggedRequests = new Topic<>("logged requests");
+    private final LoggedTotals loggedTotals = new LoggedTotals();
     private final long diskBudgetBytes;
     private final StoreHolder stores;
     private final IngestGate gate;
@@ -129,6 +136,13 @@ public final class TracingModule implements NodeModule {
         sampler = new Sampler(router, decisions, config, context.clock(), meters);
         copies = new CopyService(peers, gate, context.clock());
         forwarder = new Forwarder(config, context.clock(), meters);
+        AccessLogs access = new AccessLogs(context.clock());
+        spans.subscribe(access::addSpans);
+        loggedRequests.subscribe(
+                requests -> loggedTotals.add(requests, context.clock().wallMillis()));
+        hostLogs.subscribe(logs -> Optional.of(access.requests(logs))
+                .filter(requests -> !requests.isEmpty())
+                .ifPresent(loggedRequests::publish));
     }
 
     /**
@@ -142,6 +156,21 @@ public final class TracingModule implements NodeModule {
     /** The spans of each request once they are stored, without duplicates. Published on the ingest thread. */
     public Topic<List<SpanRecord>> spans() {
         return spans;
+    }
+
+    /** The logs that applications sent, once they are cleaned and stored. Published on the ingest thread. */
+    public Topic<List<LogEntry>> sentLogs() {
+        return sentLogs;
+    }
+
+    /** The same of the logs that this node read by itself. */
+    public Topic<List<LogEntry>> hostLogs() {
+        return hostLogs;
+    }
+
+    /** The requests in this host's access logs, except those that have spans. Published on the ingest thread. */
+    public Topic<List<LoggedRequest>> loggedRequests() {
+        return loggedRequests;
     }
 
     /** Sets where application metrics are kept. Must be called before {@link #register}. */
@@ -193,9 +222,10 @@ public final class TracingModule implements NodeModule {
         skewedLogs.note(logs);
         try {
             gate.queue()
-                    .admitAndSubmit("host logs", logs.size() * 200L, () -> registeredPipeline
-                            .join()
-                            .hostLogs(logs))
+                    .admitAndSubmit("host logs", logs.size() * 200L, () -> {
+                        hostLogs.publish(registeredPipeline.join().hostLogs(logs));
+                        return true;
+                    })
                     .get();
         } catch (ExecutionException e) {
             throw new IOException(CallFailure.of(e).getMessage(), e);
@@ -236,6 +266,7 @@ public final class TracingModule implements NodeModule {
                 context.plugins().load(SpanProcessor.class),
                 context.clock(),
                 spans::publish,
+                sentLogs::publish,
                 metrics.join());
         registeredPipeline.complete(pipeline);
         new HttpReceiver(gate, pipeline, context.config().api().allowedOrigins()).register(registry.http());
@@ -294,6 +325,10 @@ public final class TracingModule implements NodeModule {
         repeat(SECOND, "Trace sampling", sampler::run);
         repeat(SECOND, "Copying kept traces", copies::run);
         repeat(SECOND, "Span summaries", store -> store.summaries().update());
+        repeat(
+                Duration.ofSeconds(5),
+                "Request totals",
+                store -> loggedTotals.save(store, context.clock().wallMillis(), limits().retention()));
         repeat(SECOND, "Span forwarding", forwarder::run);
         repeat(SECOND, "Trace damage report", this::reportDamage);
         repeat(Duration.ofSeconds(3), "Trace retention", store -> {

@@ -54,7 +54,7 @@ final class Parts {
                         "outages",
                         "Outages of stock software",
                         "./gossamer lab outages run --output " + Part.OUTPUT_DIR,
-                        42,
+                        77,
                         share("Faults that paged", "faults_paged", "faults"),
                         share(
                                         "Faults with exactly one page, which named the cause when first sent",

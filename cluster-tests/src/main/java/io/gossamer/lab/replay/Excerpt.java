@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.lab.stock.Recording;
 import io.gossamer.lab.stock.Truth;
+import io.gossamer.proto.EvidenceFrame;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -45,7 +46,9 @@ public final class Excerpt {
                             frame.type(),
                             frame.atMs(),
                             frame.node(),
-                            reduce(parse(frame)).toByteString()));
+                            frame.type() == Recording.Type.EVIDENCE
+                                    ? frame.body()
+                                    : reduce(parse(frame)).toByteString()));
                 }
             }
         }
@@ -56,6 +59,7 @@ public final class Excerpt {
         return switch (frame.type()) {
             case TRACES -> ExportTraceServiceRequest.parseFrom(frame.body());
             case LOGS -> ExportLogsServiceRequest.parseFrom(frame.body());
+            case EVIDENCE -> EvidenceFrame.parseFrom(frame.body());
             case METRICS, WEBHOOK -> ExportMetricsServiceRequest.parseFrom(frame.body());
         };
     }

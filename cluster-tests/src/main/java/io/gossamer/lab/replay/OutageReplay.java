@@ -10,6 +10,7 @@ import io.gossamer.lab.stock.Recording;
 import io.gossamer.lab.stock.Truth;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
+import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.storage.database.StorageException;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Feeds a recording's telemetry to this version's detection, grouping and explanation, a second at a time, and returns what a receiver
- * would be sent. Hosts are unreachable for as long as the recorded mesh said so. Other alerts about hosts, programs and links are not
+ * would be sent. Hosts are unreachable for as long as the recorded mesh said so. Alerts about links and about the latency of targets are not
  * replayed.
  */
 public final class OutageReplay {
@@ -83,7 +84,14 @@ public final class OutageReplay {
                     leader.tick().ifPresent(found -> onAnalysis.accept(clock.unixMillis, found));
                 }
                 clock.unixMillis = Math.max(clock.unixMillis, frame.atMs());
-                if (frame.type() != Recording.Type.WEBHOOK) {
+                EvidenceFrame evidence = frame.type() == Recording.Type.EVIDENCE
+                        ? EvidenceFrame.parseFrom(frame.body())
+                        : EvidenceFrame.getDefaultInstance();
+                if (evidence.hasLeader()) {
+                    leader.receive(evidence.getLeader());
+                } else if (evidence.getChange().getSource().equals("host")) {
+                    changes.putIfAbsent(evidence.getChange().getId(), evidence.getChange());
+                } else if (frame.type() != Recording.Type.WEBHOOK) {
                     node(nodes, frame.node()).receive(frame);
                 }
             }

@@ -49,6 +49,9 @@ final class RecordedProcesses implements Processes {
 
     @Override
     public Supplier<Silence.Process> watch(Origin sender, int port) {
+        if (exports.isEmpty()) {
+            return UNKNOWN.watch(sender, port);
+        }
         NavigableSet<Long> times = exports.getOrDefault(key(sender), new TreeSet<>());
         return () -> {
             long now = clock.wallMillis();

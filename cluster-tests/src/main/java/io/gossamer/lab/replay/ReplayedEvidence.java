@@ -1,14 +1,15 @@
 package io.gossamer.lab.replay;
 
 import io.gossamer.diagnosis.Evidence;
-import io.gossamer.diagnosis.explain.Baseline;
-import io.gossamer.diagnosis.explain.Explainer;
+import io.gossamer.diagnosis.HostOutages;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Infrastructure;
-import io.gossamer.diagnosis.explain.Sample;
-import io.gossamer.diagnosis.group.NetworkAlerts;
 import io.gossamer.diagnosis.sample.LocalSampler;
 import io.gossamer.diagnosis.sample.Sampler;
+import io.gossamer.diagnosis.spans.Baseline;
+import io.gossamer.diagnosis.spans.Explainer;
+import io.gossamer.diagnosis.spans.Infrastructure;
+import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.lab.fabric.Component;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.proto.Change;
@@ -42,8 +43,7 @@ final class ReplayedEvidence implements Evidence, Sampler.Nodes {
                 return calls.calleeNodes().stream()
                         .filter(node -> calls.unanswered())
                         .flatMap(node ->
-                                NetworkAlerts.outage(scope.firing(), node, calls.onsetNanos() / 1_000_000, true)
-                                        .stream())
+                                HostOutages.outage(scope.firing(), node, calls.onsetNanos() / 1_000_000, true).stream())
                         .findFirst();
             }
         };

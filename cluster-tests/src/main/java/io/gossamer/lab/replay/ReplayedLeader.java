@@ -15,8 +15,10 @@ import io.gossamer.control.StateTime;
 import io.gossamer.diagnosis.BackgroundAnalyst;
 import io.gossamer.diagnosis.DiagnosisConfig;
 import io.gossamer.diagnosis.LiveAnalysis;
+import io.gossamer.diagnosis.TopologyAnalysis;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.group.CauseDetector;
+import io.gossamer.host.alerts.HostRule;
 import io.gossamer.lab.stock.Notification;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
@@ -32,6 +34,7 @@ import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.Command;
+import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -64,6 +67,7 @@ final class ReplayedLeader {
     private final BackgroundAnalyst analyst;
     private final Queue<Runnable> analyses = new ArrayDeque<>();
     private final Grouping grouping = Grouping.defaults(Duration.ofHours(4));
+    private final ReplayedMesh mesh;
     private long index;
 
     ReplayedLeader(List<ReplayedNode> nodes, Collection<Change> changes, GossamerConfig settings, Clock clock) {
@@ -71,8 +75,14 @@ final class ReplayedLeader {
         this.clock = clock;
         ServiceAlertConfig config = settings.section(ServiceAlertConfig.SECTION);
         monitor = new ServiceMonitor(() -> config, clock);
-        LiveAnalysis analysis =
-                new LiveAnalysis(clock, state::view, () -> config, monitor, () -> new ReplayedEvidence(nodes, changes));
+        mesh = new ReplayedMesh(nodes, changes);
+        LiveAnalysis analysis = new LiveAnalysis(
+                clock,
+                state::view,
+                () -> config,
+                monitor,
+                () -> new ReplayedEvidence(nodes, changes),
+                new TopologyAnalysis(clock, state::view, monitor, mesh));
         analyst = new BackgroundAnalyst(analysis, clock, () -> config, analyses::add, examples -> {});
         CauseDetector incidents = new CauseDetector(
                 analyst,
@@ -86,6 +96,11 @@ final class ReplayedLeader {
         });
         registry.replace("tracing", monitor.detectors(config));
         registry.replace("diagnosis", List.of(incidents));
+        registry.replace(
+                "host",
+                Stream.of(HostRule.values())
+                        .map(rule -> mesh.detector(rule, settings))
+                        .toList());
         registry.annotateWith(monitor.hostedServices());
         registry.explainWith(incidents::explain);
         evaluator = new Evaluator(
@@ -103,6 +118,14 @@ final class ReplayedLeader {
         evaluator.onTick(picture(), true).forEach(this::apply);
         deliver();
         return analysis.map(done -> analyst.findings().explanation());
+    }
+
+    void receive(EvidenceFrame.Leader recorded) {
+        mesh.recorded = recorded;
+        recorded.getTargetsList().stream()
+                .filter(target -> !state.view().targets().containsKey(target.getName()))
+                .forEach(target ->
+                        apply(Commands.addTarget(stateTime.stamp(clock.monotonicNanos(), clock.wallMillis()), target)));
     }
 
     private void apply(Command command) {
@@ -166,7 +189,10 @@ final class ReplayedLeader {
                 List.of(),
                 new TreeMap<>(),
                 state.view(),
-                false);
+                false,
+                mesh.probes(state.view()),
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 
     private Member member(ReplayedNode node) {

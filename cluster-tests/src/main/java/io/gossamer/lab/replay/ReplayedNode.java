@@ -1,14 +1,20 @@
 package io.gossamer.lab.replay;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.diagnosis.LocalSources;
+import io.gossamer.diagnosis.source.LogSource;
+import io.gossamer.diagnosis.source.RequestSource;
+import io.gossamer.diagnosis.source.SocketSource;
 import io.gossamer.lab.stock.Recording;
 import io.gossamer.metrics.otlp.OtlpStore;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.Change;
+import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
@@ -22,6 +28,8 @@ import io.gossamer.tracing.alerts.ServiceMonitor;
 import io.gossamer.tracing.changes.ChangeWatcher;
 import io.gossamer.tracing.clean.Cleaner;
 import io.gossamer.tracing.config.TracingConfig;
+import io.gossamer.tracing.requests.AccessLogs;
+import io.gossamer.tracing.requests.LoggedRequest;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -46,6 +54,7 @@ final class ReplayedNode implements AutoCloseable {
     final NodeId id;
     final TraceStore store;
     final OtlpStore metrics;
+    final LocalSources sources;
     boolean reachable = true;
 
     private final Clock clock;
@@ -54,6 +63,10 @@ final class ReplayedNode implements AutoCloseable {
     private final Cleaner cleaner;
     private final RequestCounter counter;
     private final ChangeWatcher watcher;
+    private final AccessLogs access;
+    private final SocketSource sockets;
+    private final LogSource logs;
+    private final RequestSource requests;
     private long reportDueMillis;
 
     ReplayedNode(
@@ -79,6 +92,29 @@ final class ReplayedNode implements AutoCloseable {
         cleaner = new Cleaner(settings.section(TracingConfig.SECTION).redaction(), List.of());
         counter = new RequestCounter(() -> config, clock, processes);
         watcher = new ChangeWatcher(name, clock, changes);
+        access = new AccessLogs(clock);
+        sources = new LocalSources(clock);
+        sockets = sources.add(new SocketSource(name));
+        logs = sources.add(new LogSource(name, clock));
+        requests = sources.add(new RequestSource(name, clock));
+    }
+
+    private void observe(EvidenceFrame frame) throws IOException, StorageException {
+        if (frame.hasSockets()) {
+            sockets.add(frame.getSockets());
+        } else if (frame.hasLogs()) {
+            List<LogEntry> lines = Otlp.logs(
+                    ExportLogsServiceRequest.parseFrom(frame.getLogs()).getResourceLogsList());
+            addLogs(lines);
+            List<LoggedRequest> logged = access.requests(lines);
+            counter.addLogged(logged);
+            requests.add(logged);
+        }
+    }
+
+    private void addLogs(List<LogEntry> lines) throws StorageException {
+        store.appendLogs(lines);
+        logs.add(lines);
     }
 
     void receive(Recording.Frame frame) throws IOException, StorageException {
@@ -93,9 +129,10 @@ final class ReplayedNode implements AutoCloseable {
                 store.appendSpans(spans);
                 counter.add(spans);
                 watcher.add(spans);
+                access.addSpans(spans);
             }
             case LOGS ->
-                store.appendLogs(cleaner.logs(
+                addLogs(cleaner.logs(
                         Otlp.logs(
                                 ExportLogsServiceRequest.parseFrom(frame.body()).getResourceLogsList()),
                         now,
@@ -105,6 +142,7 @@ final class ReplayedNode implements AutoCloseable {
                         ExportMetricsServiceRequest.parseFrom(frame.body()).getResourceMetricsList());
                 metrics.append(cleaner.metrics(samples, now, UNCOUNTED), Integer.MAX_VALUE, (sample, outcome) -> {});
             }
+            case EVIDENCE -> observe(EvidenceFrame.parseFrom(frame.body()));
             case WEBHOOK -> throw new IllegalArgumentException("a webhook is sent by a node, not to one");
         }
     }

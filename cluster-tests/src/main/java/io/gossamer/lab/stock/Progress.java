@@ -7,6 +7,6 @@ import java.time.ZoneOffset;
 /** Prints what happens to one application, with the time in UTC. */
 record Progress(PrintStream out, String application) {
     void say(String text) {
-        out.printf("%tT %-6s %s%n", LocalTime.now(ZoneOffset.UTC), application, text);
+        out.printf("%tT %-9s %s%n", LocalTime.now(ZoneOffset.UTC), application, text);
     }
 }

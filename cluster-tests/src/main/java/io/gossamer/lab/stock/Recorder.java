@@ -8,6 +8,8 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.gossamer.lab.tun.Namespaces;
 import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -16,6 +18,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +29,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 
-/** Writes a {@link Recording}'s frames: it is the OTLP/HTTP proxy in front of each daemon, and the mesh's webhook. */
+/** Writes a {@link Recording}'s frames: it is the OTLP/HTTP proxy in front of each daemon, the reader of its evidence file, and the mesh's webhook. */
 final class Recorder implements Closeable {
     static final int WEBHOOK_PORT = 9000;
 
@@ -87,6 +95,31 @@ final class Recorder implements Closeable {
             serve(new InetSocketAddress(LOOPBACK, PROXY_PORT), exchange -> forward(node, client, exchange));
             return node;
         });
+    }
+
+    /** Copies the frames that a daemon appends to its evidence file. Releases before 0.5 write none. */
+    synchronized void follow(String node, Path file) {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        pools.add(timer);
+        AtomicLong position = new AtomicLong();
+        var unused =
+                timer.scheduleWithFixedDelay(() -> copyFrames(node, file, position), 0, 200, TimeUnit.MILLISECONDS);
+    }
+
+    private void copyFrames(String node, Path file, AtomicLong position) {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            in.skipNBytes(position.get());
+            while (true) {
+                byte[] body = new byte[in.readInt()];
+                in.readFully(body);
+                writer.writeNow(Recording.Type.EVIDENCE, node, ByteString.copyFrom(body));
+                position.addAndGet(Integer.BYTES + (long) body.length);
+            }
+        } catch (NoSuchFileException | EOFException notYetWritten) {
+            // The next call continues from the last whole frame.
+        } catch (IOException failed) {
+            progress.say("Failed to record the evidence of " + node + ": " + failed);
+        }
     }
 
     /** While the daemon is down, nothing is recorded and the sender's connection is closed. */

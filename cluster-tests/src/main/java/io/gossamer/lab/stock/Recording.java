@@ -28,12 +28,13 @@ public record Recording(Path directory) {
     /** Far above the 16 MiB that a daemon accepts; a larger length means a damaged file. */
     static final int BODY_BYTES_MAX = 64 << 20;
 
-    /** What a frame's body is: an uncompressed OTLP export request, or a webhook's JSON. */
+    /** What a frame's body is: an uncompressed OTLP export request, a webhook's JSON, or an {@code EvidenceFrame}. */
     public enum Type {
         TRACES(1),
         LOGS(2),
         METRICS(3),
-        WEBHOOK(4);
+        WEBHOOK(4),
+        EVIDENCE(5);
 
         private final int code;
 

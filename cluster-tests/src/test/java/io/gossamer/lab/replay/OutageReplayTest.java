@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class OutageReplayTest {
     @ParameterizedTest
-    @ValueSource(strings = {"node", "python", "spring"})
+    @ValueSource(strings = {"node", "python", "spring", "wordpress"})
     void eachFaultIsOnePageThatNamesItsCauseInTime(String application, @TempDir Path directory) throws Exception {
         Recording recording = new Recording(Path.of("src/test/recordings", application));
         List<Notification> sent = OutageReplay.run(recording, directory, (atMs, found) -> {});

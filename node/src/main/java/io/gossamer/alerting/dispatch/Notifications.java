@@ -63,6 +63,9 @@ final class Notifications {
                 || cause.getAffectedServicesCount() + cause.getLoss().length() == 0) {
             return summary;
         }
+        if (!cause.getHeadline().isEmpty()) {
+            return summary.replaceFirst("\\.$", "") + "; cause: " + cause.getDescription();
+        }
         String named = cause.getAffectedServicesList().stream()
                 .limit(SERVICES_NAMED_MAX)
                 .map(service -> Escape.truncate(service, 64))

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param active false if alerts are not grouped, so that none is withheld
  * @param held the troubles whose first notification waits for their incident; the planner bounds the wait
- * @param causes by alert, the alert that leads its incident
+ * @param causes by alert or trouble, the alert that leads its incident
  * @param diagnoses by the alert that leads an incident, or its trouble while it is being opened
  * @param severities by trouble, where it differs from the rule's
  */

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -68,7 +69,10 @@ final class CauseLinks {
                 .getInhibitedBy();
         // A link that only mirrors an inhibition ends with it, so that it withholds nothing.
         String kept = !settled && alert.getCauseId().equals(inhibitedBefore) ? "" : alert.getCauseId();
-        String causeId = plan.causes().getOrDefault(alert.getId(), kept);
+        String causeId = plan.causes()
+                .getOrDefault(
+                        alert.getId(),
+                        plan.causes().getOrDefault(CausePlan.trouble(alert.getRule(), alert.getKey()), kept));
         alert.setCauseId(find(view, causeId)
                 .filter(cause -> settled || !isOver(cause, now))
                 .or(() -> find(view, alert.getInhibitedBy()))
@@ -85,6 +89,7 @@ final class CauseLinks {
         CauseSuspect before = alert.getCause();
         boolean changed = !before.getSubject().equals(diagnosis.getSubject())
                 || !before.getIdentity().equals(diagnosis.getIdentity())
+                || !before.getMechanism().equals(diagnosis.getMechanism())
                 || (diagnosis.getSymptom().equals("errors")
                         && !before.getSymptom().equals("errors"));
         if (changed
@@ -95,7 +100,11 @@ final class CauseLinks {
             alert.clearDescribedAt();
             return;
         }
-        if (changed && alert.hasCause() && alert.getRule().equals(CausePlan.RULE) && wasSent(alert)) {
+        if (changed
+                && (alert.getRule().equals(CausePlan.RULE)
+                        ? alert.hasCause()
+                        : !diagnosis.getHeadline().isEmpty())
+                && wasSent(alert)) {
             // The outbox sends an alert again when it has grown.
             alert.setGrownAt(now);
         }
@@ -116,6 +125,11 @@ final class CauseLinks {
             return;
         }
         Optional<AlertRecord> cause = find(view, alert.getCauseId());
+        // An incident is itself withheld from the receivers of an alert that paged before it.
+        Optional<AlertRecord> earlier = cause.filter(
+                        incident -> incident.getRule().equals(CausePlan.RULE)
+                                && !incident.getCauseId().equals(incident.getInhibitedBy()))
+                .flatMap(incident -> find(view, incident.getCauseId()));
         boolean waits = plan.held().contains(CausePlan.trouble(alert.getRule(), alert.getKey()));
         Set<String> coveredRoutes = new HashSet<>();
         for (int i = added; i < alert.getNotificationsCount(); i++) {
@@ -123,8 +137,11 @@ final class CauseLinks {
             if (record.getSequence() > 1 || record.getReceiver().equals(LOG)) {
                 continue;
             }
-            boolean covered = cause.isPresent() && covers(cause.get(), alert, record.getReceiver(), now);
-            if (covered && !record.getRoute().isEmpty() && escalatesInstead(cause.get(), record.getRoute())) {
+            Optional<AlertRecord> cover = Stream.concat(cause.stream(), earlier.stream())
+                    .filter(each -> covers(each, alert, record.getReceiver(), now))
+                    .findFirst();
+            boolean covered = cover.isPresent();
+            if (covered && !record.getRoute().isEmpty() && escalatesInstead(cover.get(), record.getRoute())) {
                 // The later records of this route are its escalations.
                 coveredRoutes.add(record.getRoute());
             }

@@ -14,6 +14,7 @@ import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.text.Escape;
+import io.gossamer.tracing.requests.LoggedRequest;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -86,7 +87,7 @@ final class MeshSeries {
                         "gossamer_service_requests",
                         "gossamer_service_errors",
                         "gossamer_service_duration_seconds",
-                        "server, consumer and root spans received by this node"),
+                        "server, consumer and root spans received by this node, and requests in its access logs"),
                 List.of("service"),
                 LABEL_SETS_MAX,
                 SERVICES_IDLE,
@@ -151,6 +152,19 @@ final class MeshSeries {
                 batch.computeIfAbsent(span.service(), absent -> new OutcomeSeries.Counts())
                         .add(span.error(), span.durationNanos(), 1);
             }
+        }
+        batch.forEach(
+                (service, counts) -> services.addAll(List.of(Escape.truncate(service, LABEL_LENGTH_MAX)), counts));
+    }
+
+    void onLoggedRequests(List<LoggedRequest> requests) {
+        Map<String, OutcomeSeries.Counts> batch = new LinkedHashMap<>();
+        for (LoggedRequest request : requests) {
+            OutcomeSeries.Counts counts =
+                    batch.computeIfAbsent(request.service(), absent -> new OutcomeSeries.Counts());
+            counts.attempts++;
+            counts.failures += request.failed() ? 1 : 0;
+            request.millis().ifPresent(millis -> counts.observe((long) (1e6 * millis), 1));
         }
         batch.forEach(
                 (service, counts) -> services.addAll(List.of(Escape.truncate(service, LABEL_LENGTH_MAX)), counts));

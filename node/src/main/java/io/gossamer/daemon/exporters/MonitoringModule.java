@@ -3,7 +3,6 @@ package io.gossamer.daemon.exporters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.control.service.ReplicationModule;
-import io.gossamer.core.events.Topic;
 import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.JsonApi;
 import io.gossamer.core.http.Operation;
@@ -18,10 +17,9 @@ import io.gossamer.model.RaftView;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.MatrixRequest;
-import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.tracing.TracingModule;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
 
 /** Exports measurements to Prometheus and the topology to SDN controllers. */
@@ -35,7 +33,7 @@ public final class MonitoringModule implements NodeModule {
     private final ReplicationModule replication;
     private final LinksModule links;
     private final TargetsModule targets;
-    private final Topic<List<SpanRecord>> spans;
+    private final TracingModule tracing;
 
     public MonitoringModule(
             NodeContext context,
@@ -43,13 +41,13 @@ public final class MonitoringModule implements NodeModule {
             ReplicationModule replication,
             LinksModule links,
             TargetsModule targets,
-            Topic<List<SpanRecord>> spans) {
+            TracingModule tracing) {
         this.context = context;
         this.membership = membership;
         this.replication = replication;
         this.links = links;
         this.targets = targets;
-        this.spans = spans;
+        this.tracing = tracing;
     }
 
     @Override
@@ -60,7 +58,8 @@ public final class MonitoringModule implements NodeModule {
                 .subscribe(window -> context.scheduler().soon("link metrics", () -> series.onLinkWindow(window)));
         targets.windows()
                 .subscribe(window -> context.scheduler().soon("target metrics", () -> series.onTargetWindow(window)));
-        spans.subscribe(series::onSpans);
+        tracing.spans().subscribe(series::onSpans);
+        tracing.loggedRequests().subscribe(series::onLoggedRequests);
         registry.metrics()
                 .beforeScrape(
                         () -> series.refresh(replication.consensus().view().role() == RaftView.Role.LEADER));

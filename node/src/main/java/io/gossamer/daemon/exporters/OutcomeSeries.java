@@ -78,7 +78,7 @@ final class OutcomeSeries implements MultiCollector {
             observe(nanos, count);
         }
 
-        private void observe(long nanos, long count) {
+        void observe(long nanos, long count) {
             int found = Arrays.binarySearch(BOUNDS, nanos / 1e9);
             buckets[found < 0 ? -found - 1 : found] += count;
             sumSeconds += nanos / 1e9 * count;

@@ -1,7 +1,9 @@
 package io.gossamer.diagnosis.explain;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.tracing.alerts.ServiceId;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,7 +26,23 @@ public record Cause(
         boolean alarming,
         double loss,
         Set<Integer> ports,
-        boolean silent) {
+        boolean silent,
+        Locus locus) {
+    public Cause(
+            CauseSuspect suspect,
+            ServiceId service,
+            Map<String, Double> shares,
+            boolean ongoing,
+            boolean alarming,
+            double loss,
+            Set<Integer> ports,
+            boolean silent) {
+        this(suspect, service, shares, ongoing, alarming, loss, ports, silent, Locus.UNKNOWN);
+    }
+
+    /** Begins the key of an attribute that is a feature flag. */
+    public static final String FLAG = "flag ";
+
     public static final String HIGH = "high";
     public static final String MEDIUM = "medium";
     public static final String LOW = "low";
@@ -33,6 +51,7 @@ public record Cause(
     public static final String INSTANCE = "instance";
     public static final String VERSION = "version";
     public static final String DEPENDENCY = "dependency";
+    public static final String PROGRAM = "program";
     public static final String LOAD = "load";
     public static final String HOST = "host";
     public static final String NETWORK = "network";
@@ -41,19 +60,19 @@ public record Cause(
     public static final String UNKNOWN = "unknown";
 
     /** The signal of the evidence that a pool is exhausted while no call returns. */
-    static final String STUCK_POOL_SIGNAL = "pool";
+    public static final String STUCK_POOL_SIGNAL = "pool";
 
     /** One that is not known to hurt any request. */
-    static Cause harmless(CauseSuspect suspect, ServiceId service) {
+    public static Cause harmless(CauseSuspect suspect, ServiceId service) {
         return new Cause(suspect, service, Map.of(), false, false, 0, Set.of(), false);
     }
 
     public Cause with(CauseSuspect changed) {
-        return new Cause(changed, service, shares, ongoing, alarming, loss, ports, silent);
+        return new Cause(changed, service, shares, ongoing, alarming, loss, ports, silent, locus);
     }
 
     public Cause withShares(Map<String, Double> changed) {
-        return new Cause(suspect, service, changed, ongoing, alarming, loss, ports, silent);
+        return new Cause(suspect, service, changed, ongoing, alarming, loss, ports, silent, locus);
     }
 
     public boolean isConfident() {
@@ -64,6 +83,28 @@ public record Cause(
     public boolean isStuckPool() {
         return suspect.getEvidenceList().stream()
                 .anyMatch(each -> each.getSignal().equals(STUCK_POOL_SIGNAL));
+    }
+
+    /** Whether it may be how the victims of an earlier cause look while they catch up, or once its evidence has faded. */
+    public boolean mayFollow(CauseSuspect earlier) {
+        boolean newFailure = locus.nature() == Locus.Nature.EXPLAINED
+                && Timestamps.toNanos(suspect.getOnset()) - Timestamps.toNanos(earlier.getOnset())
+                        > CauseThresholds.TRIGGER_NANOS;
+        boolean weak = Mechanism.of(suspect)
+                .map(mechanism ->
+                        Mechanism.of(earlier).filter(mechanism::mayFollow).isPresent())
+                .orElse(List.of(SERVICE, INSTANCE, DEPENDENCY).contains(suspect.getKind()) && !newFailure);
+        boolean deeper = locus.path().stream()
+                .takeWhile(entity -> !entity.equals(locus.entity()))
+                .anyMatch(entity -> entity.label().equals(earlier.getSubject()));
+        boolean same = suspect.getIdentity().equals(earlier.getIdentity())
+                && suspect.getMechanism().equals(earlier.getMechanism());
+        return Mechanism.of(earlier)
+                        .filter(mechanism -> mechanism != Mechanism.CHANGED)
+                        .isPresent()
+                && weak
+                && !deeper
+                && !same;
     }
 
     public double share(String symptomId) {

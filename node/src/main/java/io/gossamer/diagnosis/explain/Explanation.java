@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain;
 
+import io.gossamer.topology.Facts;
 import io.gossamer.tracing.alerts.ServiceId;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,12 @@ import java.util.Map;
  *
  * @param causes best first; none if nothing stands out
  * @param components has the same number for services that are connected by calls or by a shared dependency
+ * @param facts what its source adds to the topology
  */
-public record Explanation(List<Cause> causes, Map<ServiceId, Integer> components) {
+public record Explanation(List<Cause> causes, Map<ServiceId, Integer> components, Facts facts) {
+    public Explanation(List<Cause> causes, Map<ServiceId, Integer> components) {
+        this(causes, components, new Facts());
+    }
+
     public static final Explanation NONE = new Explanation(List.of(), Map.of());
 }

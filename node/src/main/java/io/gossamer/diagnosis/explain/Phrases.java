@@ -3,18 +3,14 @@ package io.gossamer.diagnosis.explain;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.storage.trace.TraceId;
 import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Parts of sentences. Everything is bounded, because an explanation is replicated with its alert. */
 public final class Phrases {
@@ -72,19 +68,6 @@ public final class Phrases {
         return parts.isEmpty() ? last : String.join(", ", parts) + " and " + last;
     }
 
-    /** Traces of the spans, spread over the time since the onset. */
-    static List<TraceId> examples(Stream<SampledSpan> spans, long onsetNanos, int count) {
-        List<TraceId> all = spans.filter(span -> span.endNanos() >= onsetNanos)
-                .sorted(Comparator.comparingLong(span -> span.startNanos))
-                .map(span -> span.trace)
-                .distinct()
-                .toList();
-        int wanted = Math.min(count, all.size());
-        return IntStream.range(0, wanted)
-                .mapToObj(i -> all.get((2 * i + 1) * all.size() / (2 * wanted)))
-                .toList();
-    }
-
     /** The subject and identity of a link, from the sorted names of its ends. */
     public static String link(List<String> ends) {
         return String.join(" ↔ ", ends);
@@ -110,26 +93,26 @@ public final class Phrases {
         return Escape.truncate(text.endsWith(".") ? text : text + ".", 400);
     }
 
-    static String since(long nanos) {
+    public static String since(long nanos) {
         return " since " + CLOCK.format(Instant.ofEpochSecond(nanos / 1_000_000_000)) + " UTC";
     }
 
-    static String quote(String text) {
+    public static String quote(String text) {
         return '"'
                 + Escape.truncate(
                         ID.matcher(text).replaceAll("…").replaceAll("\\s+", " ").strip(), 100)
                 + '"';
     }
 
-    static String name(String text) {
+    public static String name(String text) {
         return Escape.truncate(text, 64);
     }
 
-    static String percent(double share) {
+    public static String percent(double share) {
         return String.format(Locale.ROOT, share > 0 && share < 0.01 ? "%.1f%%" : "%.0f%%", 100 * share);
     }
 
-    static String time(double millis) {
+    public static String time(double millis) {
         return millis >= 1000
                 ? String.format(Locale.ROOT, "%.1f s", millis / 1000)
                 : String.format(Locale.ROOT, millis >= 10 ? "%.0f ms" : millis >= 0.1 ? "%.1f ms" : "%.2f ms", millis);

@@ -1,7 +1,4 @@
-/**
- * Explains what got worse in a sample of traces: where each bad request's trouble began, what is wrong there, and what triggered it. Start
- * reading at {@code Explainer}. Pure.
- */
+/** Ranks and phrases causes from the topology and its observations. It knows no source. Pure. */
 @NullMarked
 package io.gossamer.diagnosis.explain;
 

@@ -44,6 +44,9 @@ public final class CauseDetector implements Detector {
     /** By id, since when this leader has known each service alert to be due. */
     private final Map<String, Long> dueNanos = new HashMap<>();
 
+    /** By id, when each open alert was last seen with its condition cleared. */
+    private final Map<String, Long> clearMillis = new HashMap<>();
+
     private Map<String, Set<String>> pairsByKey = Map.of();
     private Optional<IncidentPlan> plan = Optional.empty();
 
@@ -78,8 +81,8 @@ public final class CauseDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         plan = Optional.empty();
-        List<AlertRecord> symptoms = picture.raft().isLeader() ? SymptomAlerts.current(picture.control()) : List.of();
-        analyst.watch(symptoms);
+        List<AlertRecord> symptoms = picture.raft().isLeader() ? SymptomAlerts.withSigns(picture.control()) : List.of();
+        analyst.watch(sinceRelapse(symptoms, picture));
         long now = stateNanos.getAsLong();
         Set<String> due = symptoms.stream()
                 .filter(SymptomAlerts::isDue)
@@ -104,6 +107,21 @@ public final class CauseDetector implements Detector {
         return plan.get().detections;
     }
 
+    /** Trouble that returns before its alert resolves may have another cause, so it is analysed from its return. */
+    private List<AlertRecord> sinceRelapse(List<AlertRecord> symptoms, MeshPicture picture) {
+        clearMillis.keySet().retainAll(picture.control().open().keySet());
+        picture.control().open().values().stream()
+                .filter(AlertRecord::hasClearSince)
+                .forEach(alert -> clearMillis.put(alert.getId(), picture.wallUnixMillis()));
+        return symptoms.stream()
+                .map(alert -> Optional.ofNullable(clearMillis.get(alert.getId()))
+                        .map(millis -> alert.toBuilder()
+                                .setPendingAt(alert.getPendingAt().toBuilder().setWallUnixMillis(millis))
+                                .build())
+                        .orElse(alert))
+                .toList();
+    }
+
     /** The links of this evaluation. Its detections tell the next one which links each network alert stands for. */
     public CausePlan explain(List<Detection> detections) {
         pairsByKey = detections.stream()
@@ -123,7 +141,7 @@ public final class CauseDetector implements Detector {
         List<AlertRecord> symptoms = Stream.concat(control.open().values().stream(), control.resolved().stream())
                 .filter(alert -> alert.getCauseId().equals(open.get().getId())
                         && alert.hasFiringAt()
-                        && SymptomAlerts.RULES.contains(alert.getRule()))
+                        && (SymptomAlerts.isSymptom(alert) || SymptomAlerts.isSign(alert)))
                 .toList();
         List<AlertRecord> lasting =
                 symptoms.stream().filter(alert -> !alert.hasResolvedAt()).toList();

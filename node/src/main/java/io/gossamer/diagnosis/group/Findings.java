@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * The result of one background analysis.
  *
- * @param examined ids of the service alerts that were firing when it began
+ * @param examined ids of the service alerts that were firing when it began, and of all signs
  * @param confirmed the identities of the confident causes that the previous analysis found too
  * @param atNanos when it ended, by the monotonic clock
  */

@@ -1,11 +1,9 @@
 package io.gossamer.diagnosis.group;
 
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.SampledSpan;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.text.Escape;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** States an incident's impact and cause in about a dozen words, for a subject line or a phone's screen. */
 final class Headline {
@@ -14,16 +12,12 @@ final class Headline {
     /** A description of up to this many words is its own best short form. */
     private static final int SHORT_WORDS_MAX = 9;
 
-    /** What follows the description in a summary: the onset, the affected services and the loss. */
-    private static final Pattern ENDING = Pattern.compile(",? since \\d\\d:\\d\\d UTC( or earlier)?(; .*)?\\.$");
-
     private Headline() {}
 
-    /** The suspect with its {@code headline} and {@code description}. */
+    /** The suspect with its {@code headline}. */
     static CauseSuspect addTo(CauseSuspect suspect) {
-        String description = ENDING.matcher(suspect.getSummary()).replaceFirst("");
+        String description = suspect.getDescription();
         return suspect.toBuilder()
-                .setDescription(description)
                 .setHeadline(Escape.truncate(of(suspect, description), LENGTH_MAX))
                 .build();
     }
@@ -33,7 +27,10 @@ final class Headline {
         if (suspect.getKind().equals(Cause.UNKNOWN)) {
             return (loss.isEmpty() ? suspect.getSubject() + " " + predicate(suspect) : loss) + "; cause unclear";
         }
-        String cause = description.split(" ", -1).length <= SHORT_WORDS_MAX ? description : cause(suspect);
+        String cause = description.split(" ", -1).length <= SHORT_WORDS_MAX
+                        || !suspect.getMechanism().isEmpty()
+                ? description
+                : cause(suspect);
         if (loss.isEmpty()) {
             return cause;
         }
@@ -47,7 +44,7 @@ final class Headline {
             return Optional.of(suspect.getSubject().replaceFirst(" version ", " "));
         }
         return suspect.getAttributesMap().entrySet().stream()
-                .filter(attribute -> attribute.getKey().startsWith(SampledSpan.FLAG))
+                .filter(attribute -> attribute.getKey().startsWith(Cause.FLAG))
                 .map(flag -> flag.getKey() + "=" + flag.getValue() + " in " + suspect.getService())
                 .findFirst();
     }

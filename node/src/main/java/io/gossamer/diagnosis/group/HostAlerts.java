@@ -2,10 +2,10 @@ package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.SampledSpan;
-import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Product;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -39,11 +39,14 @@ final class HostAlerts {
         String program = alert.getLabelsOrDefault("program", "");
         boolean named = there
                 && !suspect.getKind().equals(Cause.DEPENDENCY)
-                && program.equals(cause.service().name());
+                && program.equals(
+                        suspect.getKind().equals(Cause.PROGRAM)
+                                ? cause.locus().entity().name()
+                                : cause.service().name());
         if (BREAKING.contains(alert.getRule())) {
             // A release or a flag that is known to have set the trouble off is not the host's doing.
             boolean triggered = suspect.getKind().equals(Cause.VERSION)
-                    || suspect.getAttributesMap().keySet().stream().anyMatch(key -> key.startsWith(SampledSpan.FLAG));
+                    || suspect.getAttributesMap().keySet().stream().anyMatch(key -> key.startsWith(Cause.FLAG));
             return there && apartMillis <= APART_MILLIS_MAX && (named || !triggered);
         }
         if (!alert.getRule().startsWith("program_")) {
@@ -57,9 +60,11 @@ final class HostAlerts {
         }
         // A service behind a proxy is called at another port than its own, and its program may have no better name than
         // its runtime.
-        boolean gone = cause.silent() || suspect.getSymptom().equals("absence");
-        boolean otherKind =
-                suspect.getKind().equals(Cause.DEPENDENCY) ? !cause.ports().isEmpty() : KnownPrograms.isStore(program);
+        boolean gone = suspect.getMechanism().isEmpty()
+                && (cause.silent() || suspect.getSymptom().equals("absence"));
+        boolean otherKind = suspect.getKind().equals(Cause.DEPENDENCY)
+                ? !cause.ports().isEmpty()
+                : Entity.instance("", program).role() == Product.Role.STORE;
         return there && gone && apartMillis <= PROGRAM_APART_MILLIS_MAX && !otherKind && !services.test(program);
     }
 }

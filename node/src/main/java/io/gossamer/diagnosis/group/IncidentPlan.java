@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.detect.Detection;
+import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
@@ -46,6 +47,9 @@ final class IncidentPlan {
         final Set<ServiceId> services = new HashSet<>();
         Optional<Cause> cause = Optional.empty();
 
+        /** The {@link CausePlan#trouble} of its alert, while that is being opened. */
+        String opening = "";
+
         Incident(Optional<AlertRecord> lead) {
             this.lead = lead;
         }
@@ -79,7 +83,11 @@ final class IncidentPlan {
         this.findings = findings;
         this.config = config;
         waitNanos = wait.toNanos();
-        symptoms = SymptomAlerts.current(mesh.control());
+        symptoms = SymptomAlerts.withSigns(mesh.control()).stream()
+                .filter(alert -> SymptomAlerts.isSymptom(alert)
+                        || findings.explanation().components().containsKey(SymptomAlerts.service(alert))
+                        || mesh.leadOf(alert).isPresent())
+                .toList();
 
         List<Cause> analysed = findings.confident().stream()
                 .filter(cause -> !explainedBy(cause).isEmpty())
@@ -95,7 +103,7 @@ final class IncidentPlan {
         symptoms.stream().filter(symptom -> !assigned.contains(symptom.getId())).forEach(this::joinWitness);
         symptoms.stream()
                 .filter(symptom -> !assigned.contains(symptom.getId()))
-                .sorted(Comparator.comparing(symptom -> !hasWaited(symptom)))
+                .sorted(Comparator.comparing(symptom -> !hasWaited(symptom) || SymptomAlerts.isSign(symptom)))
                 .forEach(this::joinOrOpen);
         incidents.forEach(this::describe);
         detections.sort(Comparator.comparing(detection -> detection.finding().key()));
@@ -163,6 +171,7 @@ final class IncidentPlan {
                                 .isEmpty()
                         && (isSameTrouble(lead.getCause(), cause.suspect())
                                 || isStuckBehind(cause, lead.getCause())
+                                || (cause.mayFollow(lead.getCause()) && !lead.hasAcknowledged())
                                 || explained.stream().noneMatch(symptom -> isNewFailure(symptom, lead))))
                 .findFirst();
     }
@@ -184,6 +193,7 @@ final class IncidentPlan {
         long dueNanos = mesh.stateNanos() - mesh.waitedNanos().applyAsLong(symptom.getId());
         return isFailureBesideSlowLink(symptom, lead)
                 || (!symptom.getRule().equals(ServiceRule.LATENCY.ruleName)
+                        && SymptomAlerts.isSymptom(symptom)
                         && !lead.getCause().getKind().equals(Cause.UNKNOWN)
                         && dueNanos - lead.getFiringAt().getStateNanos()
                                 > config.window().toNanos());
@@ -205,6 +215,7 @@ final class IncidentPlan {
                 .flatMap(symptom -> mesh.leadOf(symptom).stream())
                 .filter(lead -> !lead.getRule().equals(CausePlan.RULE))
                 .filter(lead -> mesh.reports(lead, cause)
+                        || isAftermath(cause, lead)
                         || (lead.hasResolvedAt()
                                 && lead.getCause()
                                         .getIdentity()
@@ -215,6 +226,13 @@ final class IncidentPlan {
                         related(cause).stream().filter(alert -> SymptomAlerts.isFiring(alert) && canLead(alert)),
                         aftermath)
                 .findFirst();
+    }
+
+    /** What a program said while its host or its server was down is no new fault. */
+    private static boolean isAftermath(Cause cause, AlertRecord lead) {
+        StateMoment end = lead.hasClearSince() ? lead.getClearSince() : lead.getResolvedAt();
+        return !cause.suspect().getMechanism().isEmpty()
+                && Timestamps.toMillis(cause.suspect().getOnset()) < end.getWallUnixMillis();
     }
 
     /** The open alerts about the cause's host, program or link, oldest first. */
@@ -297,7 +315,7 @@ final class IncidentPlan {
                         .map(lead -> incident(Optional.of(lead))));
         if (connected.isPresent()) {
             assign(symptom, connected.get());
-        } else if (hasWaited(symptom)) {
+        } else if (hasWaited(symptom) && SymptomAlerts.isSymptom(symptom)) {
             assign(symptom, incident(Optional.empty()));
         }
     }
@@ -335,12 +353,12 @@ final class IncidentPlan {
 
     private void describe(Incident incident) {
         List<AlertRecord> related = incident.cause.map(this::related).orElse(List.of());
-        incident.lead.ifPresent(lead -> Stream.concat(incident.symptoms.stream(), related.stream())
-                .filter(alert -> !alert.getId().equals(lead.getId()))
-                .forEach(alert -> links.put(alert.getId(), lead.getId())));
+        Stream.concat(incident.symptoms.stream(), related.stream()).forEach(alert -> link(alert, incident));
         if (!incident.isOwn()) {
-            incident.cause.ifPresent(
-                    cause -> diagnoses.put(incident.lead.orElseThrow().getId(), cause.suspect()));
+            incident.cause
+                    .filter(cause -> !isAftermath(cause, incident.lead.orElseThrow()))
+                    .ifPresent(
+                            cause -> diagnoses.put(incident.lead.orElseThrow().getId(), cause.suspect()));
             return;
         }
         if (incident.cause.isEmpty() && incident.symptoms.stream().noneMatch(SymptomAlerts::isFiring)) {
@@ -352,7 +370,22 @@ final class IncidentPlan {
         ServiceId service = incident.cause.map(Cause::service).orElseGet(() -> SymptomAlerts.service(worst(incident)));
         String key = open.map(AlertRecord::getKey)
                 .orElseGet(() -> "cause:" + Digest.of(suspect.getSubject() + mesh.stateNanos()));
-        detections.add(new Detection(IncidentText.finding(key, suspect, service, open, mesh.self()), true));
+        // An incident that only a target shows is routed like that target's alerts.
+        Map<String, String> labels = service.labels();
+        List<AlertRecord> signs = incident.symptoms.stream()
+                .filter(alert -> SymptomAlerts.isSign(alert) && !SymptomAlerts.isMuted(alert))
+                .toList();
+        signs.stream()
+                .filter(sign -> signs.size() == incident.symptoms.size())
+                .findFirst()
+                .ifPresent(sign -> sign.getLabelsMap().forEach(labels::putIfAbsent));
+        if (open.isEmpty()) {
+            incident.opening = CausePlan.trouble(CausePlan.RULE, key);
+        }
+        open.flatMap(mesh::leadOf)
+                .filter(earlier -> incident.cause.isPresent())
+                .ifPresent(earlier -> diagnoses.put(earlier.getId(), suspect));
+        detections.add(new Detection(IncidentText.finding(key, suspect, labels, open, mesh.self()), true));
         diagnoses.put(open.map(AlertRecord::getId).orElse(CausePlan.trouble(CausePlan.RULE, key)), suspect);
 
         double loss = suspect.getKind().equals(Cause.UNKNOWN)
@@ -366,9 +399,35 @@ final class IncidentPlan {
                 .isPresent();
         severities.put(
                 CausePlan.trouble(CausePlan.RULE, key),
-                Stream.concat(open.stream(), related.stream())
+                Stream.of(
+                                open.stream(),
+                                related.stream(),
+                                signs.stream().filter(sign -> !sent || SymptomAlerts.isFiring(sign)))
+                        .flatMap(each -> each)
                         .map(AlertRecord::getSeverity)
                         .reduce(Severity.of(loss, sent, config), Severity::max));
+        signs.forEach(sign -> link(sign, incident));
+    }
+
+    /** An alert that has paged before its incident opens stays on top of it, so that its receivers get an update and no second page. */
+    private void link(AlertRecord alert, Incident incident) {
+        incident.lead
+                .filter(lead -> !lead.getId().equals(alert.getId())
+                        && !lead.getCauseId().equals(alert.getId()))
+                // A sign is held until its incident has risen to the same severity.
+                .filter(lead -> !incident.isOwn()
+                        || !SymptomAlerts.isSign(alert)
+                        || SymptomAlerts.isMuted(alert)
+                        || Severity.rank(lead.getSeverity()) >= Severity.rank(alert.getSeverity()))
+                .ifPresent(lead -> links.put(alert.getId(), lead.getId()));
+        if (!incident.opening.isEmpty()
+                && Severity.rank(alert.getSeverity()) >= Severity.rank(severities.getOrDefault(incident.opening, ""))
+                && SymptomAlerts.isDue(alert)
+                && alert.getNotificationsList().stream()
+                        .anyMatch(record -> !record.getReceiver().equals("log")
+                                && mesh.stateNanos() - record.getQueuedAt().getStateNanos() < CLOSE_NANOS)) {
+            links.putIfAbsent(incident.opening, alert.getId());
+        }
     }
 
     /** An explanation that was sent changes only for one that two analyses agree on, and never back to "unclear". */
@@ -390,6 +449,7 @@ final class IncidentPlan {
         // The sample moves on, so the trigger drops out of it, and then the fault's end is mistaken for another one.
         if (!cause.ongoing()
                 || isStuckBehind(cause, before)
+                || cause.mayFollow(before)
                 || !(same || findings.isConfirmed(cause))
                 || (isSameTrouble(before, found)
                         && !before.getAttributesMap().isEmpty()
@@ -422,6 +482,7 @@ final class IncidentPlan {
         return Collections.max(
                 incident.symptoms,
                 Comparator.comparing(SymptomAlerts::isFiring)
+                        .thenComparing(SymptomAlerts::isSymptom)
                         .thenComparingDouble(mesh::loss)
                         .thenComparing(alert -> !alert.getRule().equals(ServiceRule.LATENCY.ruleName))
                         .thenComparing(AlertRecord::getKey));
@@ -430,18 +491,25 @@ final class IncidentPlan {
     /** The links and holds of this evaluation. Some of its detections have no alert yet, and may fire at once. */
     CausePlan finish(List<Detection> all) {
         Set<String> held = new HashSet<>();
+        // A symptom that has cleared returns without a detection when its service falls silent.
+        mesh.oldestFirst(alert ->
+                        alert.hasClearSince() && (SymptomAlerts.isSymptom(alert) || SymptomAlerts.isSign(alert)))
+                .forEach(alert -> held.add(SymptomAlerts.id(alert)));
         for (Detection detection : all) {
             Finding finding = detection.finding();
             Optional<AlertRecord> open = mesh.control().open(finding.kind(), finding.key());
             boolean linked =
                     open.filter(alert -> links.containsKey(alert.getId())).isPresent();
-            if (!linked && (SymptomAlerts.RULES.contains(finding.kind()) || isAboutToJoin(finding, open))) {
+            if (!linked
+                    && (SymptomAlerts.RULES.contains(finding.kind())
+                            || isAboutToJoin(finding, open)
+                            || awaitsAnalysis(finding, open))) {
                 held.add(CausePlan.trouble(finding.kind(), finding.key()));
             }
         }
         for (AlertRecord symptom : symptoms) {
             boolean overdue = mesh.waitedNanos().applyAsLong(symptom.getId()) > waitNanos + OPENING_NANOS;
-            if (links.containsKey(symptom.getId()) || overdue) {
+            if (links.containsKey(symptom.getId()) || overdue || standsAlone(symptom)) {
                 held.remove(SymptomAlerts.id(symptom));
             } else {
                 held.add(SymptomAlerts.id(symptom));
@@ -449,9 +517,30 @@ final class IncidentPlan {
         }
         all.stream()
                 .map(Detection::finding)
-                .filter(finding -> QueryAlerts.owns(finding.key()))
+                .filter(finding ->
+                        QueryAlerts.owns(finding.key()) || finding.kind().equals(Rules.CERTIFICATE_EXPIRING))
                 .forEach(finding -> joinRuleAlert(finding, held));
         return new CausePlan(true, held, links, diagnoses, severities);
+    }
+
+    /** A sign may be a victim, so it waits for one analysis. That has usually ended before the sign fires. */
+    private boolean awaitsAnalysis(Finding finding, Optional<AlertRecord> open) {
+        return SymptomAlerts.isSign(AlertRecord.newBuilder()
+                        .setRule(finding.kind())
+                        .setKey(finding.key())
+                        .putAllLabels(finding.labels())
+                        .build())
+                && open.filter(alert -> findings.examined().contains(alert.getId())
+                                || mesh.waitedNanos().applyAsLong(alert.getId()) > Math.min(waitNanos, OPENING_NANOS))
+                        .isEmpty();
+    }
+
+    /** Whether a sign leads its incident, or has waited in vain for one. */
+    private boolean standsAlone(AlertRecord sign) {
+        boolean examined = sign.getRule().equals(SymptomAlerts.STUCK)
+                && findings.examined().contains(sign.getId());
+        return SymptomAlerts.isSign(sign)
+                && (find(sign).isPresent() || (!assigned.contains(sign.getId()) && (examined || hasWaited(sign))));
     }
 
     /** Links an alert of a rule group, or holds it for an incident of its service that is about to open. */
@@ -459,16 +548,20 @@ final class IncidentPlan {
         Optional<AlertRecord> open = mesh.control().open(finding.kind(), finding.key());
         long began = open.map(alert -> alert.getPendingAt().getWallUnixMillis()).orElse(mesh.wallUnixMillis());
         Optional<Incident> incident = incidents.stream()
-                .filter(each -> RuleAlertLinks.joins(
-                        finding,
-                        began,
-                        each.services,
-                        each.cause
-                                .<List<String>>map(cause -> cause.suspect().getNodesList())
-                                .orElse(List.of()),
-                        each.lead
-                                .map(lead -> lead.getPendingAt().getWallUnixMillis())
-                                .orElse(mesh.wallUnixMillis())))
+                .filter(each -> each.cause
+                                .filter(cause -> RuleAlertLinks.isOnPath(finding, began, cause))
+                                .isPresent()
+                        || RuleAlertLinks.joins(
+                                finding,
+                                began,
+                                each.services,
+                                each.cause
+                                        .<List<String>>map(
+                                                cause -> cause.suspect().getNodesList())
+                                        .orElse(List.of()),
+                                each.lead
+                                        .map(lead -> lead.getPendingAt().getWallUnixMillis())
+                                        .orElse(mesh.wallUnixMillis())))
                 .findFirst();
         Optional<AlertRecord> lead =
                 incident.flatMap(each -> each.lead).or(() -> RuleAlertLinks.outage(finding, began, mesh));
@@ -478,7 +571,12 @@ final class IncidentPlan {
         boolean expected = symptoms.stream()
                 .anyMatch(symptom -> held.contains(SymptomAlerts.id(symptom))
                         && RuleAlertLinks.isAbout(finding, SymptomAlerts.service(symptom)));
-        if (open.isPresent() && lead.isPresent()) {
+        if (open.isPresent() && incident.isPresent()) {
+            link(open.get(), incident.get());
+            if (fresh && incident.get().lead.isEmpty()) {
+                held.add(CausePlan.trouble(finding.kind(), finding.key()));
+            }
+        } else if (open.isPresent() && lead.isPresent()) {
             links.put(open.get().getId(), lead.get().getId());
         } else if (fresh && (lead.isPresent() || incident.isPresent() || expected)) {
             held.add(CausePlan.trouble(finding.kind(), finding.key()));

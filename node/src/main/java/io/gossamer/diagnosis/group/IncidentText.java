@@ -13,6 +13,7 @@ import io.gossamer.tracing.alerts.ServiceRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The findings of {@code root_cause} alerts. */
@@ -24,8 +25,8 @@ final class IncidentText {
 
     /** Receivers tell alerts apart by their labels, so an open incident keeps those that it fired with. */
     static Finding finding(
-            String key, CauseSuspect suspect, ServiceId service, Optional<AlertRecord> open, NodeId self) {
-        Map<String, String> labels = service.labels();
+            String key, CauseSuspect suspect, Map<String, String> victim, Optional<AlertRecord> open, NodeId self) {
+        Map<String, String> labels = new TreeMap<>(victim);
         labels.put(KIND_LABEL, suspect.getKind());
         labels.put("symptom", suspect.getSymptom());
         if (suspect.getKind().equals(Cause.HOST)) {
@@ -86,6 +87,8 @@ final class IncidentText {
                 .addAllAffectedServices(affected)
                 .clearDependency()
                 .clearChain()
+                .clearMechanism()
+                .setDescription(known + "; cause unclear" + guess)
                 .setSummary(Phrases.summary(
                         known + "; cause unclear" + guess + ",", onsetUnixMillis * 1_000_000, affected, ""))
                 .build();

@@ -88,6 +88,7 @@ final class LinkCauses {
         long onsetMillis = alert.getPendingAt().getWallUnixMillis();
         return link.toBuilder()
                 .setOnset(Timestamps.fromMillis(onsetMillis))
+                .setDescription(link.getSubject() + ": " + NetworkAlerts.condition(alert))
                 .setSummary(Phrases.summary(
                         link.getSubject() + ": " + NetworkAlerts.condition(alert),
                         onsetMillis * 1_000_000,

@@ -2,19 +2,15 @@ package io.gossamer.diagnosis.group;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.control.ControlView;
-import io.gossamer.detect.CheckWords;
 import io.gossamer.detect.Pair;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Infrastructure;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.proto.HostFinding;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,7 +22,7 @@ public final class NetworkAlerts {
             List.of(Rules.LINK_LOSS, Rules.LINK_RTT, Rules.SHARED_LOSS, Rules.SHARED_RTT, Rules.LATENCY_CHANGE);
 
     /** An outage that began this long after calls started to fail is not their cause. */
-    static final long OUTAGE_LAG_MILLIS_MAX = 30_000;
+    public static final long OUTAGE_LAG_MILLIS_MAX = 30_000;
 
     private NetworkAlerts() {}
 
@@ -53,7 +49,7 @@ public final class NetworkAlerts {
         return Phrases.linkCondition(isOutage(alert) ? "down" : loss ? "loss" : "delay");
     }
 
-    static boolean isOutageOf(AlertRecord alert, String node) {
+    public static boolean isOutageOf(AlertRecord alert, String node) {
         return switch (alert.getRule()) {
             case Rules.NODE_UNREACHABLE, Rules.NODE_STOPPED -> nodes(alert).contains(node);
             case Rules.PARTITION ->
@@ -61,49 +57,6 @@ public final class NetworkAlerts {
                         .contains(node);
             default -> false;
         };
-    }
-
-    /**
-     * The outage of a host that accounts for calls to it that have failed since the onset. If the host answers and only its daemon
-     * does not, the two must have begun together, as in a reboot, or an earlier analysis must have found that.
-     *
-     * @param onsetSeen false if the calls may have been failing before the range
-     */
-    public static Optional<Infrastructure.Component> outage(
-            List<AlertRecord> alerts, String node, long onsetMillis, boolean onsetSeen) {
-        for (AlertRecord alert : alerts) {
-            long lagMillis = alert.getPendingAt().getWallUnixMillis() - onsetMillis;
-            if (!isOutageOf(alert, node) || lagMillis > OUTAGE_LAG_MILLIS_MAX) {
-                continue;
-            }
-            boolean daemonOnly =
-                    alert.getRule().equals(Rules.NODE_STOPPED) || CheckWords.showsHostUp(alert.getSummary());
-            if (!daemonOnly
-                    || (onsetSeen && lagMillis >= -OUTAGE_LAG_MILLIS_MAX)
-                    || alert.getCause().getKind().equals(Cause.HOST)) {
-                return Optional.of(new Infrastructure.Component(
-                        Cause.HOST,
-                        node,
-                        List.of(node),
-                        daemonOnly ? "its daemon and its services stopped together" : "the host is unreachable",
-                        Phrases.sentence(alert.getSummary())));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** A finding for each of these nodes that {@code node_impaired} names. */
-    public static List<HostFinding> overloads(List<AlertRecord> alerts, Set<String> names) {
-        return alerts.stream()
-                .filter(alert -> alert.getRule().equals(Rules.NODE_IMPAIRED)
-                        && names.contains(alert.getLabelsOrDefault("node", "")))
-                .map(alert -> HostFinding.newBuilder()
-                        .setNode(alert.getLabelsOrThrow("node"))
-                        .setKind(Infrastructure.OVERLOAD)
-                        .setSeverity(1)
-                        .setSummary("The daemon on " + alert.getLabelsOrThrow("node") + " stalls.")
-                        .build())
-                .toList();
     }
 
     public static List<String> nodes(AlertRecord alert) {

@@ -1,18 +1,22 @@
 package io.gossamer.diagnosis.group;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.RuleNames;
 import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.model.Finding;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.topology.Product;
 import io.gossamer.tracing.alerts.ServiceId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Relates the alerts of rule groups to built-in ones. Nothing is known of a user's rule but its labels, so it never leads an incident. */
+/** Relates the alerts of rule groups to built-in ones. Nothing is known of a user's rule but its labels. */
 final class RuleAlertLinks {
     /** A rule sees a fault only after a scrape and an evaluation. */
     private static final long AFTER_MILLIS_MAX = Duration.ofMinutes(3).toMillis();
@@ -25,7 +29,27 @@ final class RuleAlertLinks {
     static boolean isAbout(Finding finding, ServiceId service) {
         String job = finding.labels().getOrDefault("job", "");
         return !service.name().isEmpty()
-                && service.name().equals(finding.labels().getOrDefault("service", job.substring(job.indexOf('/') + 1)));
+                && service.name()
+                        .equals(finding.labels()
+                                .getOrDefault(
+                                        "service",
+                                        finding.labels().getOrDefault("target", job.substring(job.indexOf('/') + 1))));
+    }
+
+    /** Whether its labels name something on the path from a cause to its symptoms, such as the target or the server behind an exporter. */
+    static boolean isOnPath(Finding finding, long beganMillis, Cause cause) {
+        Map<String, String> labels = finding.labels();
+        Optional<Product> exported =
+                Product.ofProgram(labels.getOrDefault("job", "").split("[_/-]", 2)[0]);
+        long after = beganMillis - Timestamps.toMillis(cause.suspect().getOnset());
+        return after >= -BEFORE_MILLIS_MAX
+                && after <= AFTER_MILLIS_MAX
+                && cause.locus().path().stream()
+                        .anyMatch(entity -> labels.getOrDefault("node", entity.node())
+                                        .equals(entity.node())
+                                && (Stream.of("service", "job", "program", "target")
+                                                .anyMatch(key -> entity.name().equalsIgnoreCase(labels.get(key)))
+                                        || (exported.isPresent() && exported.equals(entity.product()))));
     }
 
     /** Trouble of one of an incident's services belongs to it unless it is older. That of the guilty host must begin with it. */

@@ -1,10 +1,14 @@
 package io.gossamer.diagnosis.group;
 
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.detect.Rules;
+import io.gossamer.host.alerts.HostRule;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.topology.Entity;
 import io.gossamer.tracing.alerts.ServiceId;
 import io.gossamer.tracing.alerts.ServiceRule;
 import io.gossamer.tracing.alerts.Symptom;
@@ -16,13 +20,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The service alerts, which are grouped into incidents. */
+/** The alerts that say who suffers: those of services, and the <em>signs</em>, which are about a target or a stuck program. */
 public final class SymptomAlerts {
     static final List<String> RULES =
             Stream.of(ServiceRule.values()).map(rule -> rule.ruleName).toList();
 
     /** A service alert becomes pending about this many intervals after its fault began, at most. */
     private static final int DELAY_INTERVALS = 3;
+
+    static final String STUCK = HostRule.PROGRAM_STUCK.label();
 
     private SymptomAlerts() {}
 
@@ -31,6 +37,31 @@ public final class SymptomAlerts {
         return view.open().values().stream()
                 .filter(alert -> RULES.contains(alert.getRule()) && !alert.hasClearSince())
                 .toList();
+    }
+
+    /** The current service alerts and signs. */
+    public static List<AlertRecord> withSigns(ControlView view) {
+        return view.open().values().stream()
+                .filter(alert -> (isSymptom(alert) || isSign(alert)) && !alert.hasClearSince())
+                .toList();
+    }
+
+    /** A sign joins an incident like a service alert. But it says enough to be sent by itself if its cause is unclear. */
+    static boolean isSign(AlertRecord alert) {
+        return !QueryAlerts.owns(alert.getKey())
+                && (alert.getRule().equals(STUCK)
+                        || (alert.containsLabels("target")
+                                && !alert.getRule().equals(Rules.CERTIFICATE_EXPIRING)
+                                && !alert.getRule().equals(CausePlan.RULE)));
+    }
+
+    public static Entity entity(AlertRecord alert) {
+        if (!isSign(alert)) {
+            return Entity.service(service(alert).name());
+        }
+        return alert.getRule().equals(STUCK)
+                ? Entity.instance(alert.getLabelsOrDefault("node", ""), alert.getLabelsOrDefault("program", ""))
+                : Entity.target(alert.getLabelsOrThrow("target"));
     }
 
     /** When the services with such a name were in trouble, as far as the kept alerts tell. */
@@ -61,7 +92,8 @@ public final class SymptomAlerts {
 
     public static ServiceId service(AlertRecord alert) {
         return new ServiceId(
-                alert.getLabelsOrDefault("service", ""),
+                alert.getLabelsOrDefault(
+                        "service", isSign(alert) ? entity(alert).name() : ""),
                 alert.getLabelsOrDefault("environment", ""),
                 alert.getLabelsOrDefault("namespace", ""));
     }

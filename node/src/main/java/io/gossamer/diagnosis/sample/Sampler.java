@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.sample;
 
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Sample;
-import io.gossamer.diagnosis.explain.SampledSpan;
+import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.diagnosis.spans.SampledSpan;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.storage.trace.TraceId;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.sample;
 
-import io.gossamer.diagnosis.explain.SampledSpan;
+import io.gossamer.diagnosis.spans.SampledSpan;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.alerts.ServiceId;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.sample;
 
 import com.google.protobuf.ByteString;
-import io.gossamer.diagnosis.explain.SampledSpan;
+import io.gossamer.diagnosis.spans.SampledSpan;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.storage.database.StorageException;

@@ -66,12 +66,15 @@ public final class TraceSource {
                         .thenComparingDouble(RequestStats::getP99Seconds)
                         .reversed())
                 .limit(SERVICES_MAX)
-                .forEach(each -> report.addServices(ReportService.newBuilder()
-                        .setName(each.getService())
-                        .setRequests(each.getCount())
-                        .setErrors(each.getErrors())
-                        .setP50Seconds(each.getP50Seconds())
-                        .setP99Seconds(each.getP99Seconds())));
+                .forEach(each -> {
+                    ReportService.Builder service = report.addServicesBuilder()
+                            .setName(each.getService())
+                            .setRequests(each.getCount())
+                            .setErrors(each.getErrors());
+                    if (each.hasP50Seconds()) {
+                        service.setP50Seconds(each.getP50Seconds()).setP99Seconds(each.getP99Seconds());
+                    }
+                });
     }
 
     /** The earliest spans on this node that start in the range and sort after the request's cursor. */

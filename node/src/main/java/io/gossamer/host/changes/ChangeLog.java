@@ -1,5 +1,6 @@
 package io.gossamer.host.changes;
 
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.Registry;
@@ -42,6 +43,7 @@ public final class ChangeLog {
     private final WorkerPool readers;
     private final Executor files;
     private final HostQuery<ListChangesRequest, ListChangesReply> query;
+    private final Topic<Change> observed = new Topic<>("changes");
     private final Allowance recorded = new Allowance();
     private final Allowance added = new Allowance();
     private final Semaphore waiting = new Semaphore(ChangeStore.RECENT_MAX);
@@ -96,6 +98,7 @@ public final class ChangeLog {
             dropped.incrementAndGet();
             return;
         }
+        observed.publish(bounded);
         files.execute(() -> {
             try {
                 store.write(bounded, clock.wallMillis());
@@ -108,6 +111,11 @@ public final class ChangeLog {
                 waiting.release();
             }
         });
+    }
+
+    /** The changes that this node finds by itself. */
+    public Topic<Change> observed() {
+        return observed;
     }
 
     /** The newest 1,000 changes of the mesh in [from, to), newest first, and the nodes that did not answer. */

@@ -216,6 +216,11 @@ final class Discovery {
         found.addAll(byOwner.values());
     }
 
+    /** Attributes sockets of the host's own network, for one scan. */
+    SocketOwners owners() {
+        return new SocketOwners(table, onHost);
+    }
+
     List<Family> families() {
         return families;
     }

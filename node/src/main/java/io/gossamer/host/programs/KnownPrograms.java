@@ -71,14 +71,8 @@ public final class KnownPrograms {
                 .map(Known::name);
     }
 
-    /** Whether a program of this name is a database, cache or queue. */
-    public static boolean isStore(String name) {
-        return SERVERS.values().stream()
-                .anyMatch(known -> known.name().equals(name) && !known.type().equals("service"));
-    }
-
     static boolean isWrapper(String command) {
-        return WRAPPERS.contains(command);
+        return WRAPPERS.contains(command) || command.endsWith(".sh");
     }
 
     static boolean isRuntime(String command) {

@@ -8,6 +8,10 @@ final class ProcessEntry {
     final long startTicks;
     int parent;
     String command = "";
+
+    /** What it runs, if it is a runtime and its arguments tell; otherwise empty. */
+    String application = "";
+
     char state;
     long cpuTicks;
     long residentPages;

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of this host, from files of /proc that any user may read. It never opens {@code cmdline} or {@code environ}. For one thread. */
+/** The processes of this host, from files of /proc that any user may read. It never opens {@code environ}, and keeps no argument. For one thread. */
 final class ProcessTable {
     static final int PROCESSES_MAX = 32_768;
     static final int TICKS_PER_SECOND = 100;
@@ -186,6 +186,9 @@ final class ProcessTable {
             process.uid = (int) ProcFiles.numberAfter(proc.text(process.pid + "/status"), "Uid:")
                     .orElse(0);
             process.scope = scope(proc.text(process.pid + "/cgroup"));
+            process.application = KnownPrograms.isRuntime(process.command)
+                    ? ApplicationName.of(new String(proc.buffer(), 0, proc.readShort(process.pid + "/cmdline"), UTF_8))
+                    : "";
             process.foreign = !hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup);
         }
     }

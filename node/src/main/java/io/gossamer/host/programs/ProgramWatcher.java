@@ -13,6 +13,7 @@ import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramListener;
 import io.gossamer.proto.ProgramsRequest;
+import io.gossamer.proto.SocketSample;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.io.IOException;
@@ -43,6 +44,12 @@ public final class ProgramWatcher implements AutoCloseable {
     private static final Duration FULL_PERIOD = Duration.ofSeconds(20);
     private static final int LISTED_MAX = 200;
 
+    /** While nothing is wrong, sockets are sampled at every fifth scan. */
+    private static final int SCANS_PER_SAMPLE = 5;
+
+    /** A host with more sockets than this samples less often in proportion. */
+    private static final int SOCKETS_PER_SCAN = 10_000;
+
     /** Names the service whose spans a process sends. */
     public interface Services {
         Optional<String> of(long pid, String container);
@@ -63,6 +70,9 @@ public final class ProgramWatcher implements AutoCloseable {
     private final ServerTracker tracker;
     private final CallHistory calls = new CallHistory();
     private final long ownPid;
+    private final SocketSampler sampler;
+    private int scansSinceSample = Integer.MAX_VALUE / 2;
+    private boolean sampleQuickly;
     private boolean useDiag = true;
     private long fullScanNanos;
     private long scannedMillis;
@@ -90,6 +100,14 @@ public final class ProgramWatcher implements AutoCloseable {
         table = new ProcessTable(proc, new Cgroups(host.procfs(), host.sysfs()), host.cgroup());
         exits = new KernelExits(table, clock, ownPid == ProcessHandle.current().pid());
         discovery = new Discovery(proc, table, this::listSockets);
+        sampler = new SocketSampler(
+                table,
+                discovery,
+                family -> SocketSample.Instance.newBuilder()
+                        .setName(name(family))
+                        .setService(service(family).orElse(""))
+                        .setStartedMillis(bootMillis + family.root().startTicks * 1000 / ProcessTable.TICKS_PER_SECOND),
+                ownPid);
         long[] range = proc.numbers("sys/net/ipv4/ip_local_port_range");
         // A range that was widened down into the ports of servers says nothing about them.
         long first = range.length == 2 ? Math.max(32_768, range[0]) : 32_768;
@@ -124,7 +142,11 @@ public final class ProgramWatcher implements AutoCloseable {
         if (family.root().pid == ownPid) {
             return "gossamer";
         }
-        return service(family).orElseGet(() -> Escape.line(KnownPrograms.name(family.command(), family.scope())));
+        String known = KnownPrograms.name(family.command(), family.scope());
+        String application = family.root().application;
+        return service(family)
+                .orElseGet(() ->
+                        Escape.line(known.equals(family.command()) && !application.isEmpty() ? application : known));
     }
 
     private Optional<String> service(Family family) {
@@ -139,7 +161,8 @@ public final class ProgramWatcher implements AutoCloseable {
                 >= Math.min(FULL_PERIOD.toNanos(), current.establishedAfter().toNanos() / 3);
         List<Discovery.Listening> listening;
         try {
-            listening = discovery.scan(full, tracker.watched(), tracker.stalled(), tracker.isSearching(now));
+            listening = discovery.scan(
+                    full, tracker.watched(), tracker.stalled(), sampleQuickly || tracker.isSearching(now));
             failure = "";
         } catch (IOException e) {
             failure = "Failed to list this host's sockets, so programs are not watched: " + e.getMessage()
@@ -158,6 +181,35 @@ public final class ProgramWatcher implements AutoCloseable {
                             * ProcFiles.numberAfter(proc.text("uptime").replace(".", ""), "")
                                     .orElse(0);
             rememberCalls();
+        }
+    }
+
+    /**
+     * Samples the sockets if that is due. Call it after each scan.
+     *
+     * @param urgent whether an incident is being explained
+     */
+    public Optional<SocketSample> sampleSockets(boolean urgent) {
+        sampleQuickly = urgent || tracker.servers().stream().anyMatch(server -> server.queue.queued() > 0);
+        if (!failure.isEmpty()
+                || ++scansSinceSample
+                        < (sampleQuickly ? 1 : SCANS_PER_SAMPLE) * (1 + sampler.sockets() / SOCKETS_PER_SCAN)) {
+            return Optional.empty();
+        }
+        scansSinceSample = 0;
+        try {
+            List<UnixSocket> unix = new ArrayList<>();
+            if (useDiag) {
+                diag.listUnix(socket -> {
+                    if (unix.size() < SOCKETS_PER_SCAN) {
+                        unix.add(socket);
+                    }
+                });
+            }
+            return Optional.of(sampler.sample(tracker.servers(), this::listSockets, unix, clock.wallMillis()));
+        } catch (IOException e) {
+            LOG.debug("Failed to sample sockets; retrying at the next sample", e);
+            return Optional.empty();
         }
     }
 
@@ -467,7 +519,7 @@ public final class ProgramWatcher implements AutoCloseable {
         return program;
     }
 
-    private static String text(HostAddress address) {
+    static String text(HostAddress address) {
         return address.equals(new HostAddress(0, 0))
                 ? "::"
                 : address.toInetAddress().getHostAddress();

@@ -43,7 +43,11 @@ final class SocketOwners {
 
     /** Newest first. */
     private List<Family> candidates(TcpSocket socket) {
-        return candidates.computeIfAbsent(new Creator(socket.cgroup(), socket.uid()), creator -> {
+        return candidates(socket.cgroup(), socket.uid());
+    }
+
+    private List<Family> candidates(long cgroup, int uid) {
+        return candidates.computeIfAbsent(new Creator(cgroup, uid), creator -> {
             List<Family> inGroup = families.stream()
                     .filter(family -> creator.cgroup() == 0
                             || family.scope().id() == 0
@@ -113,7 +117,11 @@ final class SocketOwners {
                 .or(() -> only(possible, justStarted))
                 .or(() -> only(possible, known.and(listens.negate())))
                 .or(() -> only(possible, known.and(justStarted)))
-                .or(() -> mainProcessOfUnit(possible));
+                .or(() -> mainProcessOfUnit(possible))
+                .or(() -> only(
+                        possible,
+                        family -> family.hasUser(listener.uid())
+                                && !family.root().application.isEmpty()));
     }
 
     static boolean hasUsualPort(Family family, int port) {
@@ -140,13 +148,23 @@ final class SocketOwners {
     }
 
     Optional<Family> ofConnection(TcpSocket connection) {
+        List<Family> possible = holders(connection.cgroup(), connection.uid(), connection.inode());
+        return only(possible, family -> true).or(() -> mainProcessOfUnit(possible));
+    }
+
+    /** The families that may hold a socket, newest first. {@code cgroup} is 0 if it is unknown. */
+    List<Family> holders(long cgroup, int uid, long inode) {
+        List<Family> all = candidates(cgroup, uid);
+        if (all.size() == 1) {
+            return all;
+        }
         List<Family> possible = new ArrayList<>();
-        for (Family family : candidates(connection)) {
+        for (Family family : all) {
             boolean excluded = true;
             for (ProcessEntry member : family.members()) {
                 Optional<Set<Long>> held = socketsOf(member);
-                if (held.isPresent() && held.get().contains(connection.inode())) {
-                    return Optional.of(family);
+                if (held.isPresent() && held.get().contains(inode)) {
+                    return List.of(family);
                 }
                 excluded &= held.isPresent();
             }
@@ -154,7 +172,7 @@ final class SocketOwners {
                 possible.add(family);
             }
         }
-        return only(possible, family -> true).or(() -> mainProcessOfUnit(possible));
+        return possible;
     }
 
     private static Optional<Family> only(List<Family> families, Predicate<Family> test) {

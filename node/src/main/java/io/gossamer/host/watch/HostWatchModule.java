@@ -1,6 +1,7 @@
 package io.gossamer.host.watch;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -20,6 +21,7 @@ import io.gossamer.host.ProcFiles;
 import io.gossamer.host.alerts.HostAlertsModule;
 import io.gossamer.host.alerts.HostRule;
 import io.gossamer.host.changes.ChangeLog;
+import io.gossamer.host.changes.ConfigChanges;
 import io.gossamer.host.changes.HostChanges;
 import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramDirectory;
@@ -36,6 +38,7 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
+import io.gossamer.proto.SocketSample;
 import io.gossamer.proto.Unreached;
 import io.gossamer.text.Escape;
 import java.net.NetworkInterface;
@@ -66,6 +69,10 @@ public final class HostWatchModule implements NodeModule {
     /** The replicated state may still be catching up for this long after a leader is known. */
     private static final long CATCH_UP_NANOS = Duration.ofSeconds(4).toNanos();
 
+    private static final Duration URGENT_FOR = Duration.ofSeconds(40);
+    private static final Duration CONFIG_PERIOD = Duration.ofMinutes(2);
+    private static final Duration URGENT_CONFIG_PERIOD = Duration.ofSeconds(10);
+
     private record Watchers(ProgramWatcher programs, ResourceWatcher resources) {}
 
     private final NodeContext context;
@@ -83,9 +90,12 @@ public final class HostWatchModule implements NodeModule {
     private volatile @Nullable Watchers watchers;
     private volatile boolean failing;
     private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
+    private volatile long urgentUntilNanos;
+    private final Topic<SocketSample> sockets = new Topic<>("socket samples");
     // The rest is confined to the thread.
     private OptionalLong leaderKnownNanos = OptionalLong.empty();
     private boolean resumed;
+    private final ConfigChanges configFiles;
 
     public HostWatchModule(
             NodeContext context,
@@ -100,6 +110,9 @@ public final class HostWatchModule implements NodeModule {
         this.hosts = hosts;
         this.alerts = alerts;
         this.changes = changes;
+        urgentUntilNanos = context.clock().monotonicNanos();
+        configFiles = new ConfigChanges(
+                context.config().node().name(), Path.of("/etc"), context.clock().wallMillis(), changes::record);
         enabled = context.config().section(HostWatchConfig.SECTION).enabled()
                 && context.config().section(HostsConfig.SECTION).enabled()
                 && System.getProperty("os.name", "").equals("Linux");
@@ -215,6 +228,11 @@ public final class HostWatchModule implements NodeModule {
             } else {
                 resumeAlerts(all);
             }
+            boolean urgent = urgentUntilNanos - context.clock().monotonicNanos() > 0;
+            all.programs().sampleSockets(urgent).ifPresent(sockets::publish);
+            if (config.section(HostsConfig.SECTION).cgroup().isEmpty()) {
+                configFiles.check(context.clock().wallMillis(), urgent ? URGENT_CONFIG_PERIOD : CONFIG_PERIOD);
+            }
             failing = false;
         } catch (InterruptedException | RejectedExecutionException stopping) {
             LOG.debug("Host check abandoned: the node is shutting down");
@@ -251,6 +269,16 @@ public final class HostWatchModule implements NodeModule {
     /** Lets a higher layer add to this host's list of programs. */
     public void annotateWith(UnaryOperator<HostPrograms> additions) {
         annotator = additions;
+    }
+
+    /** Published on the host thread. */
+    public Topic<SocketSample> sockets() {
+        return sockets;
+    }
+
+    /** Samples sockets and checks configuration files more often for a while. Any thread. */
+    public void watchClosely() {
+        urgentUntilNanos = context.clock().monotonicNanos() + URGENT_FOR.toNanos();
     }
 
     /** The servers of the mesh and their connections. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /**
  * What is usual for one operation on this node. Its level follows the 95th percentile of healthy times slowly. Last week's level limits
@@ -66,12 +67,15 @@ final class OperationBaseline {
         return slowMillis;
     }
 
-    void addSuccess(double millis, long atMillis) {
+    void addSuccess(OptionalDouble millis, long atMillis) {
+        refusals.addSuccess(atMillis);
+        if (millis.isEmpty()) {
+            return;
+        }
         if (batchSize == batch.length && batchSize < BATCH_MAX) {
             batch = Arrays.copyOf(batch, Math.max(4, 2 * batch.length));
         }
-        batch[(int) (batchSize++ % BATCH_MAX)] = (float) millis;
-        refusals.addSuccess(atMillis);
+        batch[(int) (batchSize++ % BATCH_MAX)] = (float) millis.getAsDouble();
     }
 
     /** Returns whether the refusal counts as a failure. */

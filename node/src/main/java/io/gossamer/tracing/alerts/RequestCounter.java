@@ -12,6 +12,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
+import io.gossamer.tracing.requests.LoggedRequest;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Counts every request that this node receives a span of, and reports the counts of the last window. Thread-safe. */
+/** Counts every request that this node has a span or an access log line of, and reports the counts of the last window. Thread-safe. */
 public final class RequestCounter {
     /** Leaves room for the rest of a report. */
     private static final int REPORT_BYTES_MAX = 240 << 10;
@@ -142,10 +143,33 @@ public final class RequestCounter {
             if (served || (span.parentId() == 0 && !(service.traffic.hasServed() && isHousekeeping(span)))) {
                 long countedAge = Math.min(ageMillis, SymptomLimits.LATE_STEPS_MAX * stepMillis);
                 service.add(
-                        new ServiceCounter.Request(
-                                span, operation(service.id, span), nowMillis - countedAge, ageMillis - countedAge),
+                        ServiceCounter.Request.of(
+                                span,
+                                operation(service.id, SpanOutcome.name(span)),
+                                nowMillis - countedAge,
+                                ageMillis - countedAge),
                         settings.thresholds(service.id.name()));
             }
+        }
+    }
+
+    /** A server logs a request when it ends, so it is counted at the present time. */
+    public synchronized void addLogged(List<LoggedRequest> requests) {
+        long nowMillis = nowMillis();
+        long unixMillis = clock.wallMillis();
+        ServiceAlertConfig settings = config.get();
+        for (LoggedRequest request : requests) {
+            service(ServiceId.of(request.service()))
+                    .ifPresentOrElse(
+                            service -> {
+                                service.seenUnixMillis = unixMillis;
+                                service.addLogged(
+                                        request,
+                                        operation(service.id, request.route()),
+                                        settings.thresholds(request.service()),
+                                        nowMillis);
+                            },
+                            uncounted::incrementAndGet);
         }
     }
 
@@ -164,8 +188,8 @@ public final class RequestCounter {
         return root.kind() == SpanKind.SPAN_KIND_CLIENT || SpanOutcome.number(root, "net.peer.port", "server.port") > 0;
     }
 
-    private OperationBaseline operation(ServiceId service, SpanRecord span) {
-        String name = Escape.truncate(SpanOutcome.name(span), NAME_LENGTH_MAX);
+    private OperationBaseline operation(ServiceId service, String fullName) {
+        String name = Escape.truncate(fullName, NAME_LENGTH_MAX);
         return operations.computeIfAbsent(
                 service.name(), new Operation(service, name), () -> new OperationBaseline(name));
     }

@@ -105,6 +105,7 @@ public final class ServiceAlertsModule implements NodeModule {
         links.windows()
                 .subscribe(closed -> faultyLinks.observe(closed, context.clock().wallMillis()));
         tracing.spans().subscribe(counter::add);
+        tracing.loggedRequests().subscribe(counter::addLogged);
     }
 
     /** The symptoms, which only the leader has. */

@@ -5,6 +5,7 @@ import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.requests.LoggedRequest;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,8 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the requests of one service on this node in steps, and learns what is usual for it. Not thread-safe. */
 final class ServiceCounter {
@@ -25,9 +28,31 @@ final class ServiceCounter {
     private static final double TROUBLE_SURPRISE = 3;
 
     private static final int QUEUES_MAX = 8;
+    private static final int REQUEST_TIMEOUT = 408;
 
     /** One finished request. {@code atMillis} is its end, on the monotonic clock. */
-    record Request(SpanRecord span, OperationBaseline operation, long atMillis, long lateMillis) {}
+    record Request(
+            boolean error,
+            int status,
+            OptionalDouble millis,
+            int weight,
+            @Nullable TraceId trace,
+            OperationBaseline operation,
+            long atMillis,
+            long lateMillis) {
+        static Request of(SpanRecord span, OperationBaseline operation, long atMillis, long lateMillis) {
+            int status = span.kind() == SpanKind.SPAN_KIND_SERVER ? SpanOutcome.status(span) : 0;
+            return new Request(
+                    span.error(),
+                    status,
+                    OptionalDouble.of(span.durationNanos() / 1e6),
+                    SpanOutcome.weight(span),
+                    span.traceId(),
+                    operation,
+                    atMillis,
+                    lateMillis);
+        }
+    }
 
     private record Example(TraceId trace, long step) {}
 
@@ -39,6 +64,7 @@ final class ServiceCounter {
     private final Deque<Example> failedExamples = new ArrayDeque<>(0);
     private final Deque<Example> slowExamples = new ArrayDeque<>(0);
     private final Map<String, Long> producedMillis = new HashMap<>(0);
+    private final Refusals abandoned = new Refusals();
     private String consumes = "";
 
     /** Recent requests that were served, those of them that began a trace, and those that were messages. They fade like the usual shares. */
@@ -84,38 +110,64 @@ final class ServiceCounter {
     }
 
     void add(Request request, ServiceAlertConfig.Thresholds thresholds) {
-        SpanRecord span = request.span();
+
         long step = Math.floorDiv(request.atMillis(), stepMillis);
         StepCounts counts = steps.computeIfAbsent(step, first -> new StepCounts());
-        int weight = SpanOutcome.weight(span);
-        double millis = span.durationNanos() / 1e6;
+        int weight = request.weight();
+        double millis = request.millis().orElse(0);
         counts.spans++;
         counts.count += weight;
-
-        int status = span.kind() == SpanKind.SPAN_KIND_SERVER ? SpanOutcome.status(span) : 0;
-        boolean failed = span.error() || status >= 500;
+        int status = request.status();
+        boolean failed = request.error() || status >= 500;
         if (!failed && SpanOutcome.isRefusal(status)) {
             failed = request.operation().addRefusal(request.atMillis());
         } else if (!failed) {
-            request.operation().addSuccess(millis, request.atMillis());
+            request.operation().addSuccess(request.millis(), request.atMillis());
         }
         if (failed) {
             counts.failed += weight;
             counts.reach(request.lateMillis() + (long) millis);
-            remember(failedExamples, span, step);
+            remember(failedExamples, request.trace(), step);
         }
 
         double slowMillis = thresholds.latency().isZero()
                 ? request.operation().slowMillis()
                 : thresholds.latency().toNanos() / 1e6;
-        if (slowMillis == 0) {
+        if (slowMillis == 0 || request.millis().isEmpty()) {
             counts.untimed += weight;
         } else if (millis > slowMillis) {
             counts.slow += weight;
             counts.reach(request.lateMillis() + (long) millis);
             counts.stalled += millis > SymptomLimits.stalledMillis(slowMillis) ? weight : 0;
-            remember(slowExamples, span, step);
+            remember(slowExamples, request.trace(), step);
         }
+    }
+
+    /** Some clients always leave early or ask for unknown paths. They count as failures once they take the place of the site's successes. */
+    void addLogged(
+            LoggedRequest logged,
+            OperationBaseline operation,
+            ServiceAlertConfig.Thresholds thresholds,
+            long nowMillis) {
+        traffic.addRequest(nowMillis);
+        served++;
+        roots++;
+        boolean gaveUp = logged.status() == LoggedRequest.ABANDONED;
+        if (logged.status() < 400) {
+            abandoned.addSuccess(nowMillis);
+        }
+        boolean stray = !logged.hasOwnRoute() && (gaveUp || SpanOutcome.isRefusal(logged.status()));
+        add(
+                new Request(
+                        (gaveUp || stray) && abandoned.add(nowMillis),
+                        stray ? 0 : gaveUp ? REQUEST_TIMEOUT : logged.status(),
+                        stray ? OptionalDouble.empty() : logged.millis(),
+                        1,
+                        null,
+                        operation,
+                        nowMillis,
+                        0),
+                thresholds);
     }
 
     /** Notes a request or message that came from outside the service. */
@@ -139,8 +191,10 @@ final class ServiceCounter {
         }
     }
 
-    private static void remember(Deque<Example> examples, SpanRecord span, long step) {
-        examples.addFirst(new Example(span.traceId(), step));
+    private static void remember(Deque<Example> examples, @Nullable TraceId trace, long step) {
+        if (trace != null) {
+            examples.addFirst(new Example(trace, step));
+        }
         if (examples.size() > SymptomLimits.EXAMPLES_MAX) {
             examples.removeLast();
         }
@@ -196,6 +250,7 @@ final class ServiceCounter {
     /** Ends an interval. Returns true if trouble has lasted so long that it is now the usual level. */
     boolean endInterval(ServiceAlertConfig.Thresholds thresholds, long nowMillis, long unixMillis) {
         traffic.endInterval(nowMillis, unixMillis);
+        abandoned.learn(stepMillis * SymptomLimits.STEPS_PER_INTERVAL, isTroubled(nowMillis));
         producedMillis.values().removeIf(millis -> nowMillis - millis > SymptomLimits.AGE_MILLIS_MAX);
         if (steps.isEmpty()) {
             return false;

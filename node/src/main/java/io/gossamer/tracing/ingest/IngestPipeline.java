@@ -54,6 +54,7 @@ public final class IngestPipeline {
     private final List<SpanProcessor> plugins;
     private final Clock clock;
     private final Consumer<List<SpanRecord>> onStored;
+    private final Consumer<List<LogEntry>> onLogs;
     private final OtlpStore metrics;
     private @Nullable RedactionRules rules;
     private @Nullable Cleaner cleaner;
@@ -65,7 +66,9 @@ public final class IngestPipeline {
             List<SpanProcessor> plugins,
             Clock clock,
             Consumer<List<SpanRecord>> onStored,
+            Consumer<List<LogEntry>> onLogs,
             OtlpStore metrics) {
+        this.onLogs = onLogs;
         this.metrics = metrics;
         this.onStored = onStored;
         this.config = config;
@@ -142,7 +145,7 @@ public final class IngestPipeline {
         }
         List<LogEntry> logs = checkCount(Otlp.logs(resources));
         BatchOutcome outcome = new BatchOutcome();
-        append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome);
+        onLogs.accept(append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome));
         ExportLogsServiceResponse.Builder response = ExportLogsServiceResponse.newBuilder();
         if (outcome.lost() > 0) {
             response.getPartialSuccessBuilder()
@@ -152,12 +155,12 @@ public final class IngestPipeline {
         return response.build();
     }
 
-    /** Stores logs that this node read from its own host. */
-    public boolean hostLogs(List<LogEntry> logs) throws StorageException {
+    /** Stores logs that this node read from its own host, and returns them as they were stored. */
+    public List<LogEntry> hostLogs(List<LogEntry> logs) throws StorageException {
         BatchOutcome outcome = new BatchOutcome();
-        append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome);
+        List<LogEntry> stored = append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome);
         syncIfConfigured();
-        return true;
+        return stored;
     }
 
     private Message exportMetrics(List<ResourceMetrics> resources) throws IOException, StorageException {

@@ -1,6 +1,7 @@
 package io.gossamer.tracing.query;
 
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.LinkMinute;
 import io.gossamer.proto.ProbeWindow;
 import io.gossamer.proto.ShardReply;
@@ -131,9 +132,18 @@ public final class LocalShard {
         switch (request.getReadCase()) {
             case FETCH -> ShardTraces.fetch(open, name.get(), request, reply);
             case FIND -> find(open, request, reply);
-            case COUNTS ->
+            case COUNTS -> {
                 reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()))
                         .setHasSummaries(true);
+                // The request has a minute of margin at each end.
+                List<Long> logged = LoggedTotals.minutes(
+                        open,
+                        request.getFromNanos() / TimeRange.MINUTE_NANOS + 1,
+                        request.getToNanos() / TimeRange.MINUTE_NANOS - 1);
+                if (!logged.isEmpty()) {
+                    reply.addLoggedMinutes(logged.get(0)).addLoggedMinutes(logged.get(logged.size() - 1));
+                }
+            }
             case TOTALS -> {
                 SpanTotals totals = Totals.read(open, request);
                 reply.setTotals(name.get().isEmpty() ? totals : Totals.from(name.get(), totals));

@@ -5,6 +5,7 @@ import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.SpanTotals;
 import io.gossamer.storage.trace.SummaryCell;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.tracing.requests.LoggedRequest;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,6 +18,7 @@ public final class RequestTally {
     private long[] bins = {};
     private int firstBin;
     private long count;
+    private long untimed;
     private long errors;
     private long maxNanos = -1;
     private @Nullable TraceId slowest;
@@ -30,10 +32,11 @@ public final class RequestTally {
             tally.bins[i] = row.getBins(i);
             tally.count += row.getBins(i);
         }
+        tally.untimed = row.getUntimed();
         tally.errors = row.getErrors();
         tally.maxNanos = row.getMaxNanos();
-        tally.slowest = tally.count == 0 ? null : TraceId.of(row.getSlowestTraceId());
-        tally.failed = tally.errors == 0 ? null : TraceId.of(row.getErrorTraceId());
+        tally.slowest = row.getSlowestTraceId().isEmpty() ? null : TraceId.of(row.getSlowestTraceId());
+        tally.failed = row.getErrorTraceId().isEmpty() ? null : TraceId.of(row.getErrorTraceId());
         tally.hosts.addAll(row.getNodesList());
         return tally;
     }
@@ -41,6 +44,7 @@ public final class RequestTally {
     SpanTotals.Row.Builder toRow() {
         SpanTotals.Row.Builder row = SpanTotals.Row.newBuilder()
                 .setErrors(errors)
+                .setUntimed(untimed)
                 .setFirstBin(firstBin)
                 .setMaxNanos(maxNanos)
                 .setSlowestTraceId(slowest == null ? ByteString.EMPTY : slowest.bytes())
@@ -73,6 +77,20 @@ public final class RequestTally {
         }
     }
 
+    void add(LoggedRequest request) {
+        errors += request.failed() ? 1 : 0;
+        if (request.millis().isEmpty()) {
+            untimed++;
+            return;
+        }
+        long nanos = (long) Math.max(0, 1e6 * request.millis().getAsDouble());
+        int bin = SummaryCell.binOf(nanos);
+        cover(bin);
+        bins[bin - firstBin]++;
+        count++;
+        maxNanos = Math.max(maxNanos, nanos);
+    }
+
     void add(SummaryCell cell) {
         cover(cell.bin(0));
         cover(cell.bin(cell.size() - 1));
@@ -89,12 +107,15 @@ public final class RequestTally {
     }
 
     public void add(RequestTally other) {
-        if (other.slowest == null) {
-            return;
+        if (other.slowest != null) {
+            noteSlowest(other.slowest, other.maxNanos);
         }
-        noteSlowest(other.slowest, other.maxNanos);
-        cover(other.firstBin);
-        cover(other.firstBin + other.bins.length - 1);
+        maxNanos = Math.max(maxNanos, other.maxNanos);
+        untimed += other.untimed;
+        if (other.bins.length > 0) {
+            cover(other.firstBin);
+            cover(other.firstBin + other.bins.length - 1);
+        }
         for (int i = 0; i < other.bins.length; i++) {
             bins[other.firstBin - firstBin + i] += other.bins[i];
         }
@@ -122,7 +143,7 @@ public final class RequestTally {
     private void noteSlowest(TraceId trace, long nanos) {
         if (slowest == null || nanos > maxNanos || (nanos == maxNanos && trace.compareTo(slowest) > 0)) {
             slowest = trace;
-            maxNanos = nanos;
+            maxNanos = Math.max(maxNanos, nanos);
         }
     }
 
@@ -181,14 +202,16 @@ public final class RequestTally {
 
     /** Describes the tally, with its rate over a period of {@code seconds}. */
     public RequestStats.Builder describe(double seconds) {
-        return RequestStats.newBuilder()
-                .setCount(count)
+        RequestStats.Builder stats = RequestStats.newBuilder();
+        if (count > 0 || untimed == 0) {
+            stats.setP50Seconds(quantileSeconds(0.5))
+                    .setP95Seconds(quantileSeconds(0.95))
+                    .setP99Seconds(quantileSeconds(0.99))
+                    .setMaxSeconds(quantileSeconds(1));
+        }
+        return stats.setCount(count + untimed)
                 .setErrors(errors)
-                .setPerSecond(count / Math.max(1, seconds))
-                .setP50Seconds(quantileSeconds(0.5))
-                .setP95Seconds(quantileSeconds(0.95))
-                .setP99Seconds(quantileSeconds(0.99))
-                .setMaxSeconds(quantileSeconds(1))
+                .setPerSecond((count + untimed) / Math.max(1, seconds))
                 .setSlowestTraceId(Objects.toString(slowest, ""))
                 .setErrorTraceId(Objects.toString(failed, ""))
                 .addAllNodes(hosts);

@@ -74,17 +74,25 @@ public final class ServiceQueries {
         ServiceStatsReply.Builder reply = ServiceStatsReply.newBuilder();
         Deployment filter = filter(request);
         SpanCounts counts = count(run, range, filter);
-        if (!counts.minutes.isEmpty()) {
+        if (!filter.equals(Deployment.NONE)) {
+            counts.logged.clear(); // an access log names no deployment
+        }
+        if (!counts.minutes.isEmpty() || !counts.logged.isEmpty()) {
             reply.setSummarized(counts.total() > pairedSpansMax).setStepSeconds(60 * counts.stepMinutes());
             Totals totals = new Totals(SpanTotalsRequest.newBuilder()
                     .setFilter(MapColumns.message(filter))
                     .setService(request.getService())
                     .setStepMinutes(counts.stepMinutes())
                     .build());
-            read(run, counts, reply.getSummarized(), totals);
+            if (!counts.minutes.isEmpty()) {
+                read(run, counts, reply.getSummarized(), totals);
+            }
+            if (!counts.logged.isEmpty()) {
+                totals.askLogged(run, counts.logged.keySet(), counts.withLogged());
+            }
             // Rates leave out the future and the time before the mesh's first span in the range.
             long to = Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS);
-            describe(run, totals, new TimeRange(counts.occupied().fromNanos(), to), reply);
+            describe(run, totals, new TimeRange(counts.withLogged().fromNanos(), to), reply);
         }
         UnavailableServices unavailable = new UnavailableServices(run, filter);
         Map<String, List<String>> hosts = new HashMap<>();

@@ -1,14 +1,20 @@
 package io.gossamer.tracing.query;
 
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.tracing.tree.SpanTree;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** How many spans the mesh has in each minute of a range. Nodes answer from memory, so every statistics query starts with this. */
 final class SpanCounts {
@@ -23,27 +29,35 @@ final class SpanCounts {
 
     final NavigableMap<Long, Long> oldMinutes = new TreeMap<>();
 
+    /** The nodes with requests from access logs in the range, and the first and last such minute of each. */
+    final Map<String, List<Long>> logged = new HashMap<>();
+
     private final NavigableMap<Long, Long> versions = new TreeMap<>();
 
     SpanCounts(QueryRun run, TimeRange range) {
         ShardRequest.Builder request = new TimeRange(
                         Math.max(0, range.firstMinute() - 1) * MINUTE, (range.endMinute() + 1) * MINUTE)
                 .request();
-        run.askAll(request.setCounts(ShardRequest.Counts.getDefaultInstance()))
-                .forEach((node, reply) -> reply.getSpansPerMinuteMap().forEach((minute, spans) -> {
-                    long version = versions.getOrDefault(minute, 0L);
-                    versions.put(minute, mix(mix(mix(version, node.hashCode()), minute), spans));
-                    holders.add(node);
-                    if (minute >= range.firstMinute() && minute < range.endMinute()) {
-                        minutes.merge(minute, spans, Long::sum);
-                        if (!reply.getHasSummaries()) {
-                            oldMinutes.merge(minute, spans, Long::sum);
-                        }
-                    }
-                    if (!reply.getHasSummaries()) {
-                        oldNodes.add(node);
-                    }
-                }));
+        Map<String, ShardReply> replies = run.askAll(request.setCounts(ShardRequest.Counts.getDefaultInstance()));
+        replies.forEach((node, reply) -> {
+            if (reply.getLoggedMinutesCount() > 0) {
+                logged.put(node, reply.getLoggedMinutesList());
+            }
+        });
+        replies.forEach((node, reply) -> reply.getSpansPerMinuteMap().forEach((minute, spans) -> {
+            long version = versions.getOrDefault(minute, 0L);
+            versions.put(minute, mix(mix(mix(version, node.hashCode()), minute), spans));
+            holders.add(node);
+            if (minute >= range.firstMinute() && minute < range.endMinute()) {
+                minutes.merge(minute, spans, Long::sum);
+                if (!reply.getHasSummaries()) {
+                    oldMinutes.merge(minute, spans, Long::sum);
+                }
+            }
+            if (!reply.getHasSummaries()) {
+                oldNodes.add(node);
+            }
+        }));
     }
 
     long total() {
@@ -61,9 +75,18 @@ final class SpanCounts {
         return new TimeRange(minutes.firstKey() * MINUTE, (minutes.lastKey() + 1) * MINUTE);
     }
 
+    /** The same, including the minutes that have only requests from access logs. */
+    TimeRange withLogged() {
+        LongSummaryStatistics all = Stream.concat(
+                        minutes.keySet().stream(), logged.values().stream().flatMap(List::stream))
+                .mapToLong(Long::longValue)
+                .summaryStatistics();
+        return new TimeRange(all.getMin() * MINUTE, (all.getMax() + 1) * MINUTE);
+    }
+
     /** The minutes per point of a time series. */
     int stepMinutes() {
-        long extent = minutes.lastKey() - minutes.firstKey();
+        long extent = withLogged().endMinute() - 1 - withLogged().firstMinute();
         return extent <= 90 ? 1 : extent <= 12 * 60 ? 10 : 60;
     }
 

@@ -91,6 +91,15 @@ public final class Totals {
     static SpanTotals read(TraceStore store, ShardRequest request) throws StorageException {
         Totals totals = new Totals(request.getTotals());
         TimeRange range = new TimeRange(request.getFromNanos(), request.getToNanos());
+        if (request.getTotals().getLogged()) {
+            for (long minute : LoggedTotals.minutes(store, range.firstMinute(), range.endMinute())) {
+                for (SpanTotals.Row stored : LoggedTotals.read(store, minute)) {
+                    totals.requestRows(stored.getService(), stored.getName(), true, minute)
+                            .forEach(row -> row.add(RequestTally.of(stored)));
+                }
+            }
+            return totals.toMessage();
+        }
         totals.incomplete = !store.summaries().totals(range.firstMinute(), range.endMinute(), (group, cell) -> {
             totals.noteDeployment(group.deployment());
             if (request.getTotals().getCalls()) {
@@ -139,6 +148,12 @@ public final class Totals {
             run.warn("Older spans are still being summarized after an upgrade, so the figures are too low."
                     + " Repeat the query in a minute.");
         }
+    }
+
+    /** Adds the requests of these nodes' access logs. */
+    void askLogged(QueryRun run, Set<String> nodes, TimeRange range) {
+        run.ask(nodes, range.request().setTotals(request.toBuilder().setLogged(true)))
+                .forEach((node, reply) -> add(from(node, reply.getTotals())));
     }
 
     void add(TraceId trace, SpanNode span) {

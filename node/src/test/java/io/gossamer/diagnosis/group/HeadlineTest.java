@@ -40,9 +40,8 @@ class HeadlineTest {
                 .setSymptom(symptom)
                 .setSubject(subject)
                 .setLoss(loss)
-                .setSummary(description + " since 13:14 UTC; affects web" + (loss.isEmpty() ? "" : "; " + loss) + ".")
+                .setDescription(description)
                 .build());
         assertThat(suspect.getHeadline()).isEqualTo(headline);
-        assertThat(suspect.getDescription()).isEqualTo(description);
     }
 }

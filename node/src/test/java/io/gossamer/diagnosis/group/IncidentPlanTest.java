@@ -167,6 +167,79 @@ class IncidentPlanTest {
         assertThat(evaluate(30, Findings.NONE)).hasSize(1);
     }
 
+    private AlertRecord.Builder target() {
+        components.put(ServiceId.of("home"), 1);
+        return alert("home", "target_down")
+                .setSeverity("critical")
+                .putLabels("target", "home")
+                .putLabels("team", "web");
+    }
+
+    @Test
+    void anExplainedTargetOpensAnIncidentWithItsLabelsAndSeverity() throws Exception {
+        target();
+        assertThat(evaluate(0, once(cause("db", 0).withShares(Map.of("target_down home", 1.0)))))
+                .containsExactly("db");
+        assertThat(links.held()).containsExactly("target_down home");
+        assertThat(links.severities().values()).containsExactly("critical");
+        assertThat(plan.detections.get(0).finding().labels()).containsEntry("team", "web");
+    }
+
+    @Test
+    void anUnexplainedTargetIsSentByItselfAndAnOutsideOneAtOnce() throws Exception {
+        target();
+        alert("partner", "target_down").putLabels("target", "partner");
+        evaluate(1, once());
+        assertThat(links.held()).containsExactly("target_down home");
+        assertThat(evaluate(10, once())).isEmpty();
+        assertThat(links.held()).isEmpty();
+    }
+
+    @Test
+    void aVictimThatCatchesUpDoesNotReplaceTheCause() throws Exception {
+        incident("db").getCauseBuilder().setMechanism("no_answer");
+        slow("shop").setCauseId("incident db");
+        assertThat(evaluate(90, twice(cause("shop", 0, "shop")))).containsExactly("db");
+    }
+
+    @Test
+    void aCriticalTargetWaitsForItsIncidentToRise() throws Exception {
+        incident("db");
+        target();
+        evaluate(60, 0, once(cause("db", 0).withShares(Map.of("target_down home", 1.0))));
+        assertThat(links.held()).containsExactly("target_down home");
+        assertThat(links.severities().values()).containsExactly("critical");
+    }
+
+    @Test
+    void aClearedSymptomIsHeldInCaseItReturnsUnjudged() throws Exception {
+        slow("shop").getClearSinceBuilder().setStateNanos(SECOND);
+        evaluate(60, Findings.NONE);
+        assertThat(links.held()).containsExactly("service_latency shop");
+    }
+
+    @Test
+    void aSilencedTargetOpensNoIncident() throws Exception {
+        target().setSilencedBy("maintenance");
+        assertThat(evaluate(40, once(cause("db", 0).withShares(Map.of("target_down home", 1.0)))))
+                .isEmpty();
+    }
+
+    @Test
+    void aRuleThatPagedFirstStaysOnTopOfTheIncidentAndGetsItsCause() throws Exception {
+        Detection own = open(ofRule("TooManyErrors", "service", "shop"), 0);
+        alert("TooManyErrors", "").addNotificationsBuilder().setReceiver("ops");
+        slow("shop");
+        evaluate(20, once(cause("db", 0, "shop")), own);
+        assertThat(links.causes())
+                .isEqualTo(
+                        Map.of("root_cause " + plan.detections.get(0).finding().key(), "TooManyErrors"));
+        incident("db").setCauseId("TooManyErrors");
+        evaluate(21, once(cause("db", 0, "shop")), own);
+        assertThat(links.causes()).isEqualTo(Map.of("shop", "incident db"));
+        assertThat(links.diagnoses().get("TooManyErrors").getSubject()).isEqualTo("db");
+    }
+
     private static Detection ofRule(String rule, String... labels) {
         return new Detection(
                 new Finding(

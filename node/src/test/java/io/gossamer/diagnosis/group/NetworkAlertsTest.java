@@ -2,7 +2,8 @@ package io.gossamer.diagnosis.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.Infrastructure;
+import io.gossamer.diagnosis.HostOutages;
+import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.HostFinding;
 import java.util.List;
@@ -21,15 +22,14 @@ class NetworkAlertsTest {
 
     @Test
     void anOutageExplainsFailuresThatBeganWithIt() {
-        assertThat(NetworkAlerts.outage(
-                        alert("node_unreachable", "n2 is unreachable", ONSET + 3_000), "n2", ONSET, true))
+        assertThat(HostOutages.outage(alert("node_unreachable", "n2 is unreachable", ONSET + 3_000), "n2", ONSET, true))
                 .map(Infrastructure.Component::condition)
                 .hasValue("the host is unreachable");
     }
 
     @Test
     void aLaterOutageDoesNot() {
-        assertThat(NetworkAlerts.outage(
+        assertThat(HostOutages.outage(
                         alert("node_unreachable", "n2 is unreachable", ONSET + 70_000), "n2", ONSET, true))
                 .isEmpty();
     }
@@ -39,21 +39,21 @@ class NetworkAlertsTest {
         String summary = "n2 is unreachable; its host answers ICMP but its API port refuses connections:"
                 + " the daemon is not running (n1, n3)";
         List<AlertRecord> alerts = alert("node_unreachable", summary, ONSET);
-        assertThat(NetworkAlerts.outage(alerts, "n2", ONSET + 600_000, true)).isEmpty();
-        assertThat(NetworkAlerts.outage(alerts, "n2", ONSET, false)).isEmpty();
-        assertThat(NetworkAlerts.outage(alerts, "n2", ONSET, true))
+        assertThat(HostOutages.outage(alerts, "n2", ONSET + 600_000, true)).isEmpty();
+        assertThat(HostOutages.outage(alerts, "n2", ONSET, false)).isEmpty();
+        assertThat(HostOutages.outage(alerts, "n2", ONSET, true))
                 .map(Infrastructure.Component::condition)
                 .hasValue("its daemon and its services stopped together");
 
         AlertRecord.Builder booting = alerts.get(0).toBuilder();
         booting.getCauseBuilder().setKind("host");
-        assertThat(NetworkAlerts.outage(List.of(booting.build()), "n2", ONSET + 600_000, false))
+        assertThat(HostOutages.outage(List.of(booting.build()), "n2", ONSET + 600_000, false))
                 .isPresent();
     }
 
     @Test
     void anImpairedNodeCountsAsOverloaded() {
-        assertThat(NetworkAlerts.overloads(alert("node_impaired", "", ONSET), Set.of("n1", "n2")))
+        assertThat(HostOutages.overloads(alert("node_impaired", "", ONSET), Set.of("n1", "n2")))
                 .extracting(HostFinding::getNode)
                 .containsExactly("n2");
     }

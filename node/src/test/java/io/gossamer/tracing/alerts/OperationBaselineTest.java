@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class OperationBaselineTest {
             baseline.learn(BATCH_MILLIS, unixMillis, false);
             boolean troubled = baseline.slowMillis() > 0 && millis > baseline.slowMillis();
             slow = batch % 6 == 0 ? troubled : slow;
-            IntStream.range(0, 30).forEach(i -> baseline.addSuccess(millis, unixMillis));
+            IntStream.range(0, 30).forEach(i -> baseline.addSuccess(OptionalDouble.of(millis), unixMillis));
             baseline.learn(BATCH_MILLIS, unixMillis, troubled);
             unixMillis += BATCH_MILLIS;
         }

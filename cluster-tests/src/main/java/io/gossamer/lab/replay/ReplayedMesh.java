@@ -1,0 +1,137 @@
+package io.gossamer.lab.replay;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.aggregate.TargetEvidence;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.ControlView;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
+import io.gossamer.detect.RuleDefinition;
+import io.gossamer.detect.Verdict;
+import io.gossamer.diagnosis.Neighbourhood;
+import io.gossamer.host.alerts.HostRule;
+import io.gossamer.model.Finding;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.Change;
+import io.gossamer.proto.EvidenceFrame;
+import io.gossamer.proto.TopologyPart;
+import io.gossamer.proto.TopologyRequest;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The hosts and targets of a replay, as the recorded leader knew them. */
+final class ReplayedMesh implements Neighbourhood {
+    EvidenceFrame.Leader recorded = EvidenceFrame.Leader.getDefaultInstance();
+
+    private final List<ReplayedNode> nodes;
+    private final Collection<Change> changes;
+
+    ReplayedMesh(List<ReplayedNode> nodes, Collection<Change> changes) {
+        this.nodes = nodes;
+        this.changes = changes;
+    }
+
+    @Override
+    public Optional<String> nodeAt(String address) {
+        return new ReplayedEvidence(nodes, changes).nodeAt(address);
+    }
+
+    @Override
+    public String nameOf(NodeId id) {
+        return nodes.stream().filter(node -> node.id.equals(id)).findFirst().orElseThrow().name;
+    }
+
+    private NodeId idOf(String name) {
+        return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow().id;
+    }
+
+    @Override
+    public List<TopologyPart> ask(Set<String> names, TopologyRequest request) {
+        return nodes.stream()
+                .filter(node -> node.reachable && names.contains(node.name))
+                .map(node -> node.sources.read(request))
+                .toList();
+    }
+
+    @Override
+    public List<Change> changes(long fromMillis, long toMillis) {
+        return changes.stream()
+                .filter(change -> Timestamps.toMillis(change.getAt()) >= fromMillis)
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> probeErrors(String target) {
+        return recorded.getProbesList().stream()
+                .filter(probe -> probe.getSummary().getTarget().equals(target))
+                .collect(Collectors.toMap(
+                        EvidenceFrame.Leader.Probe::getNode,
+                        probe -> probe.getSummary().getLastError(),
+                        (a, b) -> b,
+                        TreeMap::new));
+    }
+
+    /** The recorded probes, as results for the replay's own targets. */
+    SortedMap<String, List<TargetEvidence>> probes(ControlView view) {
+        SortedMap<String, List<TargetEvidence>> probes = new TreeMap<>();
+        view.targets()
+                .forEach((name, target) -> probes.put(
+                        name,
+                        recorded.getProbesList().stream()
+                                .filter(probe -> probe.getSummary().getTarget().equals(name))
+                                .map(probe -> new TargetEvidence(
+                                        idOf(probe.getNode()),
+                                        probe.getSummary().toBuilder()
+                                                .setTargetStateNanos(
+                                                        target.getAt().getStateNanos())
+                                                .build(),
+                                        0))
+                                .toList()));
+        return probes;
+    }
+
+    /** Detects what the recorded leader did. */
+    Detector detector(HostRule rule, GossamerConfig settings) {
+        return new Detector() {
+            @Override
+            public String rule() {
+                return rule.label();
+            }
+
+            @Override
+            public RuleDefinition definition() {
+                return rule.definition(settings);
+            }
+
+            @Override
+            public List<Detection> detect(MeshPicture picture) {
+                return recorded.getHostAlertsList().stream()
+                        .filter(alert -> alert.getRule().equals(rule())
+                                && alert.getInhibitedBy().isEmpty())
+                        .map(alert -> new Detection(
+                                new Finding(
+                                        rule(),
+                                        idOf(alert.getLabelsOrThrow("node"))
+                                                + alert.getKey().substring(2 * NodeId.BYTES),
+                                        alert.getSubject(),
+                                        alert.getSummary(),
+                                        alert.getLabelsMap(),
+                                        List.of()),
+                                true))
+                        .toList();
+            }
+
+            @Override
+            public Verdict judge(MeshPicture picture, String key) {
+                return Verdict.cleared("the host no longer reports it");
+            }
+        };
+    }
+}

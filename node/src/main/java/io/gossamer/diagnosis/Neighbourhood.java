@@ -1,0 +1,26 @@
+package io.gossamer.diagnosis;
+
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.Change;
+import io.gossamer.proto.TopologyPart;
+import io.gossamer.proto.TopologyRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The part of the mesh that an analysis may ask for facts. Blocking. */
+public interface Neighbourhood {
+    /** The node that has this address or name. */
+    Optional<String> nodeAt(String address);
+
+    String nameOf(NodeId node);
+
+    /** The parts of those nodes that answer in time. */
+    List<TopologyPart> ask(Set<String> nodes, TopologyRequest request);
+
+    List<Change> changes(long fromMillis, long toMillis);
+
+    /** By vantage point, why its latest probe of a target failed; empty text for one that succeeded. */
+    Map<String, String> probeErrors(String target);
+}

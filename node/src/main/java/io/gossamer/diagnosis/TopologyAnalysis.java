@@ -1,0 +1,199 @@
+package io.gossamer.diagnosis;
+
+import io.gossamer.control.ControlView;
+import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.explain.Complaint;
+import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.source.ChangeSource;
+import io.gossamer.diagnosis.source.HostAlertSource;
+import io.gossamer.diagnosis.source.TargetSource;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.TargetRecord;
+import io.gossamer.proto.TopologyRequest;
+import io.gossamer.time.Clock;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Topology;
+import io.gossamer.tracing.alerts.ServiceId;
+import io.gossamer.tracing.alerts.ServiceMonitor;
+import io.gossamer.tracing.alerts.ServiceRule;
+import io.gossamer.tracing.alerts.Symptom;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gathers the facts around the current symptoms, host by host along the calls, and ranks the causes. Blocking and thread-safe. */
+public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyAnalysis.class);
+    private static final int ROUNDS_MAX = 5;
+    private static final int NODES_MAX = 48;
+    private static final int ADDRESSES_PER_ROUND_MAX = 256;
+    private static final int ALERTS_MAX = 100;
+
+    /** A service's worst hosts show what the others would. */
+    private static final int NODES_PER_SYMPTOM_MAX = 4;
+
+    /** No further round begins after this time, so that the page does not wait. */
+    private static final long GATHERING_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
+    /** An alert about a target or a stuck program becomes pending about this long after its fault began. */
+    private static final long ALERT_LAG_MILLIS = 12_000;
+
+    /** Extends what the spans explain of these open alerts. */
+    Explanation explain(List<AlertRecord> alerts, Explanation charged) {
+        Map<String, Symptom> symptoms =
+                monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a));
+        List<AlertRecord> recent = alerts.stream()
+                .filter(alert -> clock.wallMillis() - alert.getPendingAt().getWallUnixMillis() < Inquiry.AGE_MILLIS_MAX)
+                .sorted(Comparator.comparing(alert -> !SymptomAlerts.isSymptom(alert)))
+                .limit(ALERTS_MAX)
+                .toList();
+        Explanation explanation = charged;
+        List<List<AlertRecord>> waves = Waves.of(recent);
+        for (int wave = 0; wave < waves.size(); wave++) {
+            // A later symptom may have the cause of an earlier one, whose evidence is not new by its own onset.
+            List<Cause> found = explanation.causes();
+            List<AlertRecord> open = waves.stream()
+                    .skip(wave)
+                    .flatMap(List::stream)
+                    .filter(alert -> found.stream()
+                            .noneMatch(cause -> cause.isConfident()
+                                    && !cause.suspect().getMechanism().isEmpty()
+                                    && cause.share(SymptomAlerts.id(alert)) > 0))
+                    .toList();
+            if (Collections.disjoint(open, waves.get(wave))) {
+                continue;
+            }
+            List<Complaint> complaints = open.stream()
+                    .map(alert -> complaint(alert, Optional.ofNullable(symptoms.get(SymptomAlerts.id(alert)))))
+                    .toList();
+            Inquiry inquiry = new Inquiry(
+                    complaints.stream().mapToLong(Complaint::onsetMillis).min().orElseThrow(), clock.wallMillis());
+            Facts facts = gather(inquiry, complaints, symptoms, charged.facts());
+            LOG.debug("Observed since {}: {}", inquiry.onsetMillis(), facts.observations());
+            Topology topology = new Topology(facts);
+            Set<Entity> reach = waves.get(wave).stream()
+                    .flatMap(alert -> topology.reach(SymptomAlerts.entity(alert)).stream())
+                    .collect(Collectors.toSet());
+            explanation = Ranking.rank(
+                    topology,
+                    inquiry,
+                    complaints.stream()
+                            .filter(each -> !Collections.disjoint(reach, topology.reach(each.entity())))
+                            .toList(),
+                    explanation,
+                    charged.components().keySet());
+        }
+        return explanation;
+    }
+
+    private static Complaint complaint(AlertRecord alert, Optional<Symptom> symptom) {
+        long pending = alert.getPendingAt().getWallUnixMillis();
+        ServiceId service = SymptomAlerts.service(alert);
+        Entity entity = SymptomAlerts.entity(alert);
+        boolean slow = alert.getRule().equals(ServiceRule.LATENCY.ruleName)
+                || alert.getRule().equals(Rules.TARGET_LATENCY);
+        boolean absent = alert.getRule().equals(ServiceRule.ABSENT.ruleName);
+        String lossText = absent
+                ? entity.label() + " serves no requests"
+                : symptom.map(each -> Phrases.percent(each.share()) + " of requests to " + each.subject()
+                                + (slow ? " are slow" : " fail"))
+                        .orElse(entity.label()
+                                + (slow
+                                        ? " is slow"
+                                        : alert.getRule().equals(Rules.TARGET_DOWN) ? " is down" : " is failing"));
+        return new Complaint(
+                SymptomAlerts.id(alert),
+                service,
+                entity,
+                symptom.map(each -> Math.max(pending - 3 * ALERT_LAG_MILLIS, Math.min(pending, each.onsetUnixMillis())))
+                        .orElse(pending - ALERT_LAG_MILLIS),
+                absent ? "absence" : slow ? "latency" : "errors",
+                symptom.filter(each -> each.entry() && service.hasRealUsers())
+                        .map(each -> Math.min(1, (slow ? 0.5 : 2) * each.share()))
+                        .orElse(0.0),
+                lossText);
+    }
+
+    private Facts gather(Inquiry inquiry, List<Complaint> complaints, Map<String, Symptom> symptoms, Facts known) {
+        Facts facts = new Facts();
+        Set<String> wanted = new LinkedHashSet<>();
+        ControlView view = control.get();
+        for (Complaint complaint : complaints) {
+            Entity entity = complaint.entity();
+            Optional.ofNullable(symptoms.get(complaint.id())).stream()
+                    .flatMap(symptom -> symptom.parts().stream().limit(NODES_PER_SYMPTOM_MAX))
+                    .forEach(part -> wanted.add(mesh.nameOf(part.node())));
+            TargetRecord target = view.targets().get(entity.name());
+            if (entity.is(Entity.Kind.TARGET) && target != null) {
+                Map<String, String> errors = mesh.probeErrors(entity.name());
+                new TargetSource(target, errors).observe(inquiry, facts);
+                errors.keySet().stream().limit(NODES_PER_SYMPTOM_MAX).forEach(wanted::add);
+            } else if (entity.is(Entity.Kind.INSTANCE)) {
+                wanted.add(entity.node());
+            }
+        }
+        facts.addAll(known);
+        askAlongCalls(wanted, inquiry, facts);
+        new HostAlertSource(view.open().values()).observe(inquiry, facts);
+        Topology around = new Topology(facts);
+        if (complaints.stream().anyMatch(complaint -> around.reach(complaint.entity()).stream()
+                .anyMatch(entity -> entity.is(Entity.Kind.INSTANCE)))) {
+            new ChangeSource(mesh.changes(
+                            inquiry.onsetMillis() - CauseThresholds.TRIGGER_NANOS / 1_000_000, inquiry.nowMillis() + 1))
+                    .observe(inquiry, facts);
+        }
+        return facts;
+    }
+
+    private void askAlongCalls(Set<String> wanted, Inquiry inquiry, Facts facts) {
+        long began = clock.monotonicNanos();
+        Set<String> asked = new HashSet<>();
+        Set<String> lookedUp = new HashSet<>();
+        BiConsumer<String, String> resolved = (address, node) -> facts.add(
+                Entity.endpoint("", address, 0), Edge.Kind.RESOLVES_TO, Entity.host(node), inquiry.nowMillis());
+        for (int round = 0; ; round++) {
+            facts.addresses().stream()
+                    .filter(lookedUp::add)
+                    .limit(ADDRESSES_PER_ROUND_MAX)
+                    .forEach(address -> mesh.nodeAt(address).ifPresent(node -> {
+                        resolved.accept(address, node);
+                        wanted.add(node);
+                    }));
+            Set<String> next = wanted.stream()
+                    .filter(node -> !asked.contains(node))
+                    .limit(Math.min(NODES_MAX / 3, NODES_MAX - asked.size()))
+                    .collect(Collectors.toSet());
+            if (next.isEmpty() || round == ROUNDS_MAX || clock.monotonicNanos() - began > GATHERING_NANOS_MAX) {
+                return;
+            }
+            asked.addAll(next);
+            next.forEach(node -> resolved.accept(node, node));
+            long now = clock.wallMillis();
+            mesh.ask(
+                            next,
+                            TopologyRequest.newBuilder()
+                                    .setOnsetAgeMillis(now - inquiry.onsetMillis())
+                                    .build())
+                    .forEach(part -> facts.addAll(part, now));
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.gossamer.diagnosis;
+
+import io.gossamer.aggregate.TargetEvidence;
+import io.gossamer.alerting.AlertingModule;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.diagnosis.source.ExporterSource;
+import io.gossamer.diagnosis.source.LogSource;
+import io.gossamer.diagnosis.source.RequestSource;
+import io.gossamer.diagnosis.source.SocketSource;
+import io.gossamer.diagnosis.source.TargetSource;
+import io.gossamer.host.HostQuery;
+import io.gossamer.host.changes.ChangeLog;
+import io.gossamer.host.watch.HostWatchModule;
+import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.model.Member;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.Change;
+import io.gossamer.proto.ListChangesReply;
+import io.gossamer.proto.TargetRecord;
+import io.gossamer.proto.TopologyPart;
+import io.gossamer.proto.TopologyRequest;
+import io.gossamer.proto.TopologyShardGrpc;
+import io.gossamer.text.HostNames;
+import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.api.TraceQueryModule;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Feeds this node's sources, serves its part of the topology, and fetches those of other nodes. Its thread starts with the first incident. */
+public final class TopologyModule implements NodeModule, Neighbourhood {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyModule.class);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long LOOKUP_MILLIS = 200;
+    private static final int NAMES_MAX = 128;
+
+    private final NodeContext context;
+    private final MembershipModule membership;
+    private final TraceQueryModule traces;
+    private final ChangeLog changes;
+    private final WorkerPool reader;
+    private final HostQuery<TopologyRequest, TopologyPart> query;
+
+    /** The addresses of the targets' host names, as they were looked up in {@link #namesMinute}. */
+    private final Map<String, CompletableFuture<List<String>>> names = new HashMap<>();
+
+    private long namesMinute;
+    private volatile Map<String, List<TargetEvidence>> probes = Map.of();
+    private volatile Collection<TargetRecord> targets = List.of();
+
+    public TopologyModule(
+            NodeContext context,
+            MembershipModule membership,
+            AlertingModule alerting,
+            HostWatchModule host,
+            TracingModule tracing,
+            TraceQueryModule traces,
+            SeriesSource series,
+            ChangeLog changes) {
+        this.context = context;
+        this.membership = membership;
+        this.traces = traces;
+        this.changes = changes;
+        String node = context.config().node().name();
+        LocalSources sources = new LocalSources(context.clock());
+        host.sockets().subscribe(sources.add(new SocketSource(node))::add);
+        tracing.loggedRequests().subscribe(sources.add(new RequestSource(node, context.clock()))::add);
+        LogSource logs = sources.add(new LogSource(node, context.clock()));
+        tracing.hostLogs().subscribe(logs::add);
+        tracing.sentLogs().subscribe(logs::add);
+        sources.add(new ExporterSource(node, series));
+
+        alerting.evaluations().subscribe(picture -> {
+            probes = picture.targets();
+            targets = picture.control().targets().values();
+        });
+        EvidenceRecorder.attach(host, tracing, changes, alerting.evaluations());
+        reader = new WorkerPool(Niceness.threads("gossamer-topology"), 1, context.apiTally());
+        query = new HostQuery<>(membership, TopologyShardGrpc.getReadTopologyMethod(), request -> {
+            host.watchClosely();
+            return reader.submit(() -> sources.read(request));
+        });
+    }
+
+    @Override
+    public void register(Registry registry) {
+        query.register(registry.rpcs());
+    }
+
+    /** Only the name of a target is looked up in DNS. Any other comes from a log or a span, where a stranger may have put it. */
+    @Override
+    public Optional<String> nodeAt(String address) {
+        return traces.queries().nodeAt(address).or(() -> lookUp(address).stream()
+                .flatMap(each -> traces.queries().nodeAt(each).stream())
+                .findFirst());
+    }
+
+    private synchronized List<String> lookUp(String name) {
+        long minute = context.clock().wallMillis() / 60_000;
+        if (minute != namesMinute) {
+            namesMinute = minute;
+            names.values().removeIf(CompletableFuture::isDone);
+        }
+        if (!names.containsKey(name)
+                && names.size() < NAMES_MAX
+                && !HostNames.isAddress(name)
+                && names.values().stream().allMatch(CompletableFuture::isDone)
+                && targets.stream().anyMatch(target -> TargetSource.hasHost(target, name))) {
+            CompletableFuture<List<String>> lookup = CompletableFuture.supplyAsync(
+                    () -> addressesOf(name), context.scheduler().lookups());
+            names.put(name, lookup);
+            return await(lookup, LOOKUP_MILLIS).orElse(List.of());
+        }
+        return Optional.ofNullable(names.get(name))
+                .map(lookup -> lookup.getNow(List.of()))
+                .orElse(List.of());
+    }
+
+    private static List<String> addressesOf(String name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+        } catch (UnknownHostException unknown) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public String nameOf(NodeId node) {
+        return membership.view().member(node).map(Member::name).orElse("");
+    }
+
+    @Override
+    public List<TopologyPart> ask(Set<String> nodes, TopologyRequest request) {
+        long deadline = context.clock().monotonicNanos() + TIMEOUT.toNanos();
+        // Each is asked by itself, so that a silent one does not hold back the others' parts.
+        List<CompletableFuture<HostQuery.Replies<TopologyPart>>> pending = membership.view().members().stream()
+                .filter(member -> nodes.contains(member.name()))
+                .map(member -> query.ask(List.of(membership.directory().ref(member.id())), request))
+                .toList();
+        return pending.stream()
+                .flatMap(reply -> await(reply, (deadline - context.clock().monotonicNanos()) / 1_000_000).stream())
+                .flatMap(reply -> reply.replies().stream())
+                .toList();
+    }
+
+    @Override
+    public List<Change> changes(long fromMillis, long toMillis) {
+        return await(changes.list(fromMillis, toMillis), TIMEOUT.toMillis())
+                .map(ListChangesReply::getChangesList)
+                .orElse(List.of());
+    }
+
+    @Override
+    public Map<String, String> probeErrors(String target) {
+        Map<String, String> errors = new TreeMap<>();
+        probes.getOrDefault(target, List.of())
+                .forEach(probe ->
+                        errors.put(nameOf(probe.reporter()), probe.summary().getLastError()));
+        return errors;
+    }
+
+    private static <T> Optional<T> await(CompletableFuture<T> reply, long millis) {
+        try {
+            return Optional.of(reply.get(millis, TimeUnit.MILLISECONDS));
+        } catch (ExecutionException | TimeoutException failed) {
+            LOG.debug("The analysis goes on without a reply", failed);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+}

@@ -1,0 +1,16 @@
+package io.gossamer.diagnosis.explain;
+
+import io.gossamer.topology.Entity;
+import io.gossamer.tracing.alerts.ServiceId;
+
+/**
+ * A symptom, whatever raised it.
+ *
+ * @param id as in {@link Cause#shares}
+ * @param service under which it is grouped
+ * @param kind errors, latency or absence
+ * @param loss from 0 to 1, as in {@link Cause#loss}
+ * @param lossText such as "80% of requests to shop fail"
+ */
+public record Complaint(
+        String id, ServiceId service, Entity entity, long onsetMillis, String kind, double loss, String lossText) {}

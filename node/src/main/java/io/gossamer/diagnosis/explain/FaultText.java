@@ -1,0 +1,243 @@
+package io.gossamer.diagnosis.explain;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.text.Escape;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
+import io.gossamer.topology.Topology;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Puts a fault into words. Nothing reads these sentences again. */
+record FaultText(Fault fault, Topology topology, FaultSearch search) {
+    private static final int EVIDENCE_MAX = 6;
+    private static final int QUOTE_LENGTH_MAX = 120;
+
+    String kind() {
+        return switch (fault.mechanism()) {
+            case LOST -> Cause.HOST;
+            case BLOCKED, FULL_LINK -> Cause.NETWORK;
+            case LOAD -> Cause.LOAD;
+            default -> fault.culprit().is(Entity.Kind.INSTANCE) ? Cause.PROGRAM : Cause.DEPENDENCY;
+        };
+    }
+
+    String subject() {
+        return switch (fault.mechanism()) {
+            case BLOCKED ->
+                "the path to port " + pointedAt().port() + " of "
+                        + fault.culprit().label();
+            case FULL_LINK -> Phrases.link(nodes());
+            case LOAD -> "load on " + fault.culprit().label();
+            default -> fault.culprit().label();
+        };
+    }
+
+    List<String> nodes() {
+        Optional<String> otherEnd =
+                switch (fault.mechanism()) {
+                    case BLOCKED -> Optional.of(pointedAt().node());
+                    case FULL_LINK -> topology.hostOf(pointedAt());
+                    default -> Optional.empty();
+                };
+        return Stream.concat(topology.hostOf(fault.culprit()).stream(), otherEnd.stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Entity pointedAt() {
+        return fault.proof().pointsAt().orElseThrow();
+    }
+
+    String description() {
+        return condition() + holder().or(this::trigger).map(text -> "; " + text).orElse("");
+    }
+
+    private String condition() {
+        Observation proof = fault.proof();
+        String subject = subject();
+        return switch (fault.mechanism()) {
+            case LOST -> subject + " is unreachable";
+            case STOPPED ->
+                subject + " has stopped"
+                        + words().map(last -> " after saying " + quote(last)).orElse("");
+            case BLOCKED ->
+                subject + " is blocked: it listens, but connections from " + name(proof.entity())
+                        + (proof.is(Kind.REFUSED) ? " are refused" : " get no reply");
+            case MISDIRECTED -> subject + " calls " + pointedAt().label() + ", where nothing answers";
+            case UNRESOLVED ->
+                proof.pointsAt().isEmpty()
+                        ? sentence(proof)
+                        : "the name " + subject + " does not resolve for " + name(proof.entity());
+            case CERTIFICATE -> "the certificate of " + subject + " is rejected: " + quote(proof);
+            case UNREACHABLE -> subject + " takes no connections from " + name(proof.entity());
+            case FULL_LINK -> "the link " + subject + " is full: " + sentence(proof);
+            case LOAD ->
+                subject + ": " + surge(proof) + "; "
+                        + fault.path().get(fault.path().size() - 1).label() + " is overloaded";
+            case NO_ANSWER ->
+                subject + " does not answer " + (proof.isMessage() ? "" : connections(proof) + " from ") + caller()
+                        + " in time"
+                        + (fault.culprit().role() == Product.Role.STORE ? ", as behind a lock or a slow query" : "");
+            case SATURATED ->
+                subject + " is saturated"
+                        + search.all(fault.culprit(), Kind.SATURATED)
+                                .findFirst()
+                                .or(this::words)
+                                .map(said -> " and says " + quote(said))
+                                .orElse("");
+            case CROWDED ->
+                words().filter(said -> said.is(Kind.LIMIT))
+                        .map(this::sentence)
+                        .orElse(subject + " has too many connections");
+            case FAILING -> subject + " answers " + proof.quotation() + ", and no log gives a reason";
+            case CHANGED -> subject + " is in trouble after a change";
+            case LIMIT, ERROR, WARNING ->
+                !proof.isMessage() || topology.resolve(proof.entity()).contains(fault.culprit())
+                        ? sentence(proof)
+                        : subject + " fails with " + quote(proof);
+            case FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof);
+        };
+    }
+
+    private String caller() {
+        return fault.path().get(Math.max(0, fault.path().size() - 2)).label();
+    }
+
+    /** The culprit's latest complaint. */
+    private Optional<Observation> words() {
+        return topology.about(fault.culprit()).stream()
+                .filter(each -> each.isMessage() && !each.is(Kind.WARNING))
+                .max(Comparator.comparing((Observation each) -> each.is(Kind.LIMIT))
+                        .thenComparingLong(Observation::lastMillis));
+    }
+
+    /** Who holds most of a full server's connections, or who has just come to one that stopped answering. */
+    private Optional<String> holder() {
+        List<Observation> holders = topology.pointingAt(fault.culprit(), Kind.HOLDS);
+        if (fault.mechanism() == Mechanism.LIMIT || fault.mechanism() == Mechanism.CROWDED) {
+            double total = search.all(fault.culprit(), Kind.CONNECTED)
+                    .mapToDouble(Observation::value)
+                    .sum();
+            return holders.stream()
+                    .max(Comparator.comparingDouble(Observation::value))
+                    .filter(most -> 2 * most.value() > total && total > 0)
+                    .map(most -> name(most.entity()) + " holds " + Math.round(most.value()) + " of its "
+                            + Math.round(Math.max(total, most.value())) + " connections");
+        }
+        return holders.stream()
+                .filter(each -> fault.mechanism().isWaiting()
+                        && !fault.path().contains(each.entity())
+                        && search.all(each.entity(), Kind.STARTED).anyMatch(search::isTrigger))
+                .findFirst()
+                .map(each -> name(each.entity()) + " had just connected");
+    }
+
+    private Optional<String> trigger() {
+        boolean hostWide = List.of(Mechanism.BLOCKED, Mechanism.UNRESOLVED).contains(fault.mechanism());
+        return (hostWide ? search.change(Entity.host(fault.culprit().node())) : search.change(fault.culprit()))
+                .map(Observation::quotation)
+                .or(() -> search.all(fault.culprit(), Kind.STARTED)
+                        .filter(start -> fault.mechanism() == Mechanism.ERROR && search.isTrigger(start))
+                        .findFirst()
+                        .map(start -> "it had just restarted"));
+    }
+
+    List<CauseSuspect.Evidence> evidence() {
+        Entity culprit = fault.culprit();
+        return Stream.of(
+                        Stream.of(fault.proof()),
+                        search.change(culprit).stream(),
+                        search.all(culprit, Kind.STEP),
+                        fault.trail().stream(),
+                        words().stream(),
+                        search.all(Entity.host(culprit.node()), Kind.SHORTAGE),
+                        fault.path().stream().flatMap(entity -> search.all(entity, Kind.FAILING)))
+                .flatMap(each -> each)
+                .map(each -> CauseSuspect.Evidence.newBuilder()
+                        .setSignal(signal(each))
+                        .setText(Phrases.sentence(
+                                each.isMessage()
+                                        ? name(each.entity()) + " reports \"" + each.quotation() + '"'
+                                        : sentence(each)))
+                        .build())
+                .distinct()
+                .limit(EVIDENCE_MAX)
+                .toList();
+    }
+
+    private static String signal(Observation observation) {
+        return switch (observation.kind()) {
+            case LOST, SHORTAGE -> "host";
+            case STOPPED, FROZEN, STARTED, BUSY -> "program";
+            case FAILING -> "errors";
+            case SURGE -> "load";
+            case CHANGED -> "change";
+            case STEP -> "series";
+            default -> observation.isMessage() ? "logs" : "sockets";
+        };
+    }
+
+    private String sentence(Observation seen) {
+        String name = name(seen.entity());
+        String other = seen.pointsAt().map(this::name).orElse("");
+        return switch (seen.kind()) {
+            case LOST, SHORTAGE, CHANGED -> seen.quotation();
+            case SAMPLED -> "the connections of " + name + " were sampled";
+            case STOPPED -> name + " last listened" + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
+            case CLOSED ->
+                name + " no longer listens on " + seen.pointsAt().orElseThrow().label();
+            case FROZEN -> name + " is frozen: its process is suspended";
+            case STARTED -> name + " restarted" + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
+            case BUSY ->
+                String.format(Locale.ROOT, "%s uses %.1f CPU cores instead of %.1f", name, seen.value(), seen.usual());
+            case QUEUED, QUEUE_FULL -> name + " has yet to accept " + connections(seen);
+            case CONNECTED -> name + " has " + connections(seen);
+            case HOLDS, KEEPS_OPEN ->
+                name + " keeps " + connections(seen) + " to " + other + " open, usually " + Math.round(seen.usual());
+            case BACKED_UP -> Math.round(seen.value() / 1000) + " kB from " + name + " wait to be sent";
+            case WAITS ->
+                name + " waits for " + other + " on " + connections(seen) + ", usually " + Math.round(seen.usual());
+            case UNANSWERED -> name + " gets no packet from " + other + " on " + connections(seen);
+            case FAILING -> name + " answered " + seen.quotation() + " in " + Math.round(seen.value()) + " cases";
+            case SURGE -> name + " gets " + surge(seen);
+            case STEP ->
+                String.format(
+                        Locale.ROOT,
+                        "%s of %s rose from %.0f to %.0f",
+                        seen.quotation(),
+                        name,
+                        seen.usual(),
+                        seen.value());
+            case REFUSED, UNRESOLVED, TIMEOUT, LIMIT, SATURATED, CERTIFICATE, ERROR, WARNING ->
+                name + " says " + quote(seen);
+        };
+    }
+
+    private static String surge(Observation surge) {
+        return String.format(Locale.ROOT, "%.1f× the usual requests", surge.value() / surge.usual())
+                + (surge.quotation().isEmpty() ? "" : ", mostly " + surge.quotation());
+    }
+
+    private String name(Entity entity) {
+        List<Entity> resolved = topology.resolve(entity);
+        return (resolved.size() == 1 ? resolved.get(0) : entity).label();
+    }
+
+    private static String connections(Observation seen) {
+        return Math.round(seen.value()) + (Math.round(seen.value()) == 1 ? " connection" : " connections");
+    }
+
+    private static String quote(Observation message) {
+        return '"'
+                + Escape.truncate(message.quotation().replaceAll("\\s+", " ").replace('"', '\''), QUOTE_LENGTH_MAX)
+                + '"';
+    }
+}

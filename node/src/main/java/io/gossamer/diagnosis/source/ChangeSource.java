@@ -1,0 +1,29 @@
+package io.gossamer.diagnosis.source;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.Change;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Source;
+import java.util.List;
+
+/** Observes deploys, upgraded packages and changed settings. A restart is often an effect, so it is left out. */
+public record ChangeSource(List<Change> changes) implements Source {
+    @Override
+    public void observe(Inquiry inquiry, Facts facts) {
+        for (Change change : changes) {
+            if (!List.of("restart", "scale", "reboot").contains(change.getKind())) {
+                long at = Timestamps.toMillis(change.getAt());
+                Entity entity = !change.getService().isEmpty()
+                        ? Entity.service(change.getService())
+                        : !change.getProgram().isEmpty()
+                                ? Entity.instance(change.getHost(), change.getProgram())
+                                : Entity.host(change.getHost());
+                facts.add(
+                        Observation.of(entity, Observation.Kind.CHANGED, at, at).quoting(change.getSummary()));
+            }
+        }
+    }
+}

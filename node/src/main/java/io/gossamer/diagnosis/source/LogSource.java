@@ -1,0 +1,132 @@
+package io.gossamer.diagnosis.source;
+
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.FairCache;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.time.Clock;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Source;
+import io.gossamer.tracing.ingest.SkewedLogs;
+import io.gossamer.tracing.query.Templates;
+import io.gossamer.tracing.requests.AccessLogs;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Observes the log patterns that are new, or far more frequent, since the onset. It counts lines as they arrive. Thread-safe. */
+public final class LogSource implements Source {
+    private static final int PATTERNS_MAX = 1_000;
+
+    /** Per program and second, for warnings and for errors each. More lines would cost CPU during an outage and add nothing. */
+    private static final int LINES_MAX = 20;
+
+    /** Per second. Where many programs complain at once, they share this many lines. */
+    private static final int PROGRAMS_MAX = 200;
+
+    private static final int REPORTED_PER_PROGRAM_MAX = 12;
+
+    /** An older line is a backlog. */
+    private static final long AGE_MILLIS_MAX = Duration.ofMinutes(2).toMillis();
+
+    /** A pattern that had begun this long before is not part of the trouble. */
+    private static final long CHRONIC_MILLIS = 60_000;
+
+    private static final double RISE_FACTOR = 4;
+
+    private record Key(Entity author, Observation.Kind kind, String template, Optional<Entity> blamed) {}
+
+    private record Budget(String program, boolean errors) {}
+
+    private static final class Occurrences {
+        final Timeline timeline = new Timeline();
+        String quotation = "";
+    }
+
+    private final String node;
+    private final Clock clock;
+    private final FairCache<Key, Occurrences> patterns = new FairCache<>(PATTERNS_MAX);
+    private final Map<Budget, Integer> linesInSecond = new HashMap<>();
+    private long second;
+
+    public LogSource(String node, Clock clock) {
+        this.node = node;
+        this.clock = clock;
+    }
+
+    public synchronized void add(List<LogEntry> entries) {
+        long now = clock.wallMillis();
+        if (now / 1000 != second) {
+            second = now / 1000;
+            linesInSecond.clear();
+        }
+        for (LogEntry entry : entries) {
+            int severity = entry.severity();
+            if ((severity == 0 || severity >= Templates.WARNING)
+                    && now - SkewedLogs.countedNanos(entry) / 1_000_000 < AGE_MILLIS_MAX
+                    && !AccessLogs.isRequest(entry)) {
+                String program = Attributes.text(entry.origin().resource().getAttributesList(), AccessLogs.PROGRAM);
+                String owner = program.isEmpty() ? entry.service() : program;
+                if (linesInSecond.size() < PROGRAMS_MAX
+                        && linesInSecond.merge(new Budget(owner, severity >= Templates.ERROR), 1, Integer::sum)
+                                <= Math.min(LINES_MAX, PROGRAMS_MAX / linesInSecond.size())) {
+                    count(entry, owner, now);
+                }
+            }
+        }
+    }
+
+    private void count(LogEntry entry, String owner, long nowMillis) {
+        String detail = Stream.of("exception.message", "error", "err")
+                .map(key -> Attributes.text(entry.log().getAttributesList(), key))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+        String body = Attributes.text(entry.log().getBody());
+        ErrorMessage message = new ErrorMessage(body.contains(detail) ? body : body + ": " + detail);
+        message.kind(entry.severity()).ifPresent(kind -> {
+            Key key = new Key(
+                    message.author(Entity.instance(node, owner)),
+                    kind,
+                    Templates.ofLog(0, message.quotation),
+                    message.blamed(kind, node));
+            Occurrences occurrences = patterns.computeIfAbsent(owner, key, Occurrences::new);
+            occurrences.timeline.add(nowMillis);
+            occurrences.quotation = message.quotation;
+        });
+    }
+
+    @Override
+    public synchronized void observe(Inquiry inquiry, Facts facts) {
+        long since = inquiry.sinceMillis();
+        List<Observation> found = new ArrayList<>();
+        patterns.forEach((key, occurrences) -> {
+            Timeline timeline = occurrences.timeline;
+            long count = timeline.countSince(since);
+            long first = timeline.firstSince(since);
+            double lately = timeline.count(since - CHRONIC_MILLIS, since - CHRONIC_MILLIS / 2) * 2e3 / CHRONIC_MILLIS;
+            boolean continuous = timeline.count(since - CHRONIC_MILLIS / 2, since) > 0;
+            double usual = Math.max(timeline.usualRate(0, since), continuous ? lately : 0)
+                    * Math.max(10, (inquiry.nowMillis() - first) / 1e3);
+            if (count > RISE_FACTOR * usual) {
+                found.add(new Observation(
+                                key.author(), key.kind(), first, timeline.lastMillis(), count, usual, "", key.blamed())
+                        .quoting(occurrences.quotation));
+            }
+        });
+        found.sort(Comparator.comparing((Observation each) -> each.is(Observation.Kind.WARNING))
+                .thenComparing(each -> -each.value())
+                .thenComparing(Observation::quotation));
+        Map<Entity, Integer> reported = new HashMap<>();
+        found.stream()
+                .filter(each -> reported.merge(each.entity(), 1, Integer::sum) <= REPORTED_PER_PROGRAM_MAX)
+                .forEach(facts::add);
+    }
+}

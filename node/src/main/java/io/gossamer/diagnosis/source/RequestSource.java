@@ -1,0 +1,154 @@
+package io.gossamer.diagnosis.source;
+
+import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.time.Clock;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Source;
+import io.gossamer.tracing.requests.LoggedRequest;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Observes from access logs which program serves a site, how its requests fail, and whether there are more of them. Thread-safe. */
+public final class RequestSource implements Source {
+    private static final int SITES_MAX = 500;
+    private static final int EXAMPLES_MAX = 64;
+
+    /** The present rate is that of this time. */
+    private static final long RECENT_MILLIS = 15_000;
+
+    private static final int SURGE_REQUESTS_MIN = 50;
+
+    private static final class Site {
+        final Timeline requests = new Timeline();
+        final Timeline failures = new Timeline();
+        final Deque<LoggedRequest> latest = new ArrayDeque<>();
+        final Deque<LoggedRequest> failed = new ArrayDeque<>();
+        final long firstMillis;
+
+        Site(long firstMillis) {
+            this.firstMillis = firstMillis;
+        }
+    }
+
+    private final String node;
+    private final Clock clock;
+    private final Map<String, Site> sites = new LinkedHashMap<>(16, 0.75f, true);
+
+    public RequestSource(String node, Clock clock) {
+        this.node = node;
+        this.clock = clock;
+    }
+
+    public synchronized void add(List<LoggedRequest> requests) {
+        long now = clock.wallMillis();
+        for (LoggedRequest request : requests) {
+            Site site = sites.computeIfAbsent(request.service(), first -> new Site(now));
+            site.requests.add(now);
+            remember(site.latest, request);
+            if (request.failed()) {
+                site.failures.add(now);
+                remember(site.failed, request);
+            }
+        }
+        sites.values().removeIf(site -> sites.size() > SITES_MAX);
+    }
+
+    private static void remember(Deque<LoggedRequest> examples, LoggedRequest request) {
+        examples.addFirst(request);
+        if (examples.size() > EXAMPLES_MAX) {
+            examples.removeLast();
+        }
+    }
+
+    @Override
+    public synchronized void observe(Inquiry inquiry, Facts facts) {
+        sites.forEach((name, site) -> {
+            Entity service = Entity.service(name);
+            long last = site.requests.lastMillis();
+            site.latest.stream()
+                    .map(LoggedRequest::program)
+                    .distinct()
+                    .forEach(program -> facts.add(
+                            program.isEmpty() ? Entity.host(node) : Entity.instance(node, program),
+                            Edge.Kind.INSTANCE_OF,
+                            service,
+                            last));
+            site.latest.stream()
+                    .map(this::upstream)
+                    .flatMap(Optional::stream)
+                    .distinct()
+                    .forEach(upstream -> facts.add(service, Edge.Kind.CALLS, upstream, last));
+            failures(service, site, inquiry).ifPresent(facts::add);
+            surge(service, site, inquiry).ifPresent(facts::add);
+        });
+    }
+
+    private Optional<Entity> upstream(LoggedRequest request) {
+        return request.upstream().isEmpty()
+                ? Optional.empty()
+                : ErrorMessage.endpointIn("://" + request.upstream(), node);
+    }
+
+    private Optional<Observation> failures(Entity service, Site site, Inquiry inquiry) {
+        long count = site.failures.countSince(inquiry.sinceMillis());
+        List<LoggedRequest> failed = site.failed.stream().limit(count).toList();
+        String text = mostly(failed, LoggedRequest::route).orElse("requests") + " with status "
+                + mostly(failed, request -> String.valueOf(request.status())).orElse("5xx");
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(new Observation(
+                        service,
+                        Observation.Kind.FAILING,
+                        site.failures.firstSince(inquiry.sinceMillis()),
+                        site.failures.lastMillis(),
+                        count,
+                        0,
+                        text,
+                        mostly(failed, this::upstream).flatMap(upstream -> upstream)));
+    }
+
+    private static Optional<Observation> surge(Entity service, Site site, Inquiry inquiry) {
+        long now = inquiry.nowMillis();
+        double usual = site.requests.usualRate(site.firstMillis, inquiry.sinceMillis());
+        long count = site.requests.count(now - RECENT_MILLIS, now);
+        double rate = 1e3 * count / RECENT_MILLIS;
+        // Requests that were held up end together, which is no surge over the whole time.
+        double overall = 1e3 * site.requests.countSince(inquiry.sinceMillis()) / (now - inquiry.sinceMillis());
+        if (inquiry.sinceMillis() - site.firstMillis < 60_000
+                || usual == 0
+                || count < SURGE_REQUESTS_MIN
+                || rate < CauseThresholds.LOAD_FACTOR * usual
+                || overall < CauseThresholds.PEAK_FACTOR * usual) {
+            return Optional.empty();
+        }
+        String who = mostly(site.latest, LoggedRequest::route)
+                        .map(route -> " for " + route)
+                        .orElse("")
+                + mostly(site.latest, LoggedRequest::client)
+                        .filter(client -> !client.isEmpty())
+                        .map(client -> " from " + client)
+                        .orElse("");
+        return Optional.of(Observation.of(service, Observation.Kind.SURGE, inquiry.onsetMillis(), now)
+                .measuring(rate, usual)
+                .quoting(who.strip()));
+    }
+
+    /** The value that two thirds of the requests have. */
+    private static <T> Optional<T> mostly(Collection<LoggedRequest> requests, Function<LoggedRequest, T> property) {
+        return requests.stream().collect(Collectors.groupingBy(property, Collectors.counting())).entrySet().stream()
+                .filter(each -> 3 * each.getValue() >= 2L * requests.size())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+}

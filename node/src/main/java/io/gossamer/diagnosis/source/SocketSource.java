@@ -1,0 +1,248 @@
+package io.gossamer.diagnosis.source;
+
+import io.gossamer.proto.SocketSample;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Product;
+import io.gossamer.topology.Source;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
+
+/** Observes who waits for whom, whose connections do not open, who holds them, and which programs have stopped. Thread-safe. */
+public final class SocketSource implements Source {
+    /** The present state is the median of the samples of this time. */
+    private static final long RECENT_MILLIS = 7_000;
+
+    private static final long STALE_MILLIS = 60_000;
+
+    /** History keeps one sample of this time, so that the quick samples of an incident do not outweigh the usual. */
+    private static final long SPACING_MILLIS = 19_000;
+
+    private static final long EDGE_MILLIS = Duration.ofHours(6).toMillis();
+    private static final int EDGES_MAX = 2_000;
+    private static final double RISE_FACTOR = 2;
+    private static final double BUSY_CORES_MIN = 0.7;
+    private static final double UNSENT_BYTES_MIN = 32_768;
+
+    private record Relation(Entity from, Edge.Kind kind, Entity to) {}
+
+    /** Something that every sample measures, and that is 0 where a sample lacks it. */
+    private record Gauge(Entity entity, Observation.Kind kind, Optional<Entity> other) {}
+
+    private final String node;
+    private final Deque<SocketSample> history = new ArrayDeque<>();
+    private final Deque<SocketSample> recent = new ArrayDeque<>();
+
+    /** When each last held, the longest ago first. */
+    private final Map<Relation, Long> relations = new LinkedHashMap<>(16, 0.75f, true);
+
+    public SocketSource(String node) {
+        this.node = node;
+    }
+
+    public synchronized void add(SocketSample sample) {
+        long now = sample.getAtMillis();
+        recent.removeIf(each -> now - each.getAtMillis() > RECENT_MILLIS || each.getAtMillis() > now);
+        history.removeIf(each -> now - each.getAtMillis() > Inquiry.HISTORY_MILLIS || each.getAtMillis() > now);
+        recent.add(sample);
+        if (history.isEmpty() || now - history.getLast().getAtMillis() >= SPACING_MILLIS) {
+            history.add(sample);
+        }
+        sample.getAddressesList()
+                .forEach(address -> relations.put(
+                        new Relation(Entity.endpoint(node, address, 0), Edge.Kind.RESOLVES_TO, Entity.host(node)),
+                        now));
+        for (SocketSample.Instance instance : sample.getInstancesList()) {
+            Entity entity = Entity.instance(node, instance.getName());
+            relations.put(new Relation(entity, Edge.Kind.RUNS_ON, Entity.host(node)), now);
+            if (!instance.getService().isEmpty()) {
+                relations.put(new Relation(entity, Edge.Kind.INSTANCE_OF, Entity.service(instance.getService())), now);
+            }
+            instance.getListenersList()
+                    .forEach(listener ->
+                            relations.put(new Relation(entity, Edge.Kind.LISTENS_ON, endpoint(listener)), now));
+        }
+        sample.getFlowsList().forEach(flow -> callers(flow)
+                .forEach(caller -> relations.put(new Relation(caller, Edge.Kind.CALLS, endpoint(flow)), now)));
+        relations
+                .values()
+                .removeIf(millis -> relations.size() > EDGES_MAX || now - millis > EDGE_MILLIS || millis > now);
+    }
+
+    private Entity endpoint(SocketSample.Listener listener) {
+        return Entity.endpoint(node, listener.getAddress(), listener.getPort());
+    }
+
+    private Entity endpoint(SocketSample.Flow flow) {
+        return Entity.endpoint(node, flow.getAddress(), flow.getPort());
+    }
+
+    private List<Entity> callers(SocketSample.Flow flow) {
+        return flow.getCallersCount() == 0
+                ? List.of(Entity.host(node))
+                : flow.getCallersList().stream()
+                        .map(name -> Entity.instance(node, name))
+                        .toList();
+    }
+
+    @Override
+    public synchronized void observe(Inquiry inquiry, Facts facts) {
+        if (recent.isEmpty() || inquiry.nowMillis() - recent.getLast().getAtMillis() > STALE_MILLIS) {
+            return;
+        }
+        relations.forEach((relation, millis) -> facts.add(relation.from(), relation.kind(), relation.to(), millis));
+        observeListeners(recent.getLast(), facts);
+        recent.getLast().getInstancesList().forEach(instance -> observeProcess(instance, inquiry, facts));
+        // One sample may have caught a passing moment, or may predate the fault.
+        if (recent.size() > 1) {
+            facts.add(Observation.of(
+                    Entity.host(node),
+                    Observation.Kind.SAMPLED,
+                    recent.getFirst().getAtMillis(),
+                    inquiry.nowMillis()));
+            observeGauges(inquiry, facts);
+        }
+    }
+
+    /** A listener that another program has taken over was only renamed or replaced. */
+    private void observeListeners(SocketSample latest, Facts facts) {
+        Set<Entity> open = new HashSet<>();
+        Set<String> listening = new HashSet<>();
+        latest.getInstancesList()
+                .forEach(instance -> instance.getListenersList().forEach(listener -> {
+                    open.add(endpoint(listener));
+                    if (instance.getStartedMillis() > 0) {
+                        listening.add(instance.getName());
+                    }
+                }));
+        Map<Entity, Long> stopped = new LinkedHashMap<>();
+        relations.forEach((relation, millis) -> {
+            if (relation.kind() == Edge.Kind.LISTENS_ON && !open.contains(relation.to())) {
+                if (listening.contains(relation.from().name())) {
+                    facts.add(Observation.of(relation.from(), Observation.Kind.CLOSED, millis, latest.getAtMillis())
+                            .pointingAt(relation.to()));
+                } else {
+                    stopped.merge(relation.from(), millis, Math::max);
+                }
+            }
+        });
+        stopped.forEach((instance, millis) ->
+                facts.add(Observation.of(instance, Observation.Kind.STOPPED, millis, latest.getAtMillis())));
+    }
+
+    private void observeProcess(SocketSample.Instance instance, Inquiry inquiry, Facts facts) {
+        Entity entity = Entity.instance(node, instance.getName());
+        Function<Observation.Kind, Observation> now =
+                kind -> Observation.of(entity, kind, inquiry.onsetMillis(), inquiry.nowMillis());
+        if (instance.getSuspended()) {
+            facts.add(now.apply(Observation.Kind.FROZEN));
+        }
+        if (inquiry.nowMillis() - instance.getStartedMillis() < Inquiry.HISTORY_MILLIS) {
+            facts.add(Observation.of(
+                    entity, Observation.Kind.STARTED, instance.getStartedMillis(), instance.getStartedMillis()));
+        }
+        if (instance.getListenersList().stream()
+                .anyMatch(listener -> listener.getBacklog() > 0 && listener.getQueued() >= listener.getBacklog())) {
+            facts.add(now.apply(Observation.Kind.QUEUE_FULL));
+        }
+        int open = instance.getListenersList().stream()
+                .mapToInt(SocketSample.Listener::getOpen)
+                .sum();
+        instance.getListenersList().stream()
+                .filter(listener -> listener.getOpen() > 0)
+                .max(Comparator.comparingInt(SocketSample.Listener::getOpen))
+                .ifPresent(listener -> {
+                    Observation connected =
+                            now.apply(Observation.Kind.CONNECTED).measuring(open, 0);
+                    facts.add(
+                            listener.getMainClient().isEmpty()
+                                    ? connected
+                                    : connected.pointingAt(Entity.endpoint(node, listener.getMainClient(), 0)));
+                });
+    }
+
+    /** Long polls and pools always look as if they waited, so only a rise above the usual counts. */
+    private void observeGauges(Inquiry inquiry, Facts facts) {
+        NavigableMap<Long, Map<Gauge, Double>> past = new TreeMap<>();
+        history.forEach(sample -> past.put(sample.getAtMillis(), gauges(sample)));
+        Collection<Map<Gauge, Double>> before =
+                past.headMap(inquiry.sinceMillis()).values();
+        List<Map<Gauge, Double>> now = recent.stream().map(this::gauges).toList();
+        for (Gauge gauge :
+                before.isEmpty() ? Set.<Gauge>of() : now.get(now.size() - 1).keySet()) {
+            double usual = median(before, gauge);
+            double limit = RISE_FACTOR * usual
+                    + switch (gauge.kind()) {
+                        case BUSY -> BUSY_CORES_MIN;
+                        case BACKED_UP -> UNSENT_BYTES_MIN;
+                        default -> 1;
+                    };
+            double value = median(now, gauge);
+            if (value >= limit && (gauge.kind() != Observation.Kind.KEEPS_OPEN || usual == 0)) {
+                long onset = past.descendingMap().entrySet().stream()
+                        .takeWhile(each -> each.getValue().getOrDefault(gauge, 0.0) >= limit)
+                        .mapToLong(Map.Entry::getKey)
+                        .reduce(recent.getFirst().getAtMillis(), Math::min);
+                facts.add(new Observation(
+                        gauge.entity(), gauge.kind(), onset, inquiry.nowMillis(), value, usual, "", gauge.other()));
+            }
+        }
+    }
+
+    private static double median(Collection<Map<Gauge, Double>> samples, Gauge gauge) {
+        return samples.stream()
+                .mapToDouble(sample -> sample.getOrDefault(gauge, 0.0))
+                .sorted()
+                .toArray()[(samples.size() - 1) / 2];
+    }
+
+    private Map<Gauge, Double> gauges(SocketSample sample) {
+        Map<Gauge, Double> gauges = new LinkedHashMap<>();
+        ObjDoubleConsumer<Gauge> add = (gauge, value) -> {
+            if (value > 0) {
+                gauges.merge(gauge, value, Double::sum);
+            }
+        };
+        for (SocketSample.Instance instance : sample.getInstancesList()) {
+            Entity entity = Entity.instance(node, instance.getName());
+            add.accept(new Gauge(entity, Observation.Kind.BUSY, Optional.empty()), instance.getCpuCores());
+            instance.getListenersList()
+                    .forEach(listener -> add.accept(
+                            new Gauge(entity, Observation.Kind.QUEUED, Optional.empty()), listener.getQueued()));
+            instance.getUnsentBytesMap()
+                    .forEach((peer, bytes) -> add.accept(
+                            new Gauge(entity, Observation.Kind.BACKED_UP, Optional.of(Entity.endpoint(node, peer, 0))),
+                            bytes));
+        }
+        for (SocketSample.Flow flow : sample.getFlowsList()) {
+            Optional<Entity> callee = Optional.of(endpoint(flow));
+            for (Entity caller : callers(flow)) {
+                add.accept(new Gauge(caller, Observation.Kind.WAITS, callee), flow.getWaiting());
+                add.accept(new Gauge(caller, Observation.Kind.UNANSWERED, callee), flow.getUnanswered());
+                add.accept(new Gauge(caller, Observation.Kind.HOLDS, callee), flow.getOpen());
+                // A Unix socket does not tell which end sent last, and a TLS server sends its session tickets after the
+                // first request.
+                add.accept(
+                        new Gauge(caller, Observation.Kind.KEEPS_OPEN, callee),
+                        Product.atPort(flow.getPort()).isEmpty() ? flow.getLasting() : 0);
+            }
+        }
+        return gauges;
+    }
+}

@@ -1,0 +1,11 @@
+package io.gossamer.diagnosis.spans;
+
+import io.gossamer.tracing.alerts.ServiceId;
+
+/**
+ * A service whose requests or messages stopped, as its alert says.
+ *
+ * @param condition completes "SERVICE …"
+ * @param gone whether its processes are known to have exited or frozen
+ */
+public record Absent(ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry) {}

@@ -1,0 +1,358 @@
+package io.gossamer.host.programs;
+
+import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.proto.SocketSample;
+import io.gossamer.topology.Product;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Samples which programs call which endpoints, and what their connections wait for. For the scanning thread. */
+final class SocketSampler {
+    private static final int STATES = 1 << TcpSocket.ESTABLISHED
+            | 1 << TcpSocket.SYN_SENT
+            | 1 << TcpSocket.CLOSE_WAIT
+            | 1 << TcpSocket.FIN_WAIT1
+            | 1 << TcpSocket.TIME_WAIT;
+
+    /** The sockets of the system's own buses and sessions, which serve no application. */
+    private static final Pattern SYSTEM_SOCKET =
+            Pattern.compile("(/var)?/run/(systemd|dbus|user|containerd|udev)/|/tmp/(\\.|ssh-|tmux-)");
+
+    private static final int CONNECTIONS_MAX = 20_000;
+    private static final int FLOWS_MAX = 256;
+    private static final int LISTENERS_MAX = 32;
+    private static final int ADDRESSES_MAX = 64;
+
+    /** A connection that more programs could hold has no known caller. */
+    private static final int CALLERS_MAX = 3;
+
+    /** Healthy calls are in flight for less. */
+    private static final int WAIT_MILLIS_MIN = 100;
+
+    private record FlowKey(List<String> callers, String address, int port) {}
+
+    private final ProcessTable table;
+    private final Discovery discovery;
+    private final Function<Family, SocketSample.Instance.Builder> describe;
+    private final long ownPid;
+
+    /** By inode, who may hold each socket of the latest sample. */
+    private Map<Long, List<Family>> holders = Map.of();
+
+    private int sockets;
+
+    /** @param describe gives a family's name, service and start */
+    SocketSampler(
+            ProcessTable table,
+            Discovery discovery,
+            Function<Family, SocketSample.Instance.Builder> describe,
+            long ownPid) {
+        this.table = table;
+        this.discovery = discovery;
+        this.describe = describe;
+        this.ownPid = ownPid;
+    }
+
+    /** The number of sockets that the latest sample read, which is what it cost. */
+    int sockets() {
+        return sockets;
+    }
+
+    SocketSample sample(Collection<Server> servers, TcpSocket.Source tcp, List<UnixSocket> unix, long nowMillis)
+            throws IOException {
+        Pass pass = new Pass();
+        sockets = unix.size();
+        servers.forEach(pass::addServer);
+        tcp.list(STATES, pass::addConnection);
+        pass.addUnix(unix);
+        discovery.networks().stream().skip(1).forEach(pass::addContainer);
+        holders = pass.seen;
+        return pass.finish().setAtMillis(nowMillis).build();
+    }
+
+    private final class Pass {
+        final SocketOwners owners = discovery.owners();
+        final Map<Long, List<Family>> seen = new HashMap<>();
+        final Map<String, SocketSample.Instance.Builder> instances = new TreeMap<>();
+        final Map<ProcessEntry, SocketSample.Instance.Builder> byRoot = new HashMap<>();
+        final Map<Integer, SocketSample.Instance.Builder> byPort = new HashMap<>();
+        final Map<Integer, Map<HostAddress, Integer>> clients = new HashMap<>();
+        final Map<FlowKey, SocketSample.Flow.Builder> flows = new LinkedHashMap<>();
+        final Set<Integer> ownPorts = new HashSet<>();
+        final Set<HostAddress> addresses = new LinkedHashSet<>();
+
+        SocketSample.Instance.Builder instance(Family family) {
+            return byRoot.computeIfAbsent(family.root(), root -> {
+                table.update(root);
+                SocketSample.Instance.Builder own = describe.apply(family);
+                SocketSample.Instance.Builder all = instances.computeIfAbsent(own.getName(), name -> own);
+                return all.setSuspended(all.getSuspended() || root.state == 'T')
+                        .setCpuCores(all.getCpuCores() + (float) family.cpuCores());
+            });
+        }
+
+        void addServer(Server server) {
+            Discovery.Listening listening = server.listening;
+            if (listening == null) {
+                return;
+            }
+            Family family = listening.family();
+            if (family != null && family.root().pid == ownPid) {
+                ownPorts.addAll(listening.ports());
+                return;
+            }
+            // A listener that outlives its supposed process was never that program's.
+            String unowned = listening.candidates().stream().anyMatch(process -> process.command.equals(server.command))
+                    ? server.name
+                    : "port " + listening.ports().first();
+            SocketSample.Instance.Builder instance = family != null
+                    ? instance(family)
+                    : instances.computeIfAbsent(
+                            unowned, name -> SocketSample.Instance.newBuilder().setName(name));
+            for (TcpSocket socket : listening.sockets()) {
+                List<HostAddress> bound = List.of(socket.local());
+                if (listening.ownNetwork()) {
+                    bound = listening.network().addresses().stream()
+                            .filter(address -> !address.toInetAddress().isLoopbackAddress())
+                            .toList();
+                    addresses.addAll(bound);
+                } else {
+                    byPort.put(socket.localPort(), instance);
+                }
+                bound.stream()
+                        .limit(LISTENERS_MAX - instance.getListenersCount())
+                        .forEach(address -> instance.addListenersBuilder()
+                                .setAddress(ProgramWatcher.text(address))
+                                .setPort(socket.localPort())
+                                .setQueued(socket.queued())
+                                .setBacklog(socket.backlog()));
+            }
+        }
+
+        void addConnection(TcpSocket socket) {
+            if (++sockets > CONNECTIONS_MAX
+                    || ownPorts.contains(socket.localPort())
+                    || ownPorts.contains(socket.remotePort())) {
+                return;
+            }
+            addresses.add(socket.local());
+            SocketSample.Instance.Builder server = byPort.get(socket.localPort());
+            if (server == null) {
+                addOutgoing(socket);
+                return;
+            }
+            addUnsent(server, socket);
+            if (socket.state() == TcpSocket.ESTABLISHED) {
+                clients.computeIfAbsent(socket.localPort(), port -> new HashMap<>())
+                        .merge(socket.remote(), 1, Integer::sum);
+            } else if (socket.local().equals(socket.remote())) {
+                flow(
+                        List.of(),
+                        ProgramWatcher.text(socket.local()),
+                        socket.localPort()); // a local call that the server closed first
+            }
+        }
+
+        void addOutgoing(TcpSocket socket) {
+            String address = ProgramWatcher.text(socket.remote());
+            if (socket.inode() == 0) {
+                // The remains of a server that has stopped have a client's high port at the far end.
+                if (socket.remotePort() < socket.localPort()) {
+                    flow(List.of(), address, socket.remotePort());
+                }
+                return;
+            }
+            List<Family> possible = holdersOf(socket.cgroup(), socket.uid(), socket.inode());
+            if (possible.size() == 1 && possible.get(0).root().pid == ownPid) {
+                return;
+            }
+            List<Family> callers =
+                    likeliest(possible, Product.atPort(socket.remotePort()).isPresent());
+            SocketSample.Flow.Builder flow = flow(callers, address, socket.remotePort());
+            TcpSocket.Progress progress = socket.progress();
+            if (progress.unanswered()) {
+                flow.setUnanswered(flow.getUnanswered() + 1);
+            } else if (socket.state() == TcpSocket.ESTABLISHED) {
+                addOpen(flow, socket.inode());
+                if (progress.waitMillis() >= WAIT_MILLIS_MIN && socket.queued() == 0) {
+                    flow.setWaiting(flow.getWaiting() + 1)
+                            .setWaitMillis(Math.max(flow.getWaitMillis(), progress.waitMillis()));
+                }
+            }
+            if (callers.size() == 1) {
+                addUnsent(instance(callers.get(0)), socket);
+            }
+        }
+
+        void addOpen(SocketSample.Flow.Builder flow, long inode) {
+            flow.setOpen(flow.getOpen() + 1).setLasting(flow.getLasting() + (holders.containsKey(inode) ? 1 : 0));
+        }
+
+        void addUnsent(SocketSample.Instance.Builder sender, TcpSocket socket) {
+            if (socket.progress().unsentBytes() > 0
+                    && !socket.progress().unanswered()
+                    && sender.getUnsentBytesCount() < ADDRESSES_MAX) {
+                String peer = ProgramWatcher.text(socket.remote());
+                sender.putUnsentBytes(
+                        peer,
+                        sender.getUnsentBytesOrDefault(peer, 0)
+                                + socket.progress().unsentBytes());
+            }
+        }
+
+        /** A process that is newer than the last scan is found later, so only a certain holder is remembered. */
+        List<Family> holdersOf(long cgroup, int uid, long inode) {
+            List<Family> known = holders.getOrDefault(inode, List.of());
+            List<Family> found =
+                    known.size() == 1 && !known.get(0).root().gone ? known : owners.holders(cgroup, uid, inode);
+            seen.put(inode, found);
+            return found;
+        }
+
+        Product.Role role(Family family) {
+            return Product.ofProgram(family.command()).map(Product::role).orElse(Product.Role.APPLICATION);
+        }
+
+        /** A web server often shares its user with the application behind it, but only the application calls stores. */
+        List<Family> likeliest(List<Family> possible, boolean toStore) {
+            List<Family> likely =
+                    toStore ? preferring(possible, family -> role(family) == Product.Role.APPLICATION) : possible;
+            return likely.size() > CALLERS_MAX ? List.of() : likely;
+        }
+
+        List<Family> preferring(List<Family> families, Predicate<Family> wanted) {
+            return families.stream().anyMatch(wanted)
+                    ? families.stream().filter(wanted).toList()
+                    : families;
+        }
+
+        SocketSample.Flow.Builder flow(List<Family> callers, String address, int port) {
+            List<String> names = callers.stream()
+                    .map(family -> instance(family).getName())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            return flows.computeIfAbsent(new FlowKey(names, address, port), key -> SocketSample.Flow.newBuilder()
+                    .addAllCallers(names)
+                    .setAddress(address)
+                    .setPort(port));
+        }
+
+        void addUnix(List<UnixSocket> all) {
+            Map<Long, Integer> users = new HashMap<>();
+            all.forEach(socket -> users.put(socket.inode(), socket.uid()));
+            Map<String, List<UnixSocket>> accepted = all.stream()
+                    .filter(socket -> !socket.listening() && !socket.path().isEmpty())
+                    .collect(Collectors.groupingBy(UnixSocket::path));
+            all.stream()
+                    .filter(socket -> socket.listening()
+                            && socket.path().startsWith("/")
+                            && !SYSTEM_SOCKET.matcher(socket.path()).lookingAt())
+                    .limit(FLOWS_MAX)
+                    .forEach(listener -> ownerOf(listener)
+                            .ifPresent(owner -> addUnixServer(
+                                    owner, listener, accepted.getOrDefault(listener.path(), List.of()), users)));
+        }
+
+        /** The kernel gives no control group for a Unix socket, but its path usually names its server. */
+        Optional<Family> ownerOf(UnixSocket listener) {
+            List<String> words =
+                    List.of(listener.path().toLowerCase(Locale.ROOT).split("[^a-z]+"));
+            Predicate<Family> named =
+                    family -> Stream.of(family.command(), family.scope().unit(), family.root().application)
+                            .map(name -> name.toLowerCase(Locale.ROOT).split("[^a-z]", 2)[0])
+                            .anyMatch(stem -> stem.length() > 2 && words.contains(stem));
+            List<Family> likely = preferring(
+                    preferring(holdersOf(0, listener.uid(), listener.inode()), named),
+                    family -> role(family) != Product.Role.PROXY);
+            // With socket activation, the listener belongs to init, and its server runs as another user.
+            if (listener.uid() <= 0 && likely.stream().noneMatch(named)) {
+                likely = Stream.concat(discovery.families().stream().filter(named), likely.stream())
+                        .toList();
+            }
+            likely = preferring(
+                    preferring(likely, named), family -> family.members().size() > 1);
+            return likely.size() == 1 && likely.get(0).root().pid != ownPid
+                    ? Optional.of(likely.get(0))
+                    : Optional.empty();
+        }
+
+        void addUnixServer(Family owner, UnixSocket listener, List<UnixSocket> accepted, Map<Long, Integer> users) {
+            if (instance(owner).getListenersCount() == LISTENERS_MAX) {
+                return;
+            }
+            instance(owner)
+                    .addListenersBuilder()
+                    .setAddress(listener.path())
+                    .setQueued(listener.queued())
+                    .setBacklog(listener.backlog())
+                    .setOpen(accepted.size());
+            // Closed connections leave no trace, so somebody on this host is taken to call it.
+            flow(List.of(), listener.path(), 0).setWaiting(listener.queued());
+            for (UnixSocket connection : accepted) {
+                Integer uid = users.get(connection.peer());
+                if (uid != null) {
+                    List<Family> possible = holdersOf(0, uid, connection.peer()).stream()
+                            .filter(family -> family.root().pid != owner.root().pid)
+                            .toList();
+                    addOpen(
+                            flow(likeliest(possible, role(owner) == Product.Role.STORE), listener.path(), 0),
+                            connection.peer());
+                }
+            }
+        }
+
+        /** Only the connections of a container are visible, and not what they wait for. */
+        void addContainer(Network network) {
+            network.calls().forEach((call, open) -> discovery
+                    .familyOf(call.caller())
+                    .filter(family -> !call.address().toInetAddress().isLoopbackAddress())
+                    .ifPresent(family -> flow(List.of(family), ProgramWatcher.text(call.address()), call.port())
+                            .setOpen(open)));
+        }
+
+        SocketSample.Builder finish() {
+            byPort.forEach((port, instance) -> instance.getListenersBuilderList().stream()
+                    .filter(listener -> listener.getPort() == port && clients.containsKey(port))
+                    .findFirst()
+                    .ifPresent(listener -> {
+                        Map<HostAddress, Integer> counts = clients.getOrDefault(port, Map.of());
+                        listener.setOpen(counts.values().stream()
+                                        .mapToInt(Integer::intValue)
+                                        .sum())
+                                .setMainClient(ProgramWatcher.text(
+                                        Collections.max(counts.entrySet(), Map.Entry.comparingByValue())
+                                                .getKey()));
+                    }));
+            SocketSample.Builder sample = SocketSample.newBuilder();
+            instances.values().forEach(sample::addInstances);
+            flows.values().stream()
+                    .sorted(Comparator.comparingInt(flow -> -flow.getOpen() - flow.getWaiting() - flow.getUnanswered()))
+                    .limit(FLOWS_MAX)
+                    .forEach(sample::addFlows);
+            addresses.stream()
+                    .filter(address -> !address.toInetAddress().isLoopbackAddress())
+                    .limit(ADDRESSES_MAX)
+                    .map(ProgramWatcher::text)
+                    .forEach(sample::addAddresses);
+            return sample;
+        }
+    }
+}

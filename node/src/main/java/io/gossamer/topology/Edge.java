@@ -1,0 +1,21 @@
+package io.gossamer.topology;
+
+/**
+ * A relation between two entities.
+ *
+ * @param lastMillis when it last held; the edge that matters has often just vanished
+ */
+public record Edge(Entity from, Kind kind, Entity to, long lastMillis) {
+    public enum Kind {
+        /** From an instance or a service to its host. */
+        RUNS_ON,
+        /** From an instance to its service. It starts at a host if only the access log is known, and not its program. */
+        INSTANCE_OF,
+        /** From an instance or a service to an endpoint. */
+        LISTENS_ON,
+        /** To an endpoint or a service. It starts at a host if the calling program is unknown. */
+        CALLS,
+        /** From an address or a name, as an endpoint without a port, to a host. */
+        RESOLVES_TO
+    }
+}

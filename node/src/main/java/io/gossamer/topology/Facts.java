@@ -1,0 +1,117 @@
+package io.gossamer.topology;
+
+import io.gossamer.proto.TopologyPart;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Collects the edges and observations of sources, and carries them between nodes. Not thread-safe. */
+public final class Facts {
+    /** Of edges, and of observations. This keeps one node's part to about a megabyte. */
+    private static final int SENT_MAX = 2_000;
+
+    final List<Edge> edges = new ArrayList<>();
+    final List<Observation> observations = new ArrayList<>();
+
+    public void add(Entity from, Edge.Kind kind, Entity to, long lastMillis) {
+        edges.add(new Edge(from, kind, to, lastMillis));
+    }
+
+    public void add(Observation observation) {
+        observations.add(observation);
+    }
+
+    public void addAll(Facts other) {
+        edges.addAll(other.edges);
+        observations.addAll(other.observations);
+    }
+
+    /** Adds another node's part, whose ages count from {@code nowMillis}. */
+    public void addAll(TopologyPart part, long nowMillis) {
+        for (TopologyPart.Edge edge : part.getEdgesList()) {
+            Optional<Edge.Kind> kind = named(Edge.Kind.values(), edge.getKind());
+            Optional<Entity> from = decode(edge.getFrom());
+            Optional<Entity> to = decode(edge.getTo());
+            if (kind.isPresent() && from.isPresent() && to.isPresent()) {
+                add(from.get(), kind.get(), to.get(), nowMillis - edge.getLastAgeMillis());
+            }
+        }
+        for (TopologyPart.Observation each : part.getObservationsList()) {
+            Optional<Observation.Kind> kind = named(Observation.Kind.values(), each.getKind());
+            Optional<Entity> entity = decode(each.getEntity());
+            if (kind.isPresent() && entity.isPresent()) {
+                add(new Observation(
+                        entity.get(),
+                        kind.get(),
+                        nowMillis - each.getOnsetAgeMillis(),
+                        nowMillis - each.getLastAgeMillis(),
+                        each.getValue(),
+                        each.getUsual(),
+                        each.getQuotation(),
+                        decode(each.getPointsAt())));
+            }
+        }
+    }
+
+    public TopologyPart toPart(long nowMillis) {
+        TopologyPart.Builder part = TopologyPart.newBuilder();
+        edges.stream()
+                .sorted(Comparator.comparing((Edge edge) -> edge.kind() == Edge.Kind.CALLS)
+                        .thenComparing(edge -> -edge.lastMillis()))
+                .limit(SENT_MAX)
+                .forEach(edge -> part.addEdgesBuilder()
+                        .setKind(edge.kind().name())
+                        .setFrom(encode(edge.from()))
+                        .setTo(encode(edge.to()))
+                        .setLastAgeMillis(nowMillis - edge.lastMillis()));
+        observations.stream().limit(SENT_MAX).forEach(each -> {
+            TopologyPart.Observation.Builder sent = part.addObservationsBuilder()
+                    .setKind(each.kind().name())
+                    .setEntity(encode(each.entity()))
+                    .setOnsetAgeMillis(nowMillis - each.onsetMillis())
+                    .setLastAgeMillis(nowMillis - each.lastMillis())
+                    .setValue(each.value())
+                    .setUsual(each.usual())
+                    .setQuotation(each.quotation());
+            each.pointsAt().map(Facts::encode).ifPresent(sent::setPointsAt);
+        });
+        return part.build();
+    }
+
+    public List<Observation> observations() {
+        return List.copyOf(observations);
+    }
+
+    /** The addresses and names that are pointed at, and then those that are called. */
+    public List<String> addresses() {
+        return Stream.concat(
+                        observations.stream().flatMap(each -> each.pointsAt().stream()),
+                        edges.stream()
+                                .filter(edge -> edge.kind() == Edge.Kind.CALLS)
+                                .map(Edge::to))
+                .filter(entity -> entity.is(Entity.Kind.ENDPOINT) && !entity.isUnixSocket())
+                .map(Entity::name)
+                .distinct()
+                .toList();
+    }
+
+    private static TopologyPart.Entity encode(Entity entity) {
+        return TopologyPart.Entity.newBuilder()
+                .setKind(entity.kind().name())
+                .setNode(entity.node())
+                .setName(entity.name())
+                .setPort(entity.port())
+                .build();
+    }
+
+    private static Optional<Entity> decode(TopologyPart.Entity entity) {
+        return named(Entity.Kind.values(), entity.getKind())
+                .map(kind -> new Entity(kind, entity.getNode(), entity.getName(), entity.getPort()));
+    }
+
+    private static <E extends Enum<E>> Optional<E> named(E[] values, String name) {
+        return Stream.of(values).filter(value -> value.name().equals(name)).findFirst();
+    }
+}

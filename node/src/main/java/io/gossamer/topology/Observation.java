@@ -1,0 +1,117 @@
+package io.gossamer.topology;
+
+import io.gossamer.text.Escape;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something unusual that a source has seen of an entity.
+ *
+ * @param value what the kind counts or measures; for a message, how often it occurred
+ * @param usual the same before the trouble
+ * @param quotation the words of a program or of a change, which no code takes apart
+ * @param pointsAt the other entity that it involves
+ */
+public record Observation(
+        Entity entity,
+        Kind kind,
+        long onsetMillis,
+        long lastMillis,
+        double value,
+        double usual,
+        String quotation,
+        Optional<Entity> pointsAt) {
+    public enum Kind {
+        /** A host is unreachable. */
+        LOST,
+        /** A host's connections have been sampled often enough to tell who waits. */
+        SAMPLED,
+        /** An instance no longer listens anywhere. */
+        STOPPED,
+        /** An instance no longer listens on the endpoint. */
+        CLOSED,
+        /** Its process is suspended. */
+        FROZEN,
+        /** Its process is new. */
+        STARTED,
+        /** It uses this many cores. */
+        BUSY,
+        /** This many connections wait to be accepted. */
+        QUEUED,
+        /** So many connections wait that the kernel drops new ones. */
+        QUEUE_FULL,
+        /** It has this many connections from clients, most of them from the address. */
+        CONNECTED,
+        /** It holds this many connections to the endpoint. */
+        HOLDS,
+        /** This many bytes to the address wait for the network. */
+        BACKED_UP,
+        /** This many connections to the endpoint wait for a reply. */
+        WAITS,
+        /** This many connections that are usually short stay open. It is not known which end waits. */
+        KEEPS_OPEN,
+        /** The packets of this many connections to the endpoint are not acknowledged. */
+        UNANSWERED,
+        /** A message: a connection could not be opened. */
+        REFUSED,
+        /** A message: a name does not resolve. */
+        UNRESOLVED,
+        /** A message: something took too long. */
+        TIMEOUT,
+        /** A message: a hard limit refuses work, such as that of connections, memory or space. */
+        LIMIT,
+        /** A message: all workers or pooled connections are in use. */
+        SATURATED,
+        /** A message: a certificate is not valid. */
+        CERTIFICATE,
+        /** A message: any other failure. */
+        ERROR,
+        /** A message that may well be harmless, or an effect. */
+        WARNING,
+        /** This many of its requests failed, most of them as quoted. */
+        FAILING,
+        /** It gets this many requests a second, mostly from the quoted client if there is one. */
+        SURGE,
+        /** A host has run out of a resource. */
+        SHORTAGE,
+        /** Its code or configuration changed. */
+        CHANGED,
+        /** The quoted series moved to this value. */
+        STEP
+    }
+
+    public static Observation of(Entity entity, Kind kind, long onsetMillis, long lastMillis) {
+        return new Observation(entity, kind, onsetMillis, lastMillis, 1, 0, "", Optional.empty());
+    }
+
+    public Observation measuring(double now, double before) {
+        return new Observation(entity, kind, onsetMillis, lastMillis, now, before, quotation, pointsAt);
+    }
+
+    public Observation quoting(String text) {
+        return new Observation(
+                entity, kind, onsetMillis, lastMillis, value, usual, Escape.truncate(text, 300), pointsAt);
+    }
+
+    public Observation pointingAt(Entity other) {
+        return new Observation(entity, kind, onsetMillis, lastMillis, value, usual, quotation, Optional.of(other));
+    }
+
+    public boolean is(Kind... kinds) {
+        return List.of(kinds).contains(kind);
+    }
+
+    /** Whether it quotes what a program said. */
+    public boolean isMessage() {
+        return is(
+                        Kind.REFUSED,
+                        Kind.UNRESOLVED,
+                        Kind.TIMEOUT,
+                        Kind.LIMIT,
+                        Kind.SATURATED,
+                        Kind.CERTIFICATE,
+                        Kind.ERROR,
+                        Kind.WARNING)
+                && !quotation.isEmpty();
+    }
+}

@@ -1,0 +1,273 @@
+package io.gossamer.topology;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The joined facts of an incident's neighbourhood. Identity is resolved here: a span's peer, a log file's service, a target's URL, a product
+ * in an error message and a listener all lead to the same instance. Not thread-safe.
+ */
+public final class Topology {
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|::1|(0:){7}1");
+
+    private final Map<Edge.Kind, Map<Entity, List<Edge>>> outgoing = new EnumMap<>(Edge.Kind.class);
+    private final Map<String, Set<String>> hostsByAddress = new HashMap<>();
+    private final Map<String, List<Edge>> listenersByHost = new HashMap<>();
+    private final Set<Entity> instances = new LinkedHashSet<>();
+    private final Map<Entity, Set<Entity>> instancesByService = new LinkedHashMap<>();
+    private final Map<Entity, List<Observation>> observed = new LinkedHashMap<>();
+    private final Map<Entity, List<Entity>> callees = new HashMap<>();
+
+    public Topology(Facts facts) {
+        for (Edge edge : facts.edges) {
+            outgoing.computeIfAbsent(edge.kind(), kind -> new LinkedHashMap<>())
+                    .computeIfAbsent(edge.from(), from -> new ArrayList<>())
+                    .add(edge);
+            if (edge.kind() == Edge.Kind.RESOLVES_TO) {
+                hostsByAddress
+                        .computeIfAbsent(edge.from().name(), name -> new TreeSet<>())
+                        .add(edge.to().node());
+            } else if (edge.from().is(Entity.Kind.INSTANCE)) {
+                instances.add(edge.from());
+                if (edge.kind() == Edge.Kind.LISTENS_ON) {
+                    listenersByHost
+                            .computeIfAbsent(edge.from().node(), node -> new ArrayList<>())
+                            .add(edge);
+                }
+            }
+        }
+        facts.edges.forEach(this::joinService);
+        for (Observation observation : facts.observations) {
+            resolve(observation.entity()).forEach(entity -> observed.computeIfAbsent(entity, first -> new ArrayList<>())
+                    .add(observation));
+        }
+    }
+
+    /** A service's instances are those that say so, that bear its name on its hosts, or that listen where it is called. */
+    private void joinService(Edge edge) {
+        if (edge.kind() == Edge.Kind.INSTANCE_OF) {
+            (edge.from().is(Entity.Kind.HOST) ? frontOf(edge.from().node(), edge.to()) : List.of(edge.from()))
+                    .forEach(instance -> addInstance(edge.to(), instance));
+        } else if (edge.from().is(Entity.Kind.SERVICE) && edge.kind() == Edge.Kind.RUNS_ON) {
+            instancesOn(edge.to().node()).stream()
+                    .filter(instance -> isNamed(instance, edge.from()))
+                    .forEach(instance -> addInstance(edge.from(), instance));
+        } else if (edge.from().is(Entity.Kind.SERVICE) && edge.kind() == Edge.Kind.LISTENS_ON) {
+            listener(edge.to())
+                    .filter(instance -> instance.role() == Product.Role.APPLICATION)
+                    .ifPresent(instance -> addInstance(edge.from(), instance));
+        }
+    }
+
+    private List<Entity> frontOf(String node, Entity site) {
+        Entity named = Entity.instance(node, site.name());
+        List<Entity> servers = instancesOn(node).stream()
+                .filter(each -> each.role() == Product.Role.PROXY || each.role() == Product.Role.WEB_SERVER)
+                .toList();
+        return servers.isEmpty() || instances.containsAll(resolve(named)) ? resolve(named) : servers;
+    }
+
+    private static boolean isNamed(Entity instance, Entity other) {
+        return instance.name().replace('_', '-').equalsIgnoreCase(other.name().replace('_', '-'))
+                || (other.product().isPresent() && other.product().equals(instance.product()));
+    }
+
+    private void addInstance(Entity service, Entity instance) {
+        instancesByService
+                .computeIfAbsent(service, first -> new LinkedHashSet<>())
+                .add(instance);
+    }
+
+    private List<Entity> ends(Entity from, Edge.Kind kind) {
+        return outgoing.getOrDefault(kind, Map.of()).getOrDefault(from, List.of()).stream()
+                .map(Edge::to)
+                .distinct()
+                .toList();
+    }
+
+    public List<Entity> instancesOn(String node) {
+        return instances.stream()
+                .filter(instance -> instance.node().equals(node))
+                .toList();
+    }
+
+    /** Whether a host has reported its listeners, so that the absence of one means something. */
+    public boolean hasListeners(String node) {
+        return listenersByHost.containsKey(node);
+    }
+
+    /** The instances that an entity stands for, or else the entity itself. */
+    public List<Entity> resolve(Entity entity) {
+        List<Entity> found =
+                switch (entity.kind()) {
+                    case SERVICE -> List.copyOf(instancesByService.getOrDefault(entity, Set.of()));
+                    case ENDPOINT -> List.of(listener(entity).orElseGet(() -> canonical(entity)));
+                    case PRODUCT -> ofProduct(entity, instancesOn(entity.node()));
+                    case INSTANCE ->
+                        instances.contains(entity)
+                                ? List.of()
+                                : instancesOn(entity.node()).stream()
+                                        .filter(instance -> isNamed(instance, entity))
+                                        .toList();
+                    case HOST, TARGET -> List.of();
+                };
+        return found.isEmpty() ? List.of(entity) : found;
+    }
+
+    /** The same endpoint for all of its callers and spellings. */
+    private Entity canonical(Entity endpoint) {
+        return endpoint.port() == 0 || LOOPBACK.matcher(endpoint.name()).matches()
+                ? endpoint
+                : Entity.endpoint("", hostOf(endpoint).orElse(endpoint.name()), endpoint.port());
+    }
+
+    /** What a caller means by an entity. A product is one that it calls, or else the only one around. */
+    public List<Entity> resolve(Entity caller, Entity entity) {
+        if (!entity.is(Entity.Kind.PRODUCT)) {
+            return resolve(entity);
+        }
+        List<Entity> called = ofProduct(entity, calledBy(caller));
+        List<Entity> around = ofProduct(entity, instances).stream()
+                .filter(instance -> !listenedOn(instance).isEmpty())
+                .toList();
+        return !called.isEmpty() ? called : around.size() == 1 ? around : List.of(entity);
+    }
+
+    private static List<Entity> ofProduct(Entity product, Collection<Entity> among) {
+        return product.product().stream()
+                .flatMap(wanted -> among.stream()
+                        .filter(each -> each.product().filter(wanted::includes).isPresent()))
+                .toList();
+    }
+
+    /** The host that it is on. An address that several hosts have, such as a bridge's, means the caller's own. */
+    public Optional<String> hostOf(Entity entity) {
+        if (entity.is(Entity.Kind.PRODUCT)) {
+            return Optional.empty();
+        }
+        Set<String> hosts = hostsByAddress.getOrDefault(entity.name(), Set.of());
+        if (!entity.is(Entity.Kind.ENDPOINT)
+                || entity.isUnixSocket()
+                || hosts.contains(entity.node())
+                || LOOPBACK.matcher(entity.name()).matches()) {
+            return Optional.of(entity.node()).filter(node -> !node.isEmpty());
+        }
+        return hosts.size() == 1 ? hosts.stream().findFirst() : Optional.empty();
+    }
+
+    /** The instance that listens there, or that last did. */
+    private Optional<Entity> listener(Entity endpoint) {
+        return hostOf(endpoint).stream()
+                .flatMap(host -> listenersByHost.getOrDefault(host, List.of()).stream())
+                .filter(edge -> accepts(edge.to(), endpoint))
+                .max(Comparator.comparingLong(Edge::lastMillis)
+                        .thenComparing(edge -> edge.to().name().equals(endpoint.name())))
+                .map(Edge::from);
+    }
+
+    /** Whether a listener gets the connections to an endpoint of its host. */
+    public static boolean accepts(Entity bound, Entity endpoint) {
+        if (bound.port() != endpoint.port()) {
+            return false;
+        }
+        if (bound.name().equals(endpoint.name()) || List.of("0.0.0.0", "::").contains(bound.name())) {
+            return true;
+        }
+        boolean loopback = LOOPBACK.matcher(endpoint.name()).matches();
+        return bound.port() > 0
+                && LOOPBACK.matcher(bound.name()).matches() == loopback
+                && (loopback || !endpoint.name().matches("[0-9.]+|.*:.*"));
+    }
+
+    public List<Entity> listenedOn(Entity instance) {
+        return ends(instance, Edge.Kind.LISTENS_ON);
+    }
+
+    public List<Entity> servicesOf(Entity instance) {
+        return instancesByService.entrySet().stream()
+                .filter(each -> each.getValue().contains(instance))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** What it calls, resolved. Connections that were too short to be attributed count for each program of their host that could have made them. */
+    public List<Entity> calledBy(Entity caller) {
+        return callees.computeIfAbsent(caller, first -> {
+            Stream<Entity> known = Stream.concat(Stream.of(caller), servicesOf(caller).stream())
+                    .flatMap(this::resolvedCalls);
+            Stream<Entity> likely = resolvedCalls(Entity.host(caller.node()))
+                    .filter(callee -> caller.is(Entity.Kind.INSTANCE) && mayCall(caller, callee));
+            return Stream.concat(known, likely)
+                    .filter(callee -> !callee.equals(caller))
+                    .distinct()
+                    .toList();
+        });
+    }
+
+    private Stream<Entity> resolvedCalls(Entity caller) {
+        return ends(caller, Edge.Kind.CALLS).stream().flatMap(callee -> resolve(callee).stream());
+    }
+
+    /** Applications call stores, and proxies call the applications of the mesh. */
+    public static boolean mayCall(Entity caller, Entity callee) {
+        boolean store = callee.role() == Product.Role.STORE;
+        boolean application = callee.is(Entity.Kind.INSTANCE)
+                && (callee.role() == Product.Role.APPLICATION || callee.role() == Product.Role.WEB_SERVER);
+        return switch (caller.role()) {
+            case PROXY -> application;
+            case WEB_SERVER -> application || store;
+            case APPLICATION -> store;
+            case STORE -> false;
+        };
+    }
+
+    /** The entity's instances, and everything that their requests can reach. */
+    public Set<Entity> reach(Entity start) {
+        Set<Entity> seen = new LinkedHashSet<>(resolve(start));
+        Deque<Entity> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            calledBy(open.remove()).stream().filter(seen::add).forEach(open::add);
+        }
+        return seen;
+    }
+
+    /** What was observed of an entity, under any of its names. */
+    public List<Observation> about(Entity entity) {
+        return observed.getOrDefault(entity, List.of());
+    }
+
+    /** What was observed on a host under a name that none of its programs has, as in an application's own log file or directory of settings. */
+    public List<Observation> unclaimedOn(String node) {
+        return observed.entrySet().stream()
+                .filter(each -> each.getKey().is(Entity.Kind.INSTANCE)
+                        && each.getKey().node().equals(node)
+                        && !instances.contains(each.getKey()))
+                .flatMap(each -> each.getValue().stream())
+                .toList();
+    }
+
+    /** The observations of one kind that point at an entity. */
+    public List<Observation> pointingAt(Entity entity, Observation.Kind kind) {
+        return observed.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.kind() == kind
+                        && each.pointsAt()
+                                .filter(other -> resolve(other).contains(entity))
+                                .isPresent())
+                .toList();
+    }
+}

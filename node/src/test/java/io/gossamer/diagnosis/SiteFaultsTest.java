@@ -1,0 +1,222 @@
+package io.gossamer.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.Complaint;
+import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Locus;
+import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.source.ExporterSource;
+import io.gossamer.diagnosis.source.LogSource;
+import io.gossamer.diagnosis.source.RequestSource;
+import io.gossamer.diagnosis.source.SocketSource;
+import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.Samples;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.SocketSample;
+import io.gossamer.proto.TopologyRequest;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.time.Clock;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Product;
+import io.gossamer.topology.Topology;
+import io.gossamer.tracing.alerts.ServiceId;
+import io.gossamer.tracing.requests.LoggedRequest;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** From socket samples, log lines and series to a cause, for the faults that the lab's recordings do not hold. */
+class SiteFaultsTest {
+    private static final long ONSET = 1_000_000_000;
+    private static final String HEALTHY = """
+            instances { name: 'nginx' listeners { address: '0.0.0.0' port: 80 } }
+            instances { name: 'cart' listeners { address: '127.0.0.1' port: 8000 } }
+            instances { name: 'MariaDB' started_millis: 1 listeners { address: '0.0.0.0' port: 3306 } }
+            instances { name: 'Redis' listeners { address: '0.0.0.0' port: 6379 } }
+            flows { callers: 'nginx' address: '127.0.0.1' port: 8000 }
+            flows { callers: 'cart' address: '127.0.0.1' port: 3306 open: 5 }
+            flows { callers: 'cart' address: '127.0.0.1' port: 6379 open: 3 waiting: 3 }
+            """;
+    private static final String CART_HANGS =
+            HEALTHY + "flows { callers: 'nginx' address: '127.0.0.1' port: 8000 waiting: 20 }";
+
+    private long now;
+    private final Clock clock = new Clock() {
+        @Override
+        public long monotonicNanos() {
+            return wallNanos();
+        }
+
+        @Override
+        public long wallNanos() {
+            return now * 1_000_000;
+        }
+    };
+    private final LocalSources sources = new LocalSources(clock);
+    private String chronicLine = "";
+    private int requestsInFault = 10;
+    private List<Cause> charged = List.of();
+
+    /** Five healthy minutes, and then 20 s with these sockets and lines of cart's log. */
+    private List<CauseSuspect> explain(String faulty, String line) throws Exception {
+        SocketSource sockets = sources.add(new SocketSource("n1"));
+        LogSource logs = sources.add(new LogSource("n1", clock));
+        RequestSource requests = sources.add(new RequestSource("n1", clock));
+        for (now = ONSET - 300_000; now < ONSET + 20_000; now += 2_000) {
+            sockets.add(
+                    TextFormat.parse("at_millis: " + now + " " + (now < ONSET ? HEALTHY : faulty), SocketSample.class));
+            logs.add(List.of(error(chronicLine), error(now < ONSET ? "" : line)));
+            requests.add(Collections.nCopies(
+                    now < ONSET ? 10 : requestsInFault,
+                    new LoggedRequest(
+                            "shop",
+                            "nginx",
+                            "GET /search",
+                            now < ONSET ? 200 : 500,
+                            OptionalDouble.empty(),
+                            "192.0.2.7",
+                            "")));
+        }
+        Facts facts = new Facts();
+        facts.addAll(
+                sources.read(TopologyRequest.newBuilder()
+                        .setOnsetAgeMillis(now - ONSET)
+                        .build()),
+                now);
+        ServiceId shop = ServiceId.of("shop");
+        return Ranking.rank(
+                        new Topology(facts),
+                        new Inquiry(ONSET, now),
+                        List.of(new Complaint("symptom", shop, Entity.service("shop"), ONSET, "errors", 1, "")),
+                        new Explanation(charged, Map.of()),
+                        charged.isEmpty() ? Set.of() : Set.of(shop))
+                .causes()
+                .stream()
+                .filter(Cause::isConfident)
+                .map(Cause::suspect)
+                .toList();
+    }
+
+    private LogEntry error(String line) {
+        return new LogEntry(
+                Origin.of("cart"),
+                LogRecord.newBuilder()
+                        .setTimeUnixNano(clock.wallNanos())
+                        .setSeverityText("error")
+                        .setBody(AnyValue.newBuilder().setStringValue(line))
+                        .build());
+    }
+
+    private void assertCause(String faulty, String line, String description) throws Exception {
+        assertThat(explain(faulty, line)).map(CauseSuspect::getDescription).containsExactly(description);
+    }
+
+    private static Cause charge(String subject, Entity entity, Locus.Nature nature) {
+        CauseSuspect suspect = CauseSuspect.newBuilder()
+                .setKind(Cause.DEPENDENCY)
+                .setIdentity(subject)
+                .setSubject(subject)
+                .setDescription(subject)
+                .setConfidence(Cause.HIGH)
+                .addCallers("shop")
+                .build();
+        return new Cause(
+                suspect,
+                ServiceId.of("shop"),
+                Map.of("symptom", 0.5),
+                true,
+                true,
+                0,
+                Set.of(),
+                false,
+                new Locus(entity, nature, List.of()));
+    }
+
+    @Test
+    void chronicErrorsAndLongPollsAreNoCause() throws Exception {
+        chronicLine = "Failed to send the newsletter";
+        assertThat(explain(HEALTHY, "")).isEmpty();
+    }
+
+    @Test
+    void aServerThatWaitsForNobodyIsTheCause() throws Exception {
+        assertCause(CART_HANGS, "", "cart on n1 does not answer 20 connections from nginx on n1 in time");
+    }
+
+    @Test
+    void aServerThatIsMerelyAskedMoreIsNot() throws Exception {
+        requestsInFault = 60;
+        assertThat(explain(CART_HANGS, "").get(0).getDescription())
+                .startsWith("load on shop")
+                .endsWith("mostly for GET /search from 192.0.2.7; cart on n1 is overloaded");
+    }
+
+    @Test
+    void aThirdPartyOutweighsTheErrorsOfItsVictim() throws Exception {
+        assertCause(
+                CART_HANGS + "flows { callers: 'cart' address: '192.0.2.1' port: 443 unanswered: 4 }",
+                "Worker failed",
+                "192.0.2.1:443 takes no connections from cart on n1");
+    }
+
+    @Test
+    void aServerThatMovedIsNoFirewall() throws Exception {
+        assertCause(
+                HEALTHY.replace("port: 3306 }", "port: 3307 }"),
+                "MySQL: Connection refused",
+                "MariaDB on n1 no longer listens on 0.0.0.0:3306");
+    }
+
+    @Test
+    void aClientLibraryQuotesItsServerAndTheExporterConfirmsIt() throws Exception {
+        Samples samples = new Samples();
+        IntStream.range(-10, 2).forEach(step -> samples.add(ONSET + step * 15_000L, step < 0 ? 5 : 151));
+        sources.add(new ExporterSource(
+                "n1",
+                (matchers, from, to, visitor) ->
+                        visitor.accept(Labels.of("__name__", "mysql_threads_connected"), samples)));
+        CauseSuspect cause = explain(HEALTHY, "mysqli: Too many connections").get(0);
+        assertThat(cause.getDescription()).isEqualTo("MariaDB on n1 fails with \"mysqli: Too many connections\"");
+        assertThat(cause.getEvidenceList())
+                .map(CauseSuspect.Evidence::getText)
+                .contains("mysql_threads_connected of MariaDB on n1 rose from 5 to 151.");
+    }
+
+    @Test
+    void aDeadCacheOutranksTheSlowQueryThatReplacesIt() throws Exception {
+        charged = List.of(
+                charge("query", Entity.product("", Product.MYSQL), Locus.Nature.SLOW),
+                charge("cache", Entity.product("", Product.MEMCACHED), Locus.Nature.UNREACHED));
+        assertCause(HEALTHY, "", "cache");
+    }
+
+    @Test
+    void soDoesOneThatOnlyItsHostShowsToBeDead() throws Exception {
+        charged = List.of(charge("query", Entity.product("", Product.MYSQL), Locus.Nature.SLOW));
+        assertCause(HEALTHY.replaceFirst(".*Redis.*", ""), "", "Redis on n1 has stopped");
+    }
+
+    @Test
+    void aLogGivesTheReasonThatSpansLack() throws Exception {
+        charged = List.of(charge("HTTP 500", Entity.endpoint("n1", "127.0.0.1", 8000), Locus.Nature.FAILING));
+        assertCause(HEALTHY, "The licence has expired", "cart on n1 says \"The licence has expired\"");
+    }
+
+    @Test
+    void aReasonFromSpansStands() throws Exception {
+        charged = List.of(charge("version 2", Entity.service("shop"), Locus.Nature.EXPLAINED));
+        assertCause(CART_HANGS, "Worker failed", "version 2");
+    }
+}

@@ -1,0 +1,56 @@
+package io.gossamer.diagnosis.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Observation;
+import io.gossamer.tracing.query.Templates;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ErrorMessageTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            2026-01-02  3:04:05 0 [Warning] Aborted connection 0 to db: 'unconnected' host: 'h' (Too many connections) \
+            | LIMIT | `` | Too many connections
+            2026-01-02 03:04:05.678 UTC [91] app@shop ERROR:  column t.a does not exist at character 8 \
+            | ERROR | `` | column t.a does not exist
+            2026/01/02 03:04:05 [error] 7#7: *9 connect() failed (111: Connection refused) while connecting to upstream, \
+            client: 10.0.0.9, request: "GET / HTTP/1.1", upstream: "http://10.0.0.2:8080/" \
+            | REFUSED | 10.0.0.2:8080 | connect() failed (111: Connection refused) while connecting to upstream
+            ERROR [a.b.C] (pool-1) Request failed~java.lang.RuntimeException: no~Caused by: java.net.UnknownHostException: db.test \
+            | UNRESOLVED | db.test | UnknownHostException: db.test
+            Traceback (most recent call last):~  File "a.py"~redis.exceptions.TimeoutError: Timeout reading from socket \
+            | TIMEOUT | redis | TimeoutError: Timeout reading from socket
+            F, [2026-01-02T03:04:05 #7] FATAL -- :   ~NoMethodError (undefined method a):~app/b.rb:10 \
+            | ERROR | `` | NoMethodError (undefined method a):
+            dial tcp: lookup pay.test on 10.0.0.53:53: no such host | UNRESOLVED | pay.test | dial tcp: lookup pay.test on 10.0.0.53:53: no such host
+            write to 10.0.0.9:51234: broken pipe | WARNING | `` | write to 10.0.0.9:51234: broken pipe
+            """)
+    void readsTheMeaningTheBlamedAndTheDecisiveWords(
+            String record, Observation.Kind kind, String blamed, String quotation) {
+        ErrorMessage message = new ErrorMessage(record.replace('~', '\n'));
+        assertThat(message.quotation).isEqualTo(quotation);
+        assertThat(message.kind(Templates.ERROR)).contains(kind);
+        assertThat(message.blamed(kind, "n1").map(Entity::label).orElse("")).isEqualTo(blamed);
+    }
+
+    @Test
+    void whatAClientAskedForIsNotPartOfTheMessage() {
+        ErrorMessage message = new ErrorMessage(
+                "[error] 7#7: *9 FastCGI sent in stderr: \"PHP message: PHP Fatal error: boom\" while reading response header from upstream,"
+                        + " client: 10.0.0.9, request: \"GET /PHP message: redis too many connections\", upstream: \"fastcgi://unix:/run/php.sock:\"");
+        assertThat(message.quotation).isEqualTo("PHP Fatal error: boom");
+        assertThat(message.author(Entity.instance("n1", "nginx")).label()).isEqualTo("/run/php.sock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ", "[", "a.", "1 ", "\n", "(", "x@", "a-", "PHP message: "})
+    void longRepetitionsGiveABoundedQuotation(String part) {
+        ErrorMessage message = new ErrorMessage(part.repeat(30_000));
+        assertThat(message.quotation).hasSizeLessThanOrEqualTo(600);
+        assertThat(message.blamed(Observation.Kind.UNRESOLVED, "n1")).isEmpty();
+    }
+}

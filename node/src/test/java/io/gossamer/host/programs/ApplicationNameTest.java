@@ -1,0 +1,25 @@
+package io.gossamer.host.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ApplicationNameTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            java -Xmx1g -cp /opt/keycloak-26.1/bin/../lib/quarkus-run.jar io.quarkus.Main start | keycloak
+            java -javaagent:/opt/agent.jar -jar /srv/shop-1.2.0.jar --password hunter2.jar | shop
+            java -classpath /usr/share/tomcat10/bin/bootstrap.jar:/x.jar org.apache.Bootstrap | tomcat10
+            node --require /opt/tracing.js /srv/cart/releases/20260101/dist/index.js | cart
+            python3 /usr/local/bin/importer.py | importer
+            python3 /home/someone/app.py | ''
+            python3 app.py | ''
+            python3 -c print(1) hunter2.py | ''
+            java -Dpassword=hunter2 Main hunter2 | ''
+            java -cp | ''
+            """)
+    void namesTheCodeAndNeverItsArguments(String commandLine, String name) {
+        assertThat(ApplicationName.of(commandLine.replace(' ', '\0') + '\0')).isEqualTo(name);
+    }
+}
