@@ -4,6 +4,11 @@
 
 declare -a hosts=() instances=()
 declare -A host_of=() port_of=() service_of=() env_of=() spare=() balanced=()
+# The server on port 80 to which users send their requests.
+front=nginx
+# An application of packages sets these: the URL of its one target, and the user that runs the daemons.
+target=
+daemon_user=root
 base_path=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin
 
 fail() {
@@ -27,7 +32,7 @@ instance() {
     service_of[$1]=$2 host_of[$1]=$3 port_of[$1]=$4 env_of[$1]=${*:5}
 }
 
-# program NAME HOST PORT: declares a server without instrumentation, which run_NAME starts.
+# program NAME HOST PORT|SOCKET: declares a server without instrumentation, which run_NAME starts.
 program() { instance "$1" '' "$2" "$3"; }
 
 add_hosts() {
@@ -45,6 +50,9 @@ address() {
 
 # on HOST COMMAND...
 on() { nsenter -t "$(<"$state/hosts/$1")" -n -u -m -p --wdns="$state" -- "${@:2}"; }
+
+# write HOST FILE: from standard input.
+write() { on "$1" install -D -m 644 /dev/null "$2" && on "$1" tee "$2" >/dev/null; }
 
 descendants() {
     ps -e -o pid=,ppid= | awk -v root="$1" '
@@ -88,14 +96,22 @@ write_hosts_file() {
 }
 
 # The hosts have no default route and no name server, so nothing that runs on them can reach another network.
+# Each has its own copy of the directories that packages configure and write.
 create_host() {
     local host=$1 pid
     (
         # shellcheck disable=SC2016
         unshare --net --uts --mount --pid --fork --mount-proc bash -ec '
             hostname "$1"
-            mount --bind "$2/etc-hosts" /etc/hosts
-            mount --bind /dev/null /etc/resolv.conf
+            for directory in /etc /var/lib /var/cache /usr/share /usr/local; do
+                layer=$2/hosts/$1.files$directory
+                mkdir -p "$layer" "$layer.work"
+                mount -t overlay -o "lowerdir=$directory,upperdir=$layer,workdir=$layer.work" overlay "$directory"
+            done
+            for directory in /run /var/log; do mount -t tmpfs -o mode=755 tmpfs "$directory"; done
+            rm -f /etc/hosts /etc/resolv.conf
+            cp "$2/etc-hosts" /etc/hosts
+            touch /etc/resolv.conf
             mount -t sysfs sysfs /sys
             touch "$2/hosts/$1.ready"
             while :; do sleep 3600; done' - "$host" "$state" </dev/null >>"$logs/hosts.log" 2>&1 &
@@ -119,6 +135,15 @@ table ip lab {
     chain faults { type filter hook input priority 0; }
 }
 END
+}
+
+# Saves the hosts' log files, and ends everything on them.
+remove_hosts() {
+    local host
+    for host in "${hosts[@]}"; do
+        cp -r "/proc/$(<"$state/hosts/$host")/root/var/log" "$logs/$host"
+        kill -KILL "$(<"$state/hosts/$host")"
+    done
 }
 
 # Lists the hosts in the file "nodes": name, address, and a process in its namespaces.

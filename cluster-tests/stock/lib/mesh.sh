@@ -2,28 +2,38 @@
 # shellcheck disable=SC2154 # the settings come from ../lab
 # The application's mesh: one daemon on each host, with a webhook receiver and default timings.
 
+# A copy of the distribution, which any user can read.
+gossamer_command() { echo "setpriv --reuid $daemon_user --regid $daemon_user --groups adm $state/gossamer/bin/gossamer"; }
+
 # cli HOST ARGUMENT...: runs the gossamer command there.
 cli() {
-    on "$1" env -i PATH="$base_path" JAVA_HOME="$java_home" HOME="$state/home" GOSSAMER_CDS=off \
-        GOSSAMER_CONFIG="$state/data/$1.yaml" "$gossamer" "${@:2}"
+    # shellcheck disable=SC2046 # a command with its arguments
+    on "$1" env -i PATH="$base_path" LANG=C.UTF-8 JAVA_HOME="$java_home" HOME="$state/mesh" GOSSAMER_CDS=off \
+        GOSSAMER_CONFIG="$state/mesh/$1.yaml" $(gossamer_command) "${@:2}"
 }
 
 run_gossamer() {
-    spawn "gossamer-$1" JAVA_HOME="$java_home" GOSSAMER_CDS=off GOSSAMER_CONFIG="$state/data/$1.yaml" \
-        GOSSAMER_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$gossamer" agent
+    # shellcheck disable=SC2046 # a command with its arguments
+    spawn "gossamer-$1" JAVA_HOME="$java_home" GOSSAMER_CDS=off GOSSAMER_CONFIG="$state/mesh/$1.yaml" \
+        GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dgossamer.evidence.file=$state/mesh/$1.evidence" $(gossamer_command) agent
 }
 
 add_receiver() {
     echo "alerting: {receivers: [{name: ops, type: webhook, url: '$webhook'}]}" | cli "${hosts[0]}" config apply -
 }
 
+add_target() { [ -z "$target" ] || cli "${hosts[0]}" targets add "$target" --name front-page; }
+
 start_mesh() {
     local host join=()
-    head -c 32 /dev/urandom | base64 >"$state/data/secret"
+    cp -r "${gossamer%/bin/gossamer}" "$state/gossamer"
+    mkdir "$state/mesh"
+    head -c 32 /dev/urandom | base64 >"$state/mesh/secret"
+    chown -R "$daemon_user" "$state/mesh"
     for host in "${hosts[@]}"; do
         # The recording proxy forwards from the same host, without a token.
-        cli "$host" init --config "$state/data/$host.yaml" --data-dir "$state/data/$host" --cluster "$application" \
-            --secret-file "$state/data/secret" --advertise "$(address "$host")" --set api.anonymous_ingest=local \
+        cli "$host" init --config "$state/mesh/$host.yaml" --data-dir "$state/mesh/$host" --cluster "$application" \
+            --secret-file "$state/mesh/secret" --advertise "$(address "$host")" --set api.anonymous_ingest=local \
             "${join[@]}" >/dev/null
         start "gossamer-$host"
         join=(--join "$(address "${hosts[0]}")")

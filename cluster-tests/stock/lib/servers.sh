@@ -13,6 +13,11 @@ run_postgres() {
         printf '%s\n' 'host all postgres all trust' 'host all all all md5' |
             on "${host_of[postgres]}" tee "$data/pg_hba.conf" >/dev/null
     fi
+    if [ "$daemon_user" != root ]; then
+        # The log file and its format are those of Debian's package.
+        on "${host_of[postgres]}" install -d -o postgres -g adm -m 2750 /var/log/postgresql
+        as+=(sh -c 'exec "$@" -c "log_line_prefix=%m [%p] %q%u@%d " 2>>/var/log/postgresql/postgresql-main.log' -)
+    fi
     spawn postgres "${as[@]}" "$bin/postgres" -D "$data" -c listen_addresses='*' -c unix_socket_directories= \
         -c shared_buffers=16MB -c password_encryption=md5 -c dynamic_shared_memory_type=mmap -c jit=off
 }
@@ -21,6 +26,7 @@ create_database() {
     await 30 PostgreSQL pg_isready -q -h "$(address postgres)"
     sql "CREATE ROLE app LOGIN PASSWORD 'app'" postgres 2>/dev/null || true
     sql "CREATE DATABASE $1 OWNER app" postgres
+    [ -e "$stock/apps/$application/schema.sql" ] || return 0
     sql "SET ROLE app; $(<"$stock/apps/$application/schema.sql")" "$1" >/dev/null
 }
 

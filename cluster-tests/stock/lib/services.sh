@@ -54,7 +54,11 @@ launch() {
 
 ready() {
     running "$1" || fail "$1 ended while it was starting; see $logs/$1.log"
-    listening "${host_of[$1]}" "$(current_port "$1")"
+    if [[ ${port_of[$1]} == /* ]]; then
+        grep -q " ${port_of[$1]}$" "/proc/$(<"$state/hosts/${host_of[$1]}")/net/unix"
+    else
+        listening "${host_of[$1]}" "$(current_port "$1")"
+    fi
 }
 
 # All the hosts share this machine's processors, so a service starts at a low priority to leave the others undisturbed.
@@ -63,7 +67,7 @@ start_instance() {
     if running "$1"; then return; fi
     if [ -z "${service_of[$1]}" ]; then
         launch "$1"
-        await 180 "$1 to listen" ready "$1"
+        await 400 "$1 to listen" ready "$1"
         return
     fi
     (
@@ -141,9 +145,14 @@ replace_instance() {
     [ -z "$old" ] || end_process TERM "$old"
 }
 
+# An application of packages replaces these steps, which run before and after its programs start.
+configure() { :; }
+prepare() { :; }
+
 start_application() {
     local name
     for name in "${!spare[@]}"; do touch "$state/disabled/$name"; done
+    configure
     for name in "${instances[@]}"; do
         [ -n "${service_of[$name]}" ] || start_instance "$name"
     done

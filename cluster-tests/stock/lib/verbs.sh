@@ -95,7 +95,7 @@ load() {
 
 client() {
     local name=$1 rate=$2 method=$3 path lines=()
-    for path in "${@:4}"; do lines+=("request 1 $method http://$(address nginx)$path"); done
+    for path in "${@:4}"; do lines+=("request 1 $method http://$(address "$front")$path"); done
     took_effect
     stream "$name" "$rate" "header User-Agent: $name/1.0" "header X-Forwarded-For: 203.0.113.77" "${lines[@]}"
 }
@@ -114,6 +114,25 @@ sql() {
 redis() {
     took_effect
     redis-cli -h "$(address redis)" "$@"
+}
+
+mysql() {
+    took_effect
+    on "${host_of[mariadb]}" mariadb -e "$1" "${2-$database}"
+}
+
+edit() {
+    local text
+    text=$(on "$1" cat "$2")
+    [[ $text == *"$3"* ]] || fail "$2 does not contain: $3"
+    printf '%s\n' "${text/"$3"/"$4"}" | on "$1" tee "$2" >/dev/null
+}
+
+job() {
+    write "$1" "/usr/local/bin/$2" <<<"$3"
+    on "$1" chmod +x "/usr/local/bin/$2"
+    took_effect
+    background on "$1" setpriv --reuid backup --regid backup --clear-groups "$2"
 }
 
 firewall() {

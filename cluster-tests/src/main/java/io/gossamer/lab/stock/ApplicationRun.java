@@ -52,7 +52,7 @@ final class ApplicationRun {
                 LoadGenerator load = new LoadGenerator(state.resolve("load"), recording.requests(), progress)) {
             start(recorder);
             started.arriveAndAwaitAdvance();
-            step("start_load");
+            step("add_target; start_load");
             load.start();
             startMs = System.currentTimeMillis();
             recording.write(new Truth(application, hosts, startMs, done));
@@ -61,6 +61,7 @@ final class ApplicationRun {
             for (OutageScenario scenario : scenarios) {
                 play(scenario, recorder);
             }
+            step("remove_hosts");
         } catch (Exception failure) {
             problem("stopped early: " + (failure instanceof StepFailure ? failure.getMessage() : failure));
         } finally {
@@ -87,6 +88,7 @@ final class ApplicationRun {
             String[] fields = line.split(" ", -1);
             hosts.put(fields[0], fields[1]);
             recorder.startProxy(fields[0], Long.parseLong(fields[2]));
+            recorder.follow(fields[0], state.resolve("mesh/" + fields[0] + ".evidence"));
         }
         step("start_mesh");
         progress.say("Starting the application");

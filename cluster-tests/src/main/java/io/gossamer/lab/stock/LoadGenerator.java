@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Sends requests with Poisson arrivals and no instrumentation, whether or not earlier ones were answered, and logs each outcome.
  *
  * <p>Each file in a directory is a stream of requests, with the lines {@code rate PER_SECOND}, {@code header NAME: VALUE} and
- * {@code request WEIGHT METHOD URL}. In a URL, {@code {N}} stands for a random number from 1 to N.
+ * {@code request WEIGHT METHOD URL [BODY]}. In the last two, {@code {N}} stands for a random number from 1 to N.
  */
 final class LoadGenerator implements Closeable {
     private static final int PERIOD_MS = 200;
@@ -103,12 +103,17 @@ final class LoadGenerator implements Closeable {
     }
 
     private HttpRequest request(String method, String template, Map<String, String> headers) {
-        String url = RANDOM_NUMBER
+        String[] urlAndBody = RANDOM_NUMBER
                 .matcher(template)
-                .replaceAll(match -> String.valueOf(1 + random.nextInt(Integer.parseInt(match.group(1)))));
+                .replaceAll(match -> String.valueOf(1 + random.nextInt(Integer.parseInt(match.group(1)))))
+                .split(" ", 2);
         int user = 1 + random.nextInt(250);
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
-                .method(method, HttpRequest.BodyPublishers.noBody())
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(urlAndBody[0]))
+                .method(
+                        method,
+                        urlAndBody.length == 1
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(urlAndBody[1]))
                 .timeout(TIMEOUT)
                 .setHeader("User-Agent", BROWSERS.get(user % BROWSERS.size()))
                 .setHeader("X-Forwarded-For", "198.51.100." + user);

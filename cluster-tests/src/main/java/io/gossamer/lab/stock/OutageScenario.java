@@ -34,7 +34,8 @@ public record OutageScenario(
         String verify,
         String heal,
         int seconds) {
-    public static final List<String> APPLICATIONS = List.of("node", "python", "spring");
+    public static final List<String> APPLICATIONS =
+            List.of("node", "python", "spring", "wordpress", "redmine", "keycloak");
 
     private static final List<String> KEYS = List.of(
             "application", "title", "like", "outage", "guilty", "trigger", "seconds", "inject", "verify", "heal");

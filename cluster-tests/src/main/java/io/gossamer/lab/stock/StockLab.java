@@ -19,7 +19,7 @@ import java.util.concurrent.Phaser;
 import java.util.stream.Collectors;
 
 /**
- * Runs scenarios, with the applications side by side.
+ * Runs scenarios, with three applications side by side at a time.
  *
  * <p>The run happens in a second JVM, in network, mount and PID namespaces of its own. It has no route to any other network, and however
  * it ends, the kernel removes its processes, interfaces and data.
@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 public final class StockLab {
     /** Set in the second JVM: the directory for the applications' state. */
     private static final String STATE_PROPERTY = "gossamer.lab.state";
+
+    /** More would starve each other on two processors. */
+    private static final int SIDE_BY_SIDE = 3;
 
     /** Runs as process 1, so that it also reaps orphans. */
     private static final String INIT =
@@ -85,6 +88,22 @@ public final class StockLab {
 
     /** Runs and records the scenarios. Only for the second JVM. */
     public static void run(Settings settings, List<OutageScenario> scenarios)
+            throws InterruptedException, ExecutionException {
+        List<String> applications = OutageScenario.APPLICATIONS.stream()
+                .filter(name ->
+                        scenarios.stream().anyMatch(each -> each.application().equals(name)))
+                .toList();
+        for (int first = 0; first < applications.size(); first += SIDE_BY_SIDE) {
+            List<String> batch = applications.subList(first, Math.min(applications.size(), first + SIDE_BY_SIDE));
+            runTogether(
+                    settings,
+                    scenarios.stream()
+                            .filter(each -> batch.contains(each.application()))
+                            .toList());
+        }
+    }
+
+    private static void runTogether(Settings settings, List<OutageScenario> scenarios)
             throws InterruptedException, ExecutionException {
         Path state = Path.of(System.getProperty(STATE_PROPERTY));
         Map<String, List<OutageScenario>> byApplication = scenarios.stream()
