@@ -90,10 +90,12 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
         }
     }
 
-    /** An incident's last column is when the asked node saw it, which differs between nodes and boots. */
+    /** An incident's {@code seenAt}, after its flags, is when the asked node saw it, which differs between nodes and boots. */
     private static List<String> rows(String query, String answer) {
         return answer.lines()
-                .map(row -> query.startsWith("incidents") ? row.replaceAll(",[^,]*$", "") : row)
+                .map(row -> query.startsWith("incidents")
+                        ? row.replaceAll("(,(?:true|false)),[\\d-]+T[\\d:.]+Z", "$1")
+                        : row)
                 .toList();
     }
 
