@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** The daemons of the demo and the directory they live in. However the demo ends, none of them is left. */
 final class DemoMesh implements AutoCloseable {
     private static final int STOP_SECONDS_MAX = 10;
+    private static final String SHORT_PROBES = "  window: 1s\n  period: 200ms\n";
 
     private final Path directory;
     private final List<String> launcher;
@@ -55,10 +56,21 @@ final class DemoMesh implements AutoCloseable {
                 ports.next(),
                 directory.resolve(name),
                 nodes.get(0).gossipAddress());
-        node.configure(configuration + "  window: 1s\n  period: 200ms\nnetwork:\n  advertise: " + outer.getHostAddress()
-                + "\n");
+        node.configure(configuration + SHORT_PROBES + "network:\n  advertise: " + outer.getHostAddress() + "\n");
         nodes.add(node);
         return node;
+    }
+
+    /** With short windows, a hiccup of three seconds in the relay would raise a latency alert. */
+    void restartWithDefaultProbes(List<DemoNode> relayed) throws IOException {
+        relayed.forEach(DemoNode::terminate);
+        for (DemoNode node : relayed) {
+            if (!node.awaitEnd(STOP_SECONDS_MAX)) {
+                node.kill();
+            }
+            node.configure(Files.readString(node.configuration()).replace(SHORT_PROBES, ""));
+            start(node);
+        }
     }
 
     /** Ends inside the probe section. Traffic classes are not probed, because the demo's relay does not preserve them. */

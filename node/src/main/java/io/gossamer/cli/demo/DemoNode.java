@@ -66,7 +66,7 @@ final class DemoNode {
         Files.writeString(configuration(), yaml);
     }
 
-    private Path configuration() {
+    Path configuration() {
         return directory.resolve("gossamer.yaml");
     }
 

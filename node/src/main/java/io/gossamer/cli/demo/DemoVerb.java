@@ -104,6 +104,7 @@ public final class DemoVerb extends Verb {
             }
             narrator.seen("all steps gave the right result");
             if (keep) {
+                tracing.restoreDefaults();
                 report.put("incidentUrl", tracing.incidentUrl());
                 report.running(mesh.nodes().subList(0, count));
                 print(narrator, report, true); // who reads it is to use the mesh while it is there

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
@@ -91,6 +92,19 @@ final class TracingDemo implements AutoCloseable {
         narrator.seen("requests are slow now, and the trace says why:");
         show(slow, "slowTraceId");
         report.step("slow link identified", narrator.seconds() - began, STEP_SECONDS_MAX);
+    }
+
+    /** Returns when the hosts behind the relay probe with the default settings. */
+    void restoreDefaults() throws IOException, StepFailure {
+        if (link.isPresent()) {
+            narrator.act("restarting " + checkoutNode.name() + " and " + paymentsNode.name()
+                    + " with the default probe windows");
+            List<DemoNode> relayed = List.of(checkoutNode, paymentsNode);
+            mesh.restartWithDefaultProbes(relayed);
+            for (DemoNode node : relayed) {
+                Poll.until("defaults restored", seen -> MeshViews.leader(node));
+            }
+        }
     }
 
     String incidentUrl() {
