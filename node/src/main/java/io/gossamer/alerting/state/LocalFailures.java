@@ -9,6 +9,8 @@ import io.gossamer.detect.LostNodes;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.target.TargetDetector;
 import io.gossamer.model.Finding;
+import io.gossamer.model.LinkId;
+import io.gossamer.model.LinkState;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -32,21 +34,22 @@ final class LocalFailures {
     /**
      * Each new failure makes the alert grow, which sends an update.
      *
-     * @param mutes silences and drains, on the picture's clock
+     * @param local the local alerts, silences and drains, on the picture's clock
      */
-    static Detection addTo(Detection detection, MeshPicture picture, ControlView mutes) {
+    static Detection addTo(Detection detection, MeshPicture picture, ControlView local) {
         Finding found = detection.finding();
         NavigableSet<NodeId> lost = new TreeSet<>(detection.lostNodes());
         if (found.kind().equals(Rules.NO_QUORUM)) {
+            Optional<AlertRecord> firing = local.open(found.kind(), found.key()).filter(AlertRecord::hasFiringAt);
             picture.members().stream()
-                    .filter(member -> member.state() == MemberState.UNREACHABLE || member.state() == MemberState.DEAD)
+                    .filter(member -> isLost(member, firing, picture))
                     .map(Member::id)
-                    .filter(node -> !mutes.isDrained(node, picture.nowNanos()))
+                    .filter(node -> !local.isDrained(node, picture.nowNanos()))
                     .forEach(lost::add);
         }
         List<Finding> targets = TargetDetector.down().detect(picture).stream()
                 .map(Detection::finding)
-                .filter(target -> !isSilenced(target, mutes, picture.nowNanos()))
+                .filter(target -> !isSilenced(target, local, picture.nowNanos()))
                 .toList();
         targets.forEach(target -> lost.add(LostNodes.ofTarget(target.key())));
         List<Finding.Evidence> evidence = new ArrayList<>(found.evidence());
@@ -69,13 +72,23 @@ final class LocalFailures {
                 detection.known());
     }
 
-    private static boolean isSilenced(Finding target, ControlView mutes, long nowNanos) {
+    /** A small side takes long to reach its verdicts. One about a host that was silent before the page is no new failure. */
+    private static boolean isLost(Member member, Optional<AlertRecord> firing, MeshPicture picture) {
+        if (member.state() == MemberState.UNREACHABLE || member.state() == MemberState.DEAD) {
+            return true;
+        }
+        return firing.map(alert -> LostNodes.has(alert, member.id()))
+                .orElseGet(() -> member.state() == MemberState.SUSPECT
+                        || picture.stateOf(new LinkId(picture.self(), member.id())) == LinkState.DOWN);
+    }
+
+    private static boolean isSilenced(Finding target, ControlView local, long nowNanos) {
         AlertRecord alert = AlertRecord.newBuilder()
                 .setRule(target.kind())
                 .setKey(target.key())
                 .setSubject(target.subject())
                 .putAllLabels(target.labels())
                 .build();
-        return !Silences.silencedBy(mutes, alert, Optional.empty(), nowNanos).isEmpty();
+        return !Silences.silencedBy(local, alert, Optional.empty(), nowNanos).isEmpty();
     }
 }

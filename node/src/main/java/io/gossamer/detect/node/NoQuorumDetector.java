@@ -57,8 +57,17 @@ public final class NoQuorumDetector implements Detector {
                 && picture.control().index() <= 0
                 && picture.upNanos() >= UNKNOWN_NANOS;
         return (hasGroup || neverLed) && !raft.quorum() && !isNewHere(picture) && !isOnlyRebooting(picture)
-                ? List.of(new Detection(finding(picture), true))
+                ? List.of(new Detection(finding(picture), !isStartingTogether(picture)))
                 : List.of();
+    }
+
+    /** Hosts that boot together gossip well before their Raft servers are up. */
+    private static boolean isStartingTogether(MeshPicture picture) {
+        return picture.upNanos() < UNKNOWN_NANOS
+                && picture.raft().voterNodes().stream().allMatch(voter -> picture.membership()
+                        .member(voter)
+                        .filter(member -> member.state() == MemberState.ALIVE)
+                        .isPresent());
     }
 
     private static boolean isNewHere(MeshPicture picture) {

@@ -237,6 +237,17 @@ class TargetAlertTest {
                 .contains("not reached: n3");
     }
 
+    @Test
+    void aLateVerdictAboutAHostThatWasLostWithTheQuorumSendsNoUpdate() {
+        FallbackBook book = new FallbackBook(
+                AlertRules.shipped(Duration.ofMinutes(5)), List.of(new Receiver("pager", true)), new StateTime());
+        mesh.quorum = false;
+        mesh.state("n3", MemberState.SUSPECT, "n1");
+        assertThat(pages(book, 20, TargetReach.REACH_ANSWERS)).hasSize(1);
+        mesh.state("n3", MemberState.UNREACHABLE, "n1");
+        assertThat(pages(book, 100, TargetReach.REACH_ANSWERS)).isEmpty();
+    }
+
     /** Whether the limit is exceeded after each window, over 80 probes. */
     private List<Boolean> exceeded(Threshold.Metric metric, int everySeconds, IntPredicate fails) {
         Detector detector = new Threshold(

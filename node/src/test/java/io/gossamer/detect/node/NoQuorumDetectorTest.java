@@ -66,4 +66,14 @@ class NoQuorumDetectorTest {
         mesh.storage("a", Optional.empty());
         assertThat(summary()).as("another one's disk").doesNotContain("disk");
     }
+
+    @Test
+    void votersThatBootTogetherGetTimeForTheirFirstElection() {
+        mesh.quorum = false;
+        mesh.startedNanos = mesh.nowNanos;
+        mesh.advance(39_000_000_000L);
+        assertThat(detections()).singleElement().returns(false, Detection::ripe);
+        mesh.advance(1_000_000_000L);
+        assertThat(detections()).singleElement().returns(true, Detection::ripe);
+    }
 }
