@@ -52,9 +52,9 @@ public final class DiagnosisModule implements NodeModule {
     private final AlertingModule alerting;
     private final TracingModule tracing;
     private final HistoryModule history;
-    private final ServiceMonitor monitor;
+
     private final RootCauseAnalysis analysis;
-    private final BackgroundAnalyst analyst;
+    private final CauseDetector incidents;
 
     /** Separate threads, so that users' queries do not queue before a page, and two analysing nodes do not wait for each other. */
     private final WorkerPool queries;
@@ -77,7 +77,7 @@ public final class DiagnosisModule implements NodeModule {
             HistoryModule history,
             Neighbourhood neighbourhood) {
         this.history = history;
-        this.monitor = monitor;
+
         this.context = context;
         this.replication = replication;
         this.alerting = alerting;
@@ -103,7 +103,7 @@ public final class DiagnosisModule implements NodeModule {
                 traces.queries().memory(),
                 probes::diagnose,
                 topology));
-        analyst = new BackgroundAnalyst(
+        BackgroundAnalyst analyst = new BackgroundAnalyst(
                 new LiveAnalysis(
                         context.clock(),
                         this::control,
@@ -115,6 +115,12 @@ public final class DiagnosisModule implements NodeModule {
                 config,
                 background,
                 examples -> tracing.keep(examples, "cause"));
+        incidents = new CauseDetector(
+                analyst,
+                monitor,
+                config.get(),
+                context.config().section(DiagnosisConfig.SECTION).causeWait(),
+                replication::stateNanosNow);
     }
 
     @Override
@@ -148,8 +154,7 @@ public final class DiagnosisModule implements NodeModule {
         ServiceAlertConfig alerts = config.section(ServiceAlertConfig.SECTION);
         DiagnosisConfig own = config.section(DiagnosisConfig.SECTION);
         boolean enabled = alerts.enabled() && own.groupByCause();
-        CauseDetector detector =
-                new CauseDetector(analyst, monitor, alerts, own.causeWait(), replication::stateNanosNow);
+        CauseDetector detector = new CauseDetector(incidents, alerts, own.causeWait());
         Runnable apply = alerting.detectors().prepare(SOURCE, enabled ? List.of(detector) : List.of());
         return () -> {
             apply.run();

@@ -102,7 +102,8 @@ final class ReplayedLeader {
                         .map(rule -> mesh.detector(rule, settings))
                         .toList());
         registry.annotateWith(monitor.hostedServices());
-        registry.explainWith(incidents::explain);
+        // Every evaluation runs as if a reload had come in its middle, which must change nothing.
+        registry.explainWith(new CauseDetector(incidents, config, Duration.ZERO)::explain);
         evaluator = new Evaluator(
                 AlertRules.shipped(Duration.ofMinutes(5)).with(registry),
                 List.of(new Receiver(RECEIVER, true)),

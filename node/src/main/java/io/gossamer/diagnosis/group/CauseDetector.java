@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,13 +44,13 @@ public final class CauseDetector implements Detector {
     private final LongSupplier stateNanos;
 
     /** By id, since when this leader has known each service alert to be due. */
-    private final Map<String, Long> dueNanos = new HashMap<>();
+    private final Map<String, Long> dueNanos;
 
     /** By id, when each open alert was last seen with its condition cleared. */
-    private final Map<String, Long> clearMillis = new HashMap<>();
+    private final Map<String, Long> clearMillis;
 
     private Map<String, Set<String>> pairsByKey = Map.of();
-    private Optional<IncidentPlan> plan = Optional.empty();
+    private final AtomicReference<Optional<IncidentPlan>> plan;
 
     public CauseDetector(
             Analyst analyst,
@@ -61,6 +63,21 @@ public final class CauseDetector implements Detector {
         this.config = config;
         this.waitMax = waitMax;
         this.stateNanos = stateNanos;
+        dueNanos = new HashMap<>();
+        clearMillis = new HashMap<>();
+        plan = new AtomicReference<>(Optional.empty());
+    }
+
+    /** Continues with other settings. A reload can come in the middle of an evaluation, which must not lose its plan. */
+    public CauseDetector(CauseDetector earlier, ServiceAlertConfig config, Duration waitMax) {
+        this.config = config;
+        this.waitMax = waitMax;
+        analyst = earlier.analyst;
+        monitor = earlier.monitor;
+        stateNanos = earlier.stateNanos;
+        dueNanos = earlier.dueNanos;
+        clearMillis = earlier.clearMillis;
+        plan = earlier.plan;
     }
 
     @Override
@@ -80,7 +97,7 @@ public final class CauseDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
-        plan = Optional.empty();
+        plan.set(Optional.empty());
         List<AlertRecord> symptoms = picture.raft().isLeader() ? SymptomAlerts.withSigns(picture.control()) : List.of();
         analyst.watch(sinceRelapse(symptoms, picture));
         long now = stateNanos.getAsLong();
@@ -103,8 +120,9 @@ public final class CauseDetector implements Detector {
                 names -> NetworkAlerts.pairKey(picture, names),
                 pairsByKey,
                 monitor::servicesOn);
-        plan = Optional.of(new IncidentPlan(mesh, analyst.findings(), config, waitMax));
-        return plan.get().detections;
+        IncidentPlan current = new IncidentPlan(mesh, analyst.findings(), config, waitMax);
+        plan.set(Optional.of(current));
+        return current.detections;
     }
 
     /** Trouble that returns before its alert resolves may have another cause, so it is analysed from its return. */
@@ -127,7 +145,9 @@ public final class CauseDetector implements Detector {
         pairsByKey = detections.stream()
                 .filter(detection -> !detection.pairs().isEmpty())
                 .collect(Collectors.toMap(detection -> detection.finding().key(), Detection::pairs, (a, b) -> a));
-        return plan.map(current -> current.finish(detections)).orElse(CausePlan.NONE);
+        return Objects.requireNonNull(plan.get())
+                .map(current -> current.finish(detections))
+                .orElse(CausePlan.NONE);
     }
 
     /** An incident ends with its last symptom, and for the same reason. */
