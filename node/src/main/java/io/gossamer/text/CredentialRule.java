@@ -22,7 +22,7 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
 
     private static final String PASSWORDS = "password|passwd|passphrase";
     private static final String SECRETS = PASSWORDS + "|secret|"
-            + "api|access|account|secret|private".replaceAll("\\w+", "$0key|$0-key|$0_key|$0.key");
+            + "api|auth|access|account|secret|private".replaceAll("\\w+", "$0key|$0-key|$0_key|$0.key");
     static final String ALL_SECRETS = SECRETS + "|token|credential|credentials|authorization|cookie";
 
     static final Pattern PASSWORD_NAME = Pattern.compile("(?i)(?:" + PASSWORDS + ")$");
@@ -35,6 +35,10 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
     private static final String ASSIGNED = " ?+[\"']?+" + VALUE;
     private static final String TAG_END = "(?: [^<>]{0,512}+(?<!/))?>";
     static final String AUTH_ARGUMENTS = " (?:[^\\s]++ )?(?!\\?\\s*+$)(\"[^\"\\r\\n]++\"|\\S++) *+$";
+
+    /** From the word curl to its user, also behind other short options or in a printed list of arguments. */
+    private static final String CURL_USER =
+            "(?:(?!curl).){0,1024}?[ '\"](?:-[sSfkLvi]{0,6}+u|--user(?!-))(?:['\"], ?+|[ =])?+";
 
     private static final int NAME_LENGTH_MAX = 64;
     private static final int PASSWORD_LENGTH_MAX = 256;
@@ -64,7 +68,15 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     " =",
                     CredentialRule::afterCurlOption,
                     ".[\"']?+[^\\s:]{0,256}+:([^\\s\"']++)"),
+            of("curl", " '\"", AFTER_WORD, CURL_USER + "[\"']?+[^\\s:]{0,256}+:([^\\s\"']++)"),
+            of("curl", " '\"", AFTER_WORD, CURL_USER + "[\"'][^\\s:\"']{0,256}+:([^\\r\\n\"']{1,256}+)[\"']"),
+            of(
+                    "mysql|mysqldump|mysqladmin|mariadb|mariadb-dump",
+                    " ",
+                    AFTER_WORD,
+                    "(?: (?:-[uhPD] [^\\s-]|-(?!p))\\S{0,128}+){0,12}+ -p[\"']?+" + VALUE),
             // Connection strings and URLs.
+            of("%3a%2f%2", "f", AFTER_WORD, "(?i)f[\\w.-]{0,128}+%3a([\\w.~+%-]{1,128}?)%40"),
             of("@tcp|@tcp4|@tcp6|@unix", "(", CredentialRule::afterUser, "(\\S{1,256}?)@(?:tcp[46]?|unix)\\("),
             of("@/", "abcdefghijklmnopqrstuvwxyz0123456789_", CredentialRule::afterUser, "(\\S{1,256}?)@/\\w"),
             of("jdbc:oracle", ":", AFTER_WORD, ":\\w++:\\w++/([^@\\s]{1,256}+)@"),
@@ -77,8 +89,8 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     AT_WORD,
                     "(?i)\\b(?:bearer|(?<=authorization=)basic) ((?!(?-i:[a-z]{1,15}+)(?![\\w~+/=-]))[\\w.~+/=-]{8,}+)"),
             // Assignments, JSON and YAML.
-            of(ALL_SECRETS + "|pwd|signature|accesskeyid|?sig|&sig", " =", AFTER_WORD, " ?=" + ASSIGNED),
-            of(ALL_SECRETS, "\"'", AFTER_WORD, ". ?:(?= ?[\"'])" + ASSIGNED),
+            of(ALL_SECRETS + "|pwd|_pass|signature|accesskeyid|?sig|&sig", " =", AFTER_WORD, " ?=" + ASSIGNED),
+            of(ALL_SECRETS, "\"'", AFTER_WORD, ". ?(?::|=>)(?= ?[\"'])" + ASSIGNED),
             of(SECRETS, ":", AFTER_WORD, ":" + ASSIGNED),
             // JSON within a JSON string: the value ends at a quote that has one backslash.
             of(ALL_SECRETS, "\\", AFTER_WORD, "\\\\\" ?: ?\\\\\"((?:[^\"\\\\]++|\\\\\\\\\\\\.|\\\\[^\"])++)"),

@@ -147,7 +147,9 @@ public record SecurityConfig(
                 values.get(ALLOW_NO_SECRET));
         Optional<ConfigKey<?>> dependent = config.keyNeedingSecret();
         if (dependent.isPresent() && context.core().network().secret().isEmpty()) {
-            throw values.error(dependent.get(), "needs network.secret; `gossamer init` generates one");
+            throw values.error(
+                    dependent.get(),
+                    "needs network.secret; if it was lost, restore it with `gossamer invite` on another node; for a new mesh, `gossamer init` generates one");
         }
         if (config.peerCertificate.isPresent() && config.peerCa.isEmpty()) {
             throw values.error(PEER_CERT, "needs " + PEER_CA.path());

@@ -105,7 +105,10 @@ final class Credentials {
     private static RawValue replaceEmbedded(String name, RawValue value, String mask) {
         if (value instanceof Mapping mapping) {
             Map<String, RawValue> fields = new LinkedHashMap<>(mapping.fields());
-            fields.replaceAll((field, part) -> replaceEmbedded(field, part, mask));
+            // A relabelling rule's replacement is the value of its target label.
+            String label = text(fields.get("target_label"));
+            fields.replaceAll((field, part) -> replaceEmbedded(
+                    field.equals("replacement") && !text(part).matches("\\$\\{?\\d}?") ? label : field, part, mask));
             return new Mapping(fields, value.place());
         }
         if (value instanceof Sequence sequence) {

@@ -214,6 +214,7 @@ class SharedDocumentTest {
               static_configs:
                 - targets: ['redis://:SECRET2@cache:6379', 'u:SECRET3@db:9187', 'postgres://u:SECRET4/#@db/shop', 'web:9100']
                   labels: {__param_password: SECRET5}
+              relabel_configs: [{target_label: __param_authKey, replacement: SECRET6}]
         """;
         SharedConfig stored = parse(jobs);
         String shown = Credentials.masked(stored).yaml();
