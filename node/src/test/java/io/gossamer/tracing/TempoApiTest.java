@@ -51,7 +51,8 @@ class TempoApiTest {
                         .addAttributes(Attributes.of("a/b/c", "deep"))
                         .addEvents(Span.Event.newBuilder()
                                 .setName("exception")
-                                .addAttributes(Attributes.of("exception.message", "retrying")))
+                                .addAttributes(Attributes.of("exception.message", "retrying"))
+                                .addAttributes(Attributes.of("exception.type", "Busy")))
                         .addEvents(Span.Event.newBuilder()
                                 .setName("exception")
                                 .addAttributes(Attributes.of("exception.message", "boom")))
@@ -172,7 +173,7 @@ class TempoApiTest {
                 .contains(
                         "{\"name\":\"span\",\"tags\":[\"a/b/c\",\"http status\",\"k8s.io/name\"]}",
                         "{\"name\":\"resource\",\"tags\":[\"service.name\"",
-                        "{\"name\":\"event\",\"tags\":[\"exception.message\"]}",
+                        "{\"name\":\"event\",\"tags\":[\"exception.message\",\"exception.type\"]}",
                         "\"rootServiceName\"");
         assertThat(get("v2/search/tag/span.http%20status/values", "{status=error}", "tagValues"))
                 .hasToString("{\"tagValues\":[{\"type\":\"int\",\"value\":\"500\"}]}");
@@ -295,6 +296,10 @@ class TempoApiTest {
 
     @Test
     void ofSeveralEventsTheOneThatMatchedIsShown() throws Exception {
+        assertThat(firstSpanSet("{event:name = \"exception\"} | select(event.exception.type, event.exception.message)"))
+                .singleElement()
+                .asString()
+                .contains("Busy", "retrying");
         assertThat(firstSpanSet("{event.exception.message =~ \"retry.*\"}"))
                 .containsExactly("exception.message=string:retrying");
         assertThat(firstSpanSet("{event:name = \"exception\"} | select(event.exception.message)"))

@@ -9,12 +9,14 @@ import io.gossamer.tracing.traceql.Expression.Binary;
 import io.gossamer.tracing.traceql.Expression.Literal;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,32 +100,36 @@ public final class TraceMatcher {
         }
         for (Expression field : shownFields) {
             Object value = evaluator.function(field).apply(span);
+            Expression scoped =
+                    field instanceof Attribute attribute && value != null ? attribute.resolved(span) : field;
+            SubRecord record = value == null ? null : SubRecord.ofAllFields(scoped);
+            if (record != null) {
+                Function<SpanView, @Nullable Object> read = evaluator.function(field)::apply;
+                value = Stream.concat(Stream.of(shownOf(record, span)), record.views(span).stream())
+                        .map(read)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+            }
             if (value != null) {
-                out.addFields(
-                        Values.describe(field, value instanceof Values.Several ? oneOfSeveral(field, span) : value));
+                out.addFields(Values.describe(field, value));
             }
         }
         return out.build();
     }
 
-    /** A field shows one value, as in Tempo: that of the last event or link among those that meet the most conditions. */
-    private @Nullable Object oneOfSeveral(Expression field, SpanView span) {
-        Expression scoped = field instanceof Attribute attribute ? attribute.resolved(span) : field;
-        SubRecord record = Objects.requireNonNull(SubRecord.ofAllFields(scoped));
+    /** Fields show one event or link, as in Tempo: the last of those that meet the most conditions, and then have the most shown fields. */
+    private SpanView shownOf(SubRecord record, SpanView span) {
         List<Expression> conditions = query.conditionsOn(record);
-        Object chosen = null;
-        long mostMet = 0;
-        for (SpanView view : record.views(span)) {
-            Object value = evaluator.function(field).apply(view);
-            long met = conditions.stream()
-                    .filter(each -> evaluator.condition(each).test(view))
-                    .count();
-            if (value != null && met >= mostMet) {
-                chosen = value;
-                mostMet = met;
-            }
-        }
-        return chosen;
+        Comparator<SpanView> fitness = Comparator.<SpanView>comparingLong(view -> conditions.stream()
+                        .filter(each -> evaluator.condition(each).test(view))
+                        .count())
+                .thenComparingLong(view -> shownFields.stream()
+                        .filter(field -> field instanceof Attribute attribute && attribute.read(view) != null)
+                        .count());
+        return record.views(span).stream()
+                .reduce((best, next) -> fitness.compare(next, best) >= 0 ? next : best)
+                .orElse(span);
     }
 
     private List<SpanSet> run(QueryTrace trace) {
