@@ -182,7 +182,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         reply.getAlertsList().forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
         if (reply.getSeries() == 0) {
             page.line(
-                    causes.getTraces() > 0
+                    causes.getTraces() + causes.getSuspectsCount() > 0
                             ? "There are no probe measurements for that time."
                             : "No measurements for that time and selection.");
         } else if (reply.getCausesCount() == 0) {

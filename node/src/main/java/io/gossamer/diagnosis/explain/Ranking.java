@@ -129,6 +129,14 @@ public final class Ranking {
                         : cause;
             }
             cover(cause, complaint);
+            if (cause.isConfident()) {
+                // A hint about the same program, such as its new log lines, would only repeat the cause.
+                causes.removeIf(hint -> hint.shares().isEmpty()
+                        && topology.resolve(Entity.instance(
+                                        fault.get().culprit().node(),
+                                        hint.suspect().getSubject()))
+                                .contains(fault.get().culprit()));
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.tracing.query.Templates;
+import io.gossamer.tracing.requests.AccessLogs;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -142,6 +143,9 @@ final class Survey {
     }
 
     private void addLog(LogEntry entry) {
+        if (AccessLogs.isRequest(entry)) {
+            return;
+        }
         Tally tally = tally(entry.origin().service());
         String text = Attributes.text(entry.log().getBody());
         String template = Templates.ofLog(entry.severity(), text);
