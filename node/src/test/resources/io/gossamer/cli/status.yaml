@@ -56,7 +56,7 @@ ports:
 address: "10.0.0.1"
 complete: true
 dataDir: "/var/lib/gossamer"
-stopRisk: ""
 securityWarnings: []
 meshConfig: ""
 worstIncident: ""
+stopRisk: ""
