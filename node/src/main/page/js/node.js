@@ -109,7 +109,7 @@ function Forget({ host }) {
 function Services({ host, range }) {
   const { data, failure } = useGet("services", startEnd(range), refreshOf(range));
   const running = (data?.services ?? []).filter((/** @type {any} */ row) => row.nodes.includes(host.name))
-    .map((/** @type {any} */ row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} />`, rate(row.perSecond), html`<${ErrorRate} row=${row} />`, duration(row.p95Seconds)] }));
+    .map((/** @type {any} */ row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} />`, rate(row.perSecond), html`<${ErrorRate} row=${row} />`, duration(row.untimed ? undefined : row.p95Seconds)] }));
   const lost = (data?.unavailable ?? []).filter((/** @type {any} */ one) => one.downNodes.includes(host.name))
     .map((/** @type {any} */ one) => ({ key: one.name, cells: [html`<${Service} name=${one.name} />`, html`<span class="bad">no data</span>`, "", ""] }));
   const rows = [...lost, ...running.filter((/** @type {any} */ row) => !lost.some((/** @type {any} */ one) => one.key === row.key))];

@@ -32,7 +32,7 @@ export function ServiceCharts({ service, range, marks }) {
 /** @param {{result: {data: any, earlier: any}, range: Range, marks?: object[]}} props */
 export function SeriesCharts({ result: { data, earlier }, range, marks }) {
   const common = { range, marks, step: data.stepSeconds || 60, rows: withIdleSteps(data, range.end), earlier: earlier?.series };
-  const quantile = (/** @type {string} */ label, /** @type {string} */ colour) => ({ label, colour, fill: label === "p95", value: (/** @type {any} */ point) => point[label + "Seconds"] });
+  const quantile = (/** @type {string} */ label, /** @type {string} */ colour) => ({ label, colour, fill: label === "p95", value: (/** @type {any} */ point) => (point.untimed ? undefined : point[label + "Seconds"]) });
   return html`<div class="pair">
     <${TimeChart} ...${common} title="Requests and errors per second" format=${compact} lines=${[
       { label: "requests", colour: "there", fill: true, value: (/** @type {any} */ point) => point.perSecond },

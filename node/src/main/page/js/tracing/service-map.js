@@ -166,7 +166,7 @@ function Box({ node: { name, type, state, program, problem, nodes }, place, stat
   const detail = (state === "down" ? html`<tspan class="bad">✕ down</tspan>` : guilty ? html`<tspan class="bad">▲ ${involved.text}</tspan>` : undefined)
     ?? (problem ? html`<tspan class="bad">▲ failing on ${nodes[0]}</tspan>` : where && where !== name ? where : undefined)
     ?? { degraded: html`<tspan class="warn">◐ some hosts are down</tspan>`, unknown: "its hosts did not answer" }[state]
-    ?? (stats ? html`${rate(stats.perSecond)} · ${failing ? html`<tspan class="bad">▲ ${percent(stats.errors / stats.count)} errors</tspan>` : html`<tspan class=${involved?.level}>${involved && "◐ "}p95 ${duration(stats.p95Seconds)}</tspan>`}` : type);
+    ?? (stats ? html`${rate(stats.perSecond)} · ${failing ? html`<tspan class="bad">▲ ${percent(stats.errors / stats.count)} errors</tspan>` : html`<tspan class=${involved?.level}>${involved && "◐ "}p95 ${duration(stats.untimed ? undefined : stats.p95Seconds)}</tspan>`}` : type);
   const show = () => onFocus(name), hide = () => onFocus(null);
   return html`<a class=${style} href=${where === name ? nodeTo(nodes[0]) : href("service", [name])} transform=${`translate(${place.x - place.width / 2} ${place.y - BOX.height / 2})`}
     onMouseEnter=${show} onMouseLeave=${hide} onFocus=${show} onBlur=${hide}>

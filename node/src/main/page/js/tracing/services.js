@@ -81,7 +81,7 @@ export function ServicePage({ args: [service], query }) {
     ${stats.data && graph.data && !total && !outside && (dataUnavailable(stats.data.coverage, node?.downNodes)
       ?? html`<${Empty} title="This service reported no requests in this time range">Choose a longer time range at the top.<//>`)}
     ${total && html`<${Figures} list=${[figure("Requests", (row) => whole(row.count)), figure("Rate", (row) => rate(row.perSecond)), figure("Errors", (row) => percent(row.errors / row.count)),
-        ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row[name + "Seconds"])))]} />
+        ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row.untimed ? undefined : row[name + "Seconds"])))]} />
       <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes)} /><//><${Changes} changes=${changes} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
     ${all.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${all.data.services} live=${range.live} detailed />`}`;
@@ -97,8 +97,8 @@ function StatsTable({ heading, rows, earlier = [], name }) {
   const keyOf = (/** @type {any} */ row) => row.service + "\n" + row.operation;
   const before = new Map(earlier.map((row) => [keyOf(row), row]));
   /** @type {((row: any) => any)[]} */
-  const figures = [(row) => rate(row.perSecond), (row) => html`<${ErrorRate} row=${row} />`, ...["p50", "p95", "p99"].map((field) => (/** @type {any} */ row) => duration(row[field + "Seconds"])),
-    (row) => (row.slowestTraceId ? html`<${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//>` : duration(row.maxSeconds))];
+  const figures = [(row) => rate(row.perSecond), (row) => html`<${ErrorRate} row=${row} />`, ...["p50", "p95", "p99"].map((field) => (/** @type {any} */ row) => duration(row.untimed ? undefined : row[field + "Seconds"])),
+    (row) => (row.slowestTraceId ? html`<${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//>` : duration(row.untimed ? undefined : row.maxSeconds))];
   const cell = (/** @type {any} */ row, /** @type {(row: any) => any} */ text) => (row.count === undefined ? "–"
     : html`${text(row)}${before.has(keyOf(row)) && html`<div class="soft small">was ${text(before.get(keyOf(row)))}</div>`}`);
   return html`<${Card}><${Table} id="stats" label=${heading + " statistics"}

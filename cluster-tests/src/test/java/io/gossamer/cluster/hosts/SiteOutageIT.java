@@ -46,9 +46,7 @@ class SiteOutageIT {
             JsonObject route = IsolatedHost.items(host.get("services?service=shop"), "operations")
                     .get(0);
             assertThat(route.get("operation").getAsString()).isEqualTo("GET /");
-            assertThat(route.has("p95Seconds"))
-                    .as("a duration that was never logged")
-                    .isFalse();
+            assertThat(route.get("untimed").getAsBoolean()).isTrue();
             assertThat(host.run("curl -sf 127.0.0.1:7405/metrics"))
                     .contains("gossamer_service_requests_total{service=\"shop\"}");
 

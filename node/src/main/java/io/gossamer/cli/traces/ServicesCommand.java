@@ -199,10 +199,10 @@ public final class ServicesCommand extends QueryCommand<Message> {
                     number(row.getCount()),
                     Cell.of(String.format(Locale.ROOT, "%.1f", 60 * row.getPerSecond())),
                     errorRate(row.getErrors(), row.getCount()),
-                    row.hasP50Seconds() ? delay(row.getP50Seconds()) : Cell.unknown(),
-                    row.hasP95Seconds() ? delay(row.getP95Seconds()) : Cell.unknown(),
-                    row.hasP99Seconds() ? delay(row.getP99Seconds()) : Cell.unknown(),
-                    row.hasMaxSeconds() ? delay(row.getMaxSeconds()) : Cell.unknown(),
+                    row.getUntimed() ? Cell.unknown() : delay(row.getP50Seconds()),
+                    row.getUntimed() ? Cell.unknown() : delay(row.getP95Seconds()),
+                    row.getUntimed() ? Cell.unknown() : delay(row.getP99Seconds()),
+                    row.getUntimed() ? Cell.unknown() : delay(row.getMaxSeconds()),
                     Cell.of(
                             row.getNodesCount() > 4
                                     ? row.getNodesCount() + " hosts"

@@ -71,7 +71,9 @@ public final class TraceSource {
                             .setName(each.getService())
                             .setRequests(each.getCount())
                             .setErrors(each.getErrors());
-                    if (each.hasP50Seconds()) {
+                    if (each.getUntimed()) {
+                        service.setUntimed(true);
+                    } else {
                         service.setP50Seconds(each.getP50Seconds()).setP99Seconds(each.getP99Seconds());
                     }
                 });

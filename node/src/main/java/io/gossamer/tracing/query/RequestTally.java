@@ -208,6 +208,8 @@ public final class RequestTally {
                     .setP95Seconds(quantileSeconds(0.95))
                     .setP99Seconds(quantileSeconds(0.99))
                     .setMaxSeconds(quantileSeconds(1));
+        } else {
+            stats.setUntimed(true);
         }
         return stats.setCount(count + untimed)
                 .setErrors(errors)

@@ -218,8 +218,8 @@ public final class ReportLayout {
                         plain(service.getName()),
                         plain(String.format(Locale.ROOT, "%,d", service.getRequests())),
                         plain(Figures.percent((double) service.getErrors() / Math.max(1, service.getRequests()))),
-                        plain(service.hasP50Seconds() ? Figures.millis(service.getP50Seconds()) : "unknown"),
-                        plain(service.hasP99Seconds() ? Figures.millis(service.getP99Seconds()) : "unknown")));
+                        plain(service.getUntimed() ? "unknown" : Figures.millis(service.getP50Seconds())),
+                        plain(service.getUntimed() ? "unknown" : Figures.millis(service.getP99Seconds()))));
     }
 
     private static Block serviceObjectives(NetworkReport report) {
