@@ -53,8 +53,8 @@ final class Parts {
         return Part.of(
                         "outages",
                         "Outages of stock software",
-                        "./gossamer lab outages run --output " + Part.OUTPUT_DIR,
-                        77,
+                        "./gossamer lab outages run --application node,python,spring --output " + Part.OUTPUT_DIR,
+                        42,
                         share("Faults that paged", "faults_paged", "faults"),
                         share(
                                         "Faults with exactly one page, which named the cause when first sent",
