@@ -288,7 +288,7 @@ class SecureMeshIT {
         assertThat(Cli.run(Map.of(), "identity reset --yes --data-dir " + n1.dataDir() + " --config " + config(n1))
                         .code())
                 .isZero();
-        Files.writeString(config(n1), "network: {secret: '" + secret + "'}\n");
+        Files.writeString(config(n1), "network: {secret: '" + secret + "'}\napi: {authentication: false}\n");
         n1.start();
         awaitOutput(n1, "members", "n1");
         assertThat(at(n1, "join " + n2.gossipAddress()).code()).isNotZero();
