@@ -143,6 +143,7 @@ final class IncidentAlerts {
         if (!cause.ongoing()
                 || SymptomGroups.isStuckBehind(cause, before)
                 || cause.mayFollow(before)
+                || (!same && isVictim(found, before))
                 || !(same || findings.isConfirmed(cause))
                 || (SymptomGroups.isSameTrouble(before, found)
                         && !before.getAttributesMap().isEmpty()
@@ -153,6 +154,17 @@ final class IncidentAlerts {
         return laterNanos > 0 && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
                 ? Phrases.withOnset(found, before.getOnset())
                 : found;
+    }
+
+    /** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
+    private static boolean isVictim(CauseSuspect found, CauseSuspect before) {
+        return found.getKind().equals(Cause.SERVICE)
+                && found.getAttributesCount() == 0
+                && found.getSymptom().equals("errors")
+                && before.getSymptom().equals("errors")
+                && before.getAffectedServicesList().contains(found.getService())
+                && Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset())
+                        <= CauseThresholds.SLACK_NANOS;
     }
 
     private CauseSuspect unclear(OpenIncident incident, Optional<CauseSuspect> earlier) {

@@ -609,4 +609,16 @@ class IncidentPlanTest {
         assertThat(evaluate(20, once(cause("db", 0, "shop")), crash)).isEmpty();
         assertThat(links.causes()).isEqualTo(Map.of("shop", "pg"));
     }
+
+    @Test
+    void anAnalysisThatLacksTheDeeperSpansDoesNotBlameAVictim() throws Exception {
+        incident("db").getCauseBuilder().setSymptom("errors").addAffectedServices("checkout");
+        alert("shop", "service_errors").putLabels("service", "shop").setCauseId("incident db");
+        Cause victim = cause("checkout", 0, "shop");
+        CauseSuspect.Builder suspect =
+                victim.suspect().toBuilder().setService("checkout").setSymptom("errors");
+        assertThat(evaluate(30, twice(victim.with(suspect.build())))).containsExactly("db");
+        assertThat(evaluate(30, twice(victim.with(suspect.setKind(Cause.VERSION).build()))))
+                .containsExactly("checkout");
+    }
 }
