@@ -322,4 +322,13 @@ class SiteFaultsTest {
                         .orElse(""))
                 .isEqualTo(mechanism);
     }
+
+    @Test
+    void aProxysOwnChangeOutweighsAnUnclaimedOneBehindIt() throws Exception {
+        sources.<Source>add((inquiry, facts) -> List.of("nginx", "backup")
+                .forEach(name ->
+                        facts.add(Observation.of(Entity.instance("n1", name), Observation.Kind.CHANGED, ONSET, ONSET)
+                                .quoting(name + ".conf changed"))));
+        assertCause(HEALTHY, "", "nginx on n1 is in trouble after a change; nginx.conf changed");
+    }
 }

@@ -92,7 +92,9 @@ final class FaultSearch {
                                                 && topology.about(entity).contains(change)
                                         ? 0
                                         : 1)
-                                - (found.stream().anyMatch(fault -> fault.weight() >= CauseThresholds.CONFIDENT_WEIGHT)
+                                - (found.stream()
+                                                .anyMatch(fault -> fault.weight() >= CauseThresholds.CONFIDENT_WEIGHT
+                                                        && fault.mechanism() != Mechanism.CHANGED)
                                         ? CauseThresholds.DOUBT_PENALTY
                                         : 0))));
         return found;
