@@ -52,11 +52,14 @@ final class ApplicationRun {
                 LoadGenerator load = new LoadGenerator(state.resolve("load"), recording.requests(), progress)) {
             start(recorder);
             started.arriveAndAwaitAdvance();
-            step("add_target; start_load");
+            step("start_load");
             load.start();
             startMs = System.currentTimeMillis();
             recording.write(new Truth(application, hosts, startMs, done));
             progress.say("Warming up for " + settings.warmUp().toSeconds() + " s");
+            // The first requests to a cold application do time out. A user adds a target to a site that is serving.
+            sleepUntil(startMs + settings.warmUp().toMillis() / 4);
+            step("add_target");
             sleepUntil(startMs + settings.warmUp().toMillis());
             for (OutageScenario scenario : scenarios) {
                 play(scenario, recorder);
