@@ -1,5 +1,6 @@
 package io.gossamer.metrics;
 
+import io.gossamer.config.ConfigKey;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.events.Topic;
@@ -17,6 +18,7 @@ import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.metrics.builtin.HostSource;
 import io.gossamer.metrics.builtin.LinkSource;
 import io.gossamer.metrics.builtin.NodeSource;
+import io.gossamer.metrics.discovery.Discovery;
 import io.gossamer.metrics.ingest.RemoteWriteReceiver;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.SeriesSource;
@@ -113,6 +115,11 @@ public final class MetricsModule implements NodeModule {
         source.add(new HostSource(this::ownLabels, context.clock(), hosts));
         source.add(new LinkSource(this::ownLabels, context.clock(), history, membership::view, control));
         requests.forEach(topic -> topic.subscribe(any -> self.start()));
+    }
+
+    /** Says how the entries under a {@code DiscoveryType}'s key are opened. Must be called before {@link #start}. */
+    public void addDiscovery(ConfigKey<?> key, Discovery.Factory factory) {
+        scraper.addDiscovery(key, factory);
     }
 
     /** Where application metrics go. */

@@ -7,6 +7,8 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
+import io.gossamer.metrics.discovery.DiscoveryType;
+import io.gossamer.metrics.discovery.TargetGroup;
 import io.gossamer.network.targets.spec.VantageRule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One entry of {@code scrape_configs}.
@@ -36,7 +39,7 @@ record ScrapeJob(
         int sampleLimit,
         ScrapeAccess access,
         List<TargetGroup> groups,
-        List<String> files,
+        List<Discoveries.Entry> discoveries,
         List<RelabelRule> targetRules,
         List<RelabelRule> metricRules) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -72,20 +75,13 @@ record ScrapeJob(
             ConfigKey.field("sample_limit", Scalars.whole(0, 10_000_000), "0");
     private static final ConfigKey<List<ConfigValues>> STATIC =
             ConfigKey.field("static_configs", TargetGroup.LIST, "[]");
-    private static final ConfigKey<List<String>> FILES = ConfigKey.field("files", Plurals.list(Scalars.line()));
-
-    /** Accepted so that existing files load. Files are read more often than anyone would ask for. */
-    private static final ConfigKey<Duration> REFRESH =
-            ConfigKey.field("refresh_interval", Quantity.duration("5s", "365d"));
-
-    private static final ConfigKey<List<ConfigValues>> FILE_SD =
-            ConfigKey.field("file_sd_configs", Plurals.list(ConfigValues.mapping(FILES, REFRESH)), "[]");
+    private static final List<DiscoveryType> DISCOVERIES = DiscoveryType.all();
     private static final ConfigKey<List<ConfigValues>> RELABEL =
             ConfigKey.field("relabel_configs", RelabelRule.LIST, "[]");
     private static final ConfigKey<List<ConfigValues>> METRIC_RELABEL =
             ConfigKey.field("metric_relabel_configs", RelabelRule.LIST, "[]");
 
-    static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(
+    private static final List<ConfigKey<?>> FIELDS = List.of(
             NAME,
             NODES,
             INTERVAL,
@@ -103,9 +99,10 @@ record ScrapeJob(
             ScrapeAccess.BEARER_TOKEN_FILE,
             ScrapeAccess.TLS,
             STATIC,
-            FILE_SD,
-            RELABEL,
-            METRIC_RELABEL));
+            RELABEL, METRIC_RELABEL);
+
+    static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(
+            Stream.concat(FIELDS.stream(), DISCOVERIES.stream().map(DiscoveryType::key)).toArray(ConfigKey<?>[]::new)));
 
     /** The last two are for rules. Prometheus' queries do not see external labels either. */
     static final ValueType<ConfigValues> GLOBAL =
@@ -140,9 +137,12 @@ record ScrapeJob(
         if (timeout.compareTo(interval) > 0) {
             throw entry.error(TIMEOUT, "must not be longer than scrape_interval");
         }
-        List<String> files = new ArrayList<>();
-        for (ConfigValues source : entry.get(FILE_SD)) {
-            files.addAll(source.get(FILES));
+        List<Discoveries.Entry> discoveries = new ArrayList<>();
+        for (DiscoveryType type : DISCOVERIES) {
+            for (ConfigValues source : entry.get(type.key())) {
+                type.check(source);
+                discoveries.add(new Discoveries.Entry(type.key().path(), source));
+            }
         }
         return new ScrapeJob(
                 entry.get(NAME),
@@ -158,7 +158,7 @@ record ScrapeJob(
                 (entry.isSet(SAMPLE_LIMIT) ? entry : global).get(SAMPLE_LIMIT),
                 ScrapeAccess.read(entry),
                 TargetGroup.read(entry.get(STATIC)),
-                List.copyOf(files),
+                List.copyOf(discoveries),
                 RelabelRule.read(entry.get(RELABEL)),
                 RelabelRule.read(entry.get(METRIC_RELABEL)));
     }

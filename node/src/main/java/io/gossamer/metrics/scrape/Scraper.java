@@ -1,11 +1,15 @@
 package io.gossamer.metrics.scrape;
 
+import io.gossamer.config.ConfigKey;
 import io.gossamer.config.SharedFilesConfig;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.outbound.HttpSender;
+import io.gossamer.metrics.discovery.Discovery;
+import io.gossamer.metrics.discovery.FileDiscovery;
+import io.gossamer.metrics.discovery.TargetGroup;
 import io.gossamer.metrics.model.Formats;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.series.LocalSeries;
@@ -30,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +56,7 @@ public final class Scraper implements AutoCloseable {
 
     private final ScrapeBudget responses = new ScrapeBudget();
     private final ScrapeBudget remembered = new ScrapeBudget();
-    private final TargetFiles files = new TargetFiles();
+    private final Discoveries discoveries = new Discoveries();
     private final Map<String, ScrapeLoop> loops = new ConcurrentHashMap<>();
 
     /** Relabelling is repeated only when a job or its groups change. */
@@ -63,7 +66,7 @@ public final class Scraper implements AutoCloseable {
     private @Nullable HttpSender http;
     private boolean started;
 
-    private record Source(ScrapeJob job, List<TargetGroup> groups) {}
+    private record Source(ScrapeJob job, List<TargetGroup> groups, boolean perNode) {}
 
     private record Resolved(Map<String, ScrapeTarget> byKey, List<String> problems) {}
 
@@ -71,6 +74,15 @@ public final class Scraper implements AutoCloseable {
         this.context = context;
         this.membership = membership;
         this.series = series;
+        addDiscovery(FileDiscovery.KEY, entry -> new FileDiscovery(entry, this::files));
+    }
+
+    public void addDiscovery(ConfigKey<?> key, Discovery.Factory factory) {
+        discoveries.add(key.path(), factory);
+    }
+
+    private SharedFilesConfig files() {
+        return context.config().section(SharedFilesConfig.SECTION);
     }
 
     /** Starts the thread once there is a job. Call it after each change of the configuration. */
@@ -107,6 +119,7 @@ public final class Scraper implements AutoCloseable {
         Map<Source, Resolved> current = new HashMap<>();
         Map<String, ScrapeTarget> mine = new LinkedHashMap<>();
         Set<String> elsewhere = new HashSet<>();
+        Set<Discoveries.Entry> used = new HashSet<>();
         for (ScrapeJob job : jobs) {
             Set<NodeId> ids = job.nodes().choose(able, job.name());
             List<Member> nodes =
@@ -120,17 +133,21 @@ public final class Scraper implements AutoCloseable {
                 report.accept("no running node matches " + job.nodes().text()
                         + ", so nothing is scraped; change its nodes or tag a node");
             }
-            Source source = new Source(job, self.isEmpty() ? job.groups() : groups(job, report));
-            Resolved targets = current.computeIfAbsent(
-                    source, absent -> resolved.containsKey(source) ? resolved.get(source) : resolve(source));
-            targets.problems().forEach(report);
-            targets.byKey().forEach((key, target) -> {
-                if (self.isPresent() && (target.isLocal() || ONE_NODE.chooses(self.get(), nodes, key))) {
-                    mine.put(key, target);
-                } else if (!target.isLocal() && !nodes.isEmpty()) {
-                    elsewhere.add(key);
-                }
-            });
+            List<Discoveries.Entry> entries = self.isEmpty() ? List.of() : job.discoveries();
+            used.addAll(entries);
+            for (Source source : sources(job, entries, report)) {
+                Resolved targets = current.computeIfAbsent(
+                        source, absent -> resolved.containsKey(source) ? resolved.get(source) : resolve(source));
+                targets.problems().forEach(report);
+                targets.byKey().forEach((key, target) -> {
+                    boolean local = source.perNode() || target.isLocal();
+                    if (self.isPresent() && (local || ONE_NODE.chooses(self.get(), nodes, key))) {
+                        mine.put(key, target);
+                    } else if (!local && !nodes.isEmpty()) {
+                        elsewhere.add(key);
+                    }
+                });
+            }
         }
         if (mine.size() > TARGETS_MAX) {
             found.add(
@@ -139,18 +156,21 @@ public final class Scraper implements AutoCloseable {
                             + " are not scraped; give their jobs more nodes");
             mine.keySet().stream().skip(TARGETS_MAX).toList().forEach(mine::remove);
         }
-        files.retain(jobs.stream().flatMap(job -> job.files().stream()).collect(Collectors.toSet()));
+        discoveries.retain(used);
         resolved = current;
         problems = found.stream().limit(PROBLEMS_MAX).toList();
         run(mine, elsewhere);
     }
 
-    private List<TargetGroup> groups(ScrapeJob job, Consumer<String> report) {
-        List<TargetGroup> groups = new ArrayList<>(job.groups());
-        job.files()
-                .forEach(pattern -> groups.addAll(
-                        files.read(pattern, context.config().section(SharedFilesConfig.SECTION), report)));
-        return groups;
+    /** The targets that the job's nodes divide, and those that only this node has found. */
+    private List<Source> sources(ScrapeJob job, List<Discoveries.Entry> entries, Consumer<String> report) {
+        List<TargetGroup> shared = new ArrayList<>(job.groups());
+        List<TargetGroup> own = new ArrayList<>();
+        for (Discoveries.Entry entry : entries) {
+            Discovery discovery = discoveries.get(entry);
+            (discovery.isPerNode() ? own : shared).addAll(discovery.groups(report));
+        }
+        return List.of(new Source(job, shared, false), new Source(job, own, true));
     }
 
     private Resolved resolve(Source source) {
@@ -210,6 +230,7 @@ public final class Scraper implements AutoCloseable {
     @Override
     public synchronized void close() {
         thread.shutdownNow();
+        discoveries.retain(Set.of());
         if (http != null) {
             http.close();
         }

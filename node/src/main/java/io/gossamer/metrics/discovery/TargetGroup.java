@@ -1,4 +1,4 @@
-package io.gossamer.metrics.scrape;
+package io.gossamer.metrics.discovery;
 
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Addresses with common labels: one entry of {@code static_configs}, or of a file of targets. */
-record TargetGroup(List<String> targets, Map<String, String> labels) {
+public record TargetGroup(List<String> targets, Map<String, String> labels) {
     private static final ConfigKey<List<String>> TARGETS =
             ConfigKey.field("targets", Plurals.list(Scalars.line()), "[]");
     private static final ConfigKey<Map<String, String>> LABELS = ConfigKey.field(
             "labels", Plurals.map(".{1,200}", SeriesLimits.LABELS_MAX, Scalars.verbatim(Scalars.TEXT_MAX)), "{}");
 
-    static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(TARGETS, LABELS));
+    public static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(TARGETS, LABELS));
 
-    static List<TargetGroup> read(List<ConfigValues> entries) throws ValueType.WrongValueException {
+    public static List<TargetGroup> read(List<ConfigValues> entries) throws ValueType.WrongValueException {
         List<TargetGroup> groups = new ArrayList<>();
         for (ConfigValues entry : entries) {
             groups.add(new TargetGroup(entry.get(TARGETS), entry.get(LABELS)));
