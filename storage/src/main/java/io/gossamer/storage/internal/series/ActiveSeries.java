@@ -72,6 +72,10 @@ final class ActiveSeries {
         othersUntil = Math.max(othersUntil, series.last);
     }
 
+    void noteOthersAtAnyTime() {
+        othersUntil = Long.MAX_VALUE;
+    }
+
     /** A superset of the matching series with samples from that time on, if the heap alone can tell. */
     Optional<List<Series>> candidates(List<Condition> conditions, long from) {
         for (Condition condition : conditions) {

@@ -88,7 +88,7 @@ final class LabelIndex {
         }
     }
 
-    private static Series decode(int id, byte[] row) {
+    static Series decode(int id, byte[] row) {
         Bytes in = new Bytes(row);
         long end = in.getVarint();
         long start = in.getVarint();
@@ -100,8 +100,12 @@ final class LabelIndex {
         return series;
     }
 
+    static byte @Nullable [] row(RocksHandle handle, int id) throws RocksDBException {
+        return handle.db().get(handle.family(FAMILY), withId(SERIES, id));
+    }
+
     static @Nullable Series get(RocksHandle handle, int id) throws RocksDBException {
-        byte[] row = handle.db().get(handle.family(FAMILY), withId(SERIES, id));
+        byte[] row = row(handle, id);
         return row == null ? null : decode(id, row);
     }
 

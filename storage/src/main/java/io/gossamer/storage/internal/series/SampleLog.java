@@ -12,12 +12,13 @@ final class SampleLog {
     private static final Family FAMILY = Family.SERIES_LOG;
 
     private long next;
+    private long first;
 
     interface Visitor {
         void visit(int id, long time, double value, byte @Nullable [] payload) throws RocksDBException;
     }
 
-    private static byte[] key(long position) {
+    static byte[] key(long position) {
         return ByteBuffer.allocate(Long.BYTES).putLong(position).array();
     }
 
@@ -54,25 +55,43 @@ final class SampleLog {
         }
     }
 
-    void replay(RocksHandle handle, Visitor visitor) throws RocksDBException {
+    /** The samples of all earlier rows are in chunks. */
+    long first() {
+        return first;
+    }
+
+    void flushedBefore(long position) {
+        first = position;
+    }
+
+    /** New rows get positions from {@code floor} on, so that none is used again after the log was emptied. */
+    void replay(RocksHandle handle, long floor, Visitor visitor) throws RocksDBException {
+        first = floor;
+        next = floor;
         Rows.scan(handle, FAMILY, new byte[0], key(0), (key, row) -> {
-            next = ByteBuffer.wrap(key).getLong() + 1;
-            Bytes in = new Bytes(row.value());
-            int id = 0;
-            long time = 0;
-            while (in.position < in.array.length) {
-                long head = in.getSigned();
-                id += (int) (head >> 1);
-                time += in.getSigned();
-                boolean isFloat = (head & 1) == 0;
-                visitor.visit(
-                        id,
-                        time,
-                        isFloat ? Double.longBitsToDouble(Long.reverseBytes(in.getVarint())) : 0,
-                        isFloat ? null : in.getBytes());
-            }
+            long position = ByteBuffer.wrap(key).getLong();
+            first = Math.min(first, position);
+            next = Math.max(next, position + 1);
+            decode(row.value(), visitor);
             return true;
         });
+    }
+
+    static void decode(byte[] row, Visitor visitor) throws RocksDBException {
+        Bytes in = new Bytes(row);
+        int id = 0;
+        long time = 0;
+        while (in.position < in.array.length) {
+            long head = in.getSigned();
+            id += (int) (head >> 1);
+            time += in.getSigned();
+            boolean isFloat = (head & 1) == 0;
+            visitor.visit(
+                    id,
+                    time,
+                    isFloat ? Double.longBitsToDouble(Long.reverseBytes(in.getVarint())) : 0,
+                    isFloat ? null : in.getBytes());
+        }
     }
 
     /** Needs no lock. */

@@ -40,9 +40,9 @@ public final class SeriesStore implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeriesStore.class);
 
-    private final RocksStore database;
+    final RocksStore database;
     private final Clock clock;
-    private final SeriesWriter writer;
+    final SeriesWriter writer;
 
     /** Gives the time only once the wall clock has run evenly for a while, so that a step of it deletes nothing. */
     private final Retention steadyClock = new Retention(0);
@@ -69,6 +69,10 @@ public final class SeriesStore implements AutoCloseable {
 
     /** Opens or creates the store. Appends are refused while the disk has less than {@code freeBytesMin} left. */
     public static SeriesStore open(Path directory, long freeBytesMin, Clock clock) throws StorageException {
+        return open(directory, freeBytesMin, clock, false);
+    }
+
+    static SeriesStore open(Path directory, long freeBytesMin, Clock clock, boolean copy) throws StorageException {
         Duration unused = Duration.ofSeconds(1);
         RocksStore database = RocksStore.open(
                 directory,
@@ -79,7 +83,11 @@ public final class SeriesStore implements AutoCloseable {
         SeriesStore store = new SeriesStore(database, clock);
         try {
             database.change(handle -> {
-                store.writer.recover(handle);
+                if (copy) {
+    store.writer.recoverAsCopy(handle);
+} else {
+    store.writer.recover(handle);
+}
                 return true;
             });
         } catch (StorageException | RuntimeException failure) {
@@ -189,6 +197,14 @@ public final class SeriesStore implements AutoCloseable {
             flush();
         }
         return database.read(handle -> SeriesTransfer.page(handle, cursor));
+    }
+
+    /** What a {@link SeriesCopy} with this cursor lacks. Empty if the cursor stems from another store, or from a later state of this one. */
+    public Optional<SeriesChanges.Page> changes(ByteString cursor) throws StorageException {
+        Optional<SeriesChanges.Page> page = database.read(handle -> SeriesChanges.read(handle, writer, cursor));
+        // After a loss of power, ids that only the copy remembers would be given to other series.
+        database.flush();
+        return page;
     }
 
     /** Merges a page, and returns the number of its rows that could be read. Repeating the call changes nothing. */

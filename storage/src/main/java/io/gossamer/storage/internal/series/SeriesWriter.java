@@ -34,18 +34,68 @@ final class SeriesWriter {
     private final AtomicLong headBytes = new AtomicLong();
     private volatile long flushedNanos;
 
+    /** By the bucket's {@link #slot}, a number above those of its writes. Other buckets were last written before this start. */
+    private final Map<Long, Integer> bucketWrites = new HashMap<>();
+
+    private int writesAtStart;
+
+    /** How far the store has come. Each number only rises, also across restarts. */
+    record Progress(int nextId, int nextWrite, long logStart, long logEnd) {}
+
     SeriesWriter(Clock clock) {
         this.clock = clock;
         flushedNanos = clock.monotonicNanos();
     }
 
-    /** Loads the active series and replays the log. */
-    synchronized void recover(RocksHandle handle) throws RocksDBException {
+    synchronized Progress progress() {
+        return new Progress(nextId, nextWrite, log.first(), log.position());
+    }
+
+    synchronized boolean mayHaveWritesFrom(Tier tier, int bucket, int write) {
+        return bucketWrites.getOrDefault(slot(tier, bucket), writesAtStart) > write;
+    }
+
+    private static long slot(Tier tier, int bucket) {
+        return 2L * bucket + (tier == Tier.RAW ? 0 : 1);
+    }
+
+    private void loadCounters(RocksHandle handle) throws RocksDBException {
         byte[] counters = handle.db().get(handle.family(Family.DEFAULT), COUNTERS);
         if (counters != null) {
             nextId = ByteBuffer.wrap(counters).getInt(0);
             nextWrite = ByteBuffer.wrap(counters).getInt(Integer.BYTES);
         }
+        writesAtStart = nextWrite;
+    }
+
+    /** A copy has no active series. Its own writes have negative numbers, so they never replace those of its origin. */
+    synchronized void recoverAsCopy(RocksHandle handle) throws RocksDBException {
+        nextWrite = Integer.MIN_VALUE;
+        loadCounters(handle);
+        active.noteOthersAtAnyTime();
+    }
+
+    /** Turns heads of a copy's series into chunks, by id. */
+    synchronized void putHeads(RocksHandle handle, Map<Integer, Head> heads) throws RocksDBException {
+        List<Series> some = new ArrayList<>();
+        for (Map.Entry<Integer, Head> entry : heads.entrySet()) {
+            Series series = LabelIndex.get(handle, entry.getKey());
+            if (series != null) {
+                series.head = entry.getValue();
+                headBytes.addAndGet(entry.getValue().capacity());
+                some.add(series);
+            }
+            if (some.size() == FLUSH_BATCH) {
+                flushHeads(handle, some);
+                some.clear();
+            }
+        }
+        flushHeads(handle, some);
+    }
+
+    /** Loads the active series and replays the log. */
+    synchronized void recover(RocksHandle handle) throws RocksDBException {
+        loadCounters(handle);
         // The index knows only the block of a series' last sample. One that ended earlier in it is idle again in an
         // hour.
         long now = clock.wallMillis();
@@ -58,7 +108,7 @@ final class SeriesWriter {
             }
             return true;
         });
-        log.replay(handle, (id, time, value, payload) -> {
+        log.replay(handle, (long) nextWrite << 32, (id, time, value, payload) -> {
             Series series = active.get(id);
             if (series == null) {
                 Series stored = LabelIndex.get(handle, id);
@@ -189,8 +239,11 @@ final class SeriesWriter {
             }
             flushHeads(handle);
             flushedNanos = clock.monotonicNanos();
-            if (position > 0) {
+            if (position > progress().logStart()) {
                 SampleLog.dropBefore(handle, position);
+                synchronized (this) {
+                    log.flushedBefore(position);
+                }
             }
         }
     }
@@ -260,7 +313,8 @@ final class SeriesWriter {
                     points.indexOf(tier.start(bucket + 1L)));
             byte[] key = Tier.key(bucket, id, bucket == previousBucket ? nextWrite++ : write);
             batch.put(handle.family(tier.family), key, codec.encode(points, from, to));
-            previousBucket = bucket;
+            bucketWrites.put(slot(tier, bucket), nextWrite);
+previousBucket = bucket;
             from = to;
         }
     }
