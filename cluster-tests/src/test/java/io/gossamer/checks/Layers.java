@@ -12,7 +12,7 @@ final class Layers {
 
     /** The top-level packages of {@code node}, from the bottom up. Each may use the libraries and those before it. */
     static final List<String> NODE = names(
-            "text config core control aggregate detect network notify alerting history topology host metrics tracing logs diagnosis daemon cli");
+            "text config core control aggregate detect network notify alerting mirror history topology host metrics tracing logs diagnosis daemon cli");
 
     /** The top-level packages of {@code cluster-tests}, which may use everything. */
     static final List<String> TOOLING = names("cluster replay swarm sim lab bench");

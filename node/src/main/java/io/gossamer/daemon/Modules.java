@@ -34,6 +34,7 @@ import io.gossamer.daemon.status.QuarantineModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
 import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.diagnosis.LastMinutesModule;
 import io.gossamer.diagnosis.TopologyModule;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.HistoryStore;
@@ -49,6 +50,7 @@ import io.gossamer.logs.api.RuleTelemetry;
 import io.gossamer.logs.follow.HostLogsModule;
 import io.gossamer.metrics.MetricsModule;
 import io.gossamer.metrics.rules.RulesModule;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Tally;
 import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.network.links.LinksModule;
@@ -61,6 +63,7 @@ import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.alerts.ServiceAlertsModule;
 import io.gossamer.tracing.api.TraceQueryModule;
 import io.gossamer.tracing.changes.ChangeWatcher;
+import io.gossamer.tracing.config.TracingConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -132,17 +135,28 @@ final class Modules implements AutoCloseable {
         LinksModule links = add(new LinksModule(context, membership, replication, store.spool(), store::onDisk));
         add(new SecurityModule(context, security, membership, replication, links.meter()::use));
         InstrumentModule instruments = add(new InstrumentModule(context, membership, replication, links));
-        TracingModule tracing =
-                add(new TracingModule(context, membership, registry.metrics().meters()));
+        MirrorModule mirror = new MirrorModule(
+                context, membership, replication.control()::view, () -> config.section(TracingConfig.SECTION)
+                        .limits()
+                        .keptRetention());
+        TracingModule tracing = add(new TracingModule(
+                context, membership, mirror, registry.metrics().meters()));
         MetricsModule metrics = add(new MetricsModule(
-                context, membership, registry.metrics(), tracing::requireSender, tracing::isEnabled, tracing::store));
+                context,
+                membership,
+                mirror,
+                registry.metrics(),
+                tracing::requireSender,
+                tracing::isEnabled,
+                tracing::store));
         tracing.keepMetricsIn(metrics.otlp());
-        ChangesModule changes = add(new ChangesModule(context, store, membership, tracing::requireSender));
-        HostsModule hosts = add(new HostsModule(context, store, membership, links, instruments, tracing.spans()));
+        ChangesModule changes = add(new ChangesModule(context, store, membership, tracing::requireSender, mirror));
+        HostsModule hosts =
+                add(new HostsModule(context, store, membership, links, instruments, tracing.spans(), mirror));
         metrics.addSources(
                 hosts, store, replication.control()::view, List.of(tracing.spans(), tracing.loggedRequests()));
-        TraceQueryModule traceQuery =
-                add(new TraceQueryModule(context, membership, tracing, store.reader(), hosts.evidence(), instruments));
+        TraceQueryModule traceQuery = add(new TraceQueryModule(
+                context, membership, tracing, store.reader(), hosts.evidence(), instruments, mirror));
         LogQueryModule logQuery = add(new LogQueryModule(context, membership, tracing, traceQuery));
         add(new PathsModule(context, membership, links));
 
@@ -198,6 +212,10 @@ final class Modules implements AutoCloseable {
                 changes.log(),
                 history,
                 topology));
+        hostWatch.copyProgramsTo(mirror);
+        add(new LastMinutesModule(context, membership, mirror, alerting.detectors()));
+        // It is closed before the stores that it reads.
+        add(mirror);
         add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
         add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));

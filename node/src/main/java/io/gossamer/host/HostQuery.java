@@ -6,6 +6,7 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.mirror.CopyReads;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
@@ -16,6 +17,7 @@ import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,6 +29,9 @@ public final class HostQuery<Q extends Message, A extends Message> {
     private final MethodDescriptor<Q, A> method;
     private final RelayedQuery<Q, A> relayed;
     private final Function<Q, CompletableFuture<A>> local;
+
+    private volatile CopyReads.Query<Q, A> copies =
+            (node, request) -> CompletableFuture.completedFuture(Optional.empty());
 
     /** The replies in no particular order, the nodes that gave none, and those whose release is too old to ask. */
     public record Replies<A>(List<A> replies, List<Unreached> unreached, List<NodeRef> older) {}
@@ -43,6 +48,11 @@ public final class HostQuery<Q extends Message, A extends Message> {
     /** Serves this node's answers to other members. */
     public void register(RpcRegistry rpcs) {
         rpcs.async(method, Permission.PEER, (request, caller) -> local.apply(request));
+    }
+
+    /** Lets a copy answer for a node that does not. */
+    public void fallBackOn(CopyReads.Query<Q, A> query) {
+        copies = query;
     }
 
     /** Asks this node and all others. */
@@ -81,9 +91,14 @@ public final class HostQuery<Q extends Message, A extends Message> {
             }
         }
         return relayed.gather(peers, request, (from, reply) -> replies.add(reply))
-                .thenCombine(own, (silent, done) -> {
-                    unreached.addAll(silent);
-                    return new Replies<>(List.copyOf(replies), List.copyOf(unreached), List.copyOf(older));
-                });
+                .thenCombine(own, (silent, done) -> unreached.addAll(silent))
+                .thenCompose(done -> CompletableFuture.allOf(List.copyOf(unreached).stream()
+                        .map(missing -> copies.ask(missing.getNode().getId(), request)
+                                .thenAccept(copied -> copied.ifPresent(reply -> {
+                                    replies.add(reply);
+                                    unreached.remove(missing);
+                                })))
+                        .toArray(CompletableFuture<?>[]::new)))
+                .thenApply(done -> new Replies<>(List.copyOf(replies), List.copyOf(unreached), List.copyOf(older)));
     }
 }

@@ -18,25 +18,33 @@ import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.metrics.builtin.HostSource;
 import io.gossamer.metrics.builtin.LinkSource;
 import io.gossamer.metrics.builtin.NodeSource;
+import io.gossamer.metrics.copy.CopiedSeries;
+import io.gossamer.metrics.copy.LostTargets;
+import io.gossamer.metrics.copy.SeriesFeed;
 import io.gossamer.metrics.discovery.Discovery;
 import io.gossamer.metrics.ingest.RemoteWriteReceiver;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.otlp.OtlpStore;
+import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.metrics.query.PrometheusApi;
 import io.gossamer.metrics.query.QueryService;
+import io.gossamer.metrics.scrape.LastScrape;
 import io.gossamer.metrics.scrape.Scraper;
 import io.gossamer.metrics.scrape.SelfScraper;
 import io.gossamer.metrics.series.Appender;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.metrics.series.SeriesService;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,6 +58,7 @@ public final class MetricsModule implements NodeModule {
 
     private final NodeContext context;
     private final MembershipModule membership;
+private final MirrorModule mirror;
     private final Consumer<Caller> requireSender;
     private final BooleanSupplier accepting;
     private final Supplier<Optional<TraceStore>> traces;
@@ -76,12 +85,13 @@ public final class MetricsModule implements NodeModule {
     public MetricsModule(
             NodeContext context,
             MembershipModule membership,
-            MetricsRegistry meters,
+            MirrorModule mirror, MetricsRegistry meters,
             Consumer<Caller> requireSender,
             BooleanSupplier accepting,
             Supplier<Optional<TraceStore>> traces) {
         this.context = context;
         this.membership = membership;
+this.mirror = mirror;
         this.requireSender = requireSender;
         this.accepting = accepting;
         this.traces = traces;
@@ -93,12 +103,23 @@ public final class MetricsModule implements NodeModule {
         } else {
             migrated.complete(null);
         }
-        scraper = new Scraper(context, membership, series);
+        scraper = new Scraper(context, mirror.presence(), series, this::lastScrape);
         source = new NodeSource(series, this::ownLabels, this::awaitOwnMetrics);
         self = new SelfScraper(context, membership::view, series, meters, source::isFromHistory);
-        queries = new MeshQueries(context, membership, series, source, scraper::targets);
+        queries = new MeshQueries(context, membership, series, new CopiedSeries(source, mirror.holder(), mirror.presence(), context.clock()), scraper::targets);
+mirror.add(new SeriesFeed(series, context.clock()));
+mirror.add(LostTargets.feed(scraper::localTargets));
         ingest = new WorkerPool(Niceness.threads("gossamer-remote-write"), 1, context.apiTally());
         migration = new WorkerPool(Niceness.threads("gossamer-series-migration"), 1, context.apiTally());
+    }
+
+    private Set<Labels> lastScrape(Labels target, long beforeMillis, boolean anyNode) {
+        return LastScrape.find(target, beforeMillis, (text, time) -> queries.query(text, Steps.instant(time), Duration.ofSeconds(10), node -> anyNode));
+    }
+
+    /** The instances and nodes whose targets this node scrapes in place of a missing member. */
+    public Set<String> takenOver() {
+        return scraper.takenOver();
     }
 
     private Labels ownLabels() {
@@ -112,7 +133,7 @@ public final class MetricsModule implements NodeModule {
     /** Adds the history of this host, its links and its targets, and records the counts of requests from the first one on. */
     public void addSources(
             HostsModule hosts, HistoryStore history, Supplier<ControlView> control, List<Topic<?>> requests) {
-        source.add(new HostSource(this::ownLabels, context.clock(), hosts));
+        source.add(new HostSource(this::ownLabels, context.clock(), hosts::read));
         source.add(new LinkSource(this::ownLabels, context.clock(), history, membership::view, control));
         requests.forEach(topic -> topic.subscribe(any -> self.start()));
     }
@@ -146,7 +167,7 @@ public final class MetricsModule implements NodeModule {
         series.register(registry);
         queries.register(registry);
         new QueryService(queries, membership, context.clock()).register(registry.rpcs());
-        new SeriesService(series, membership, context.scheduler().readers()).register(registry.rpcs());
+        new SeriesService(series, membership, context.scheduler().readers(), mirror::recipients).register(registry.rpcs());
         new PrometheusApi(queries, context.clock()).register(registry.http());
         new RemoteWriteReceiver(series, this::admit, ingest).register(registry.http());
         scraper.register(registry);

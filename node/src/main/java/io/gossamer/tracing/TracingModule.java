@@ -11,9 +11,11 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.metrics.otlp.OtlpStore;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.internal.series.SeriesStore;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
@@ -36,8 +38,10 @@ import io.gossamer.tracing.keep.CopyService;
 import io.gossamer.tracing.keep.DirectoryService;
 import io.gossamer.tracing.keep.Forwarder;
 import io.gossamer.tracing.keep.KeepDecisions;
+import io.gossamer.tracing.keep.LogFeed;
 import io.gossamer.tracing.keep.PinService;
 import io.gossamer.tracing.keep.Sampler;
+import io.gossamer.tracing.keep.SpanFeed;
 import io.gossamer.tracing.keep.TracePeers;
 import io.gossamer.tracing.keep.TraceRouter;
 import io.gossamer.tracing.keep.TransferService;
@@ -114,7 +118,7 @@ public final class TracingModule implements NodeModule {
     /** The store whose rebuild was last announced. */
     private volatile @Nullable TraceStore announced;
 
-    public TracingModule(NodeContext context, MembershipModule membership, MeterRegistry meters) {
+    public TracingModule(NodeContext context, MembershipModule membership, MirrorModule mirror, MeterRegistry meters) {
         this.meters = meters;
         this.context = context;
         Supplier<TracingConfig> config = () -> context.config().section(TracingConfig.SECTION);
@@ -134,7 +138,8 @@ public final class TracingModule implements NodeModule {
         router = new TraceRouter(context.self().toString(), decisions::add);
         directory = new DirectoryService(context.self().toString(), router, peers, config, context.clock());
         sampler = new Sampler(router, decisions, config, context.clock(), meters);
-        copies = new CopyService(peers, gate, context.clock());
+        copies = new CopyService(peers, gate, context.clock(), mirror);
+        addFeeds(mirror);
         forwarder = new Forwarder(config, context.clock(), meters);
         AccessLogs access = new AccessLogs(context.clock());
         spans.subscribe(access::addSpans);
@@ -143,6 +148,18 @@ public final class TracingModule implements NodeModule {
         hostLogs.subscribe(logs -> Optional.of(access.requests(logs))
                 .filter(requests -> !requests.isEmpty())
                 .ifPresent(loggedRequests::publish));
+    }
+
+    private void addFeeds(MirrorModule mirror) {
+        Supplier<Optional<Duration>> everythingFor =
+                () -> mirror.config().everything() ? Optional.of(limits().retention()) : Optional.empty();
+        mirror.add(new SpanFeed(stores, everythingFor));
+        for (boolean errors : List.of(true, false)) {
+            LogFeed feed = new LogFeed(errors, stores, everythingFor, context.clock(), copies::noteAdopted);
+            sentLogs.subscribe(feed::noteArrival);
+            hostLogs.subscribe(feed::noteArrival);
+            mirror.add(feed);
+        }
     }
 
     /**
@@ -181,6 +198,11 @@ public final class TracingModule implements NodeModule {
     /** The application metrics that have points since a time, or nothing if this node has no series. May block, like {@link #store}. */
     public Optional<MetricSource> metrics(long sinceNanos) {
         return metrics.join().reader(sinceNanos);
+    }
+
+    /** The same from the copy of another node's series. */
+    public MetricSource metrics(SeriesStore copy, long sinceNanos) {
+        return metrics.join().reader(copy, sinceNanos);
     }
 
     /** Wraps the servers' policy, so that telemetry which it refuses shows in the ingest status. */

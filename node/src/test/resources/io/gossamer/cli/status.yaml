@@ -60,3 +60,4 @@ securityWarnings: []
 meshConfig: ""
 worstIncident: ""
 stopRisk: ""
+copies: ""

@@ -40,6 +40,8 @@ public enum Capability {
     SCRAPING(15),
     /** Rule groups and service objectives. */
     QUERY_RULES(16),
+    /** Copies of a node's data on a partner. */
+    MIRROR(17),
     /** Notes on incidents. */
     INCIDENT_NOTES(9),
     /** Relays, compact summaries and 10,000 targets. */

@@ -72,6 +72,9 @@ public final class HostCommand extends ReadVerb<HostHistoryReply> {
 
     @Override
     protected void page(HostHistoryReply reply, Page page) {
+        if (!reply.getCopyOn().isEmpty()) {
+            page.line(reply.getNode().getName() + " does not answer. This is its copy on " + reply.getCopyOn() + ".");
+        }
         if (reply.getSamplesCount() == 0) {
             page.line(reply.getNode().getName() + " has no samples in this range.");
             return;

@@ -10,6 +10,7 @@ import io.gossamer.storage.database.StorageException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -55,16 +56,7 @@ final class HostLog {
     /** The samples that overlap the range, oldest first. Steps longer than the period merge them. May wait for the disk. */
     List<HostSample> read(TimeRange range, long stepMillis) throws StorageException {
         TreeMap<Long, HostSample> steps = new TreeMap<>();
-        Consumer<HostSample> add = sample -> {
-            long start = HostSamples.startMillis(sample);
-            if (range.overlapMillis(start, HostSamples.endMillis(sample)) > 0) {
-                long key = stepMillis > PERIOD_MILLIS ? start / stepMillis * stepMillis : start;
-                steps.merge(
-                        key,
-                        sample.toBuilder().setStart(Timestamps.fromMillis(key)).build(),
-                        HostSamples::merge);
-            }
-        };
+        Consumer<HostSample> add = sample -> addToStep(steps, sample, range, stepMillis);
         List<HostSample> inMemory;
         synchronized (recent) {
             inMemory = List.copyOf(recent);
@@ -85,5 +77,14 @@ final class HostLog {
             });
         }
         return List.copyOf(steps.values());
+    }
+
+    static void addToStep(Map<Long, HostSample> steps, HostSample sample, TimeRange range, long stepMillis) {
+        long start = HostSamples.startMillis(sample);
+        if (range.overlapMillis(start, HostSamples.endMillis(sample)) > 0) {
+            long key = stepMillis > PERIOD_MILLIS ? start / stepMillis * stepMillis : start;
+            steps.merge(
+                    key, sample.toBuilder().setStart(Timestamps.fromMillis(key)).build(), HostSamples::merge);
+        }
     }
 }

@@ -8,6 +8,8 @@ import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.HistorySteps;
+import io.gossamer.mirror.Copy;
+import io.gossamer.mirror.CopyReads;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
@@ -33,7 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
-/** Answers questions about hosts. Each node reads only its own samples; a question about another is passed to it. */
+/** Answers questions about hosts. A question about another host is passed to it, or to the holder of its copy. */
 final class HostService implements HostEvidence {
     private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
     private static final Duration DEFAULT_BASELINE = Duration.ofMinutes(15);
@@ -48,13 +50,15 @@ final class HostService implements HostEvidence {
     private final Fanout fanout;
     private final WorkerPool readers;
     private final HostLog log;
+    private final CopyReads.Query<HostHistoryRequest, HostHistoryReply> copies;
 
-    HostService(Clock clock, MemberDirectory members, Fanout fanout, WorkerPool readers, HostLog log) {
+    HostService(Clock clock, MemberDirectory members, Fanout fanout, WorkerPool readers, HostLog log, CopyReads reads) {
         this.clock = clock;
         this.members = members;
         this.fanout = fanout;
         this.readers = readers;
         this.log = log;
+        copies = reads.declare("host", HostHistoryRequest.parser(), HostHistoryReply.parser(), this::history);
     }
 
     void register(RpcRegistry rpcs) {
@@ -71,14 +75,47 @@ final class HostService implements HostEvidence {
         });
     }
 
-    private CompletableFuture<HostHistoryReply> history(HostHistoryRequest request) {
-        NodeRef node = members.resolveOrSelf(request.getNode());
-        TimeRange range = TimeRange.parse(request.getSince(), request.getUntil(), DEFAULT_RANGE, clock.wallMillis());
+    private TimeRange range(HostHistoryRequest request) {
+        return TimeRange.parse(request.getSince(), request.getUntil(), DEFAULT_RANGE, clock.wallMillis());
+    }
+
+    private static long step(HostHistoryRequest request, TimeRange range) {
         long step = request.getStep().isEmpty() ? step(range, DEFAULT_STEPS) : HistorySteps.parse(request.getStep());
         if (range.steps(step) > STEPS_MAX) {
             throw CallFailure.invalid(
                     "the range has more than " + STEPS_MAX + " steps", "use a longer step or a shorter range");
         }
+        return step;
+    }
+
+    private HostHistoryReply history(Copy copy, HostHistoryRequest request) throws StorageException {
+        TimeRange range = range(request);
+        TimeRange baseline = TimeRange.parse("", range.since(), DEFAULT_BASELINE, clock.wallMillis());
+        long step = step(request, range);
+        return HostHistoryReply.newBuilder()
+                .setNode(copy.ref())
+                .setCopyOn(self().getName())
+                .setStepSeconds((int) (step / 1000))
+                .addAllSamples(HostSampleFeed.samples(copy, range, step))
+                .addAllFindings(HostFindings.of(
+                        copy.origin().getName(),
+                        HostSampleFeed.samples(copy, range, step(range, STEPS_MAX)),
+                        HostSampleFeed.samples(copy, baseline, HostLog.PERIOD_MILLIS)))
+                .build();
+    }
+
+    private CompletableFuture<HostHistoryReply> fromCopy(
+            String node, HostHistoryRequest request, CallFailure otherwise) {
+        return copies.ask(node, request).thenApply(reply -> reply.orElseThrow(() -> otherwise));
+    }
+
+    private CompletableFuture<HostHistoryReply> history(HostHistoryRequest request) {
+        TimeRange range = range(request);
+        long step = step(request, range);
+        if (!request.getNode().isEmpty() && members.find(request.getNode()).isEmpty()) {
+            return fromCopy(request.getNode(), request, CallFailure.noMember(request.getNode()));
+        }
+        NodeRef node = members.resolveOrSelf(request.getNode());
         if (members.isSelf(node)) {
             TimeRange baseline = TimeRange.parse("", range.since(), DEFAULT_BASELINE, clock.wallMillis());
             return read(() -> HostHistoryReply.newBuilder()
@@ -88,20 +125,22 @@ final class HostService implements HostEvidence {
                     .addAllFindings(localFindings(range, baseline))
                     .build());
         }
-        obstacle(node).ifPresent(reason -> {
-            throw new CallFailure(
-                    CallFailure.Kind.UNAVAILABLE,
-                    node.getName() + " cannot be queried: " + reason,
-                    "only a host itself stores its samples");
-        });
+        Optional<String> obstacle = obstacle(node);
+        if (obstacle.isPresent()) {
+            return fromCopy(
+                    node.getId(),
+                    request,
+                    new CallFailure(
+                            CallFailure.Kind.UNAVAILABLE,
+                            node.getName() + " cannot be queried: " + obstacle.get(),
+                            "no running node has a copy of its samples"));
+        }
         return fanout.one(
                         node,
                         Fanout.call(
                                 HostsGrpc.getHostHistoryMethod(),
                                 request.toBuilder().setNode(node.getId()).build()))
-                .exceptionally(failure -> {
-                    throw fanout.refused(node, failure);
-                });
+                .exceptionallyCompose(failure -> fromCopy(node.getId(), request, fanout.refused(node, failure)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.HistoryStore;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Tally;
 import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.network.links.LinksModule;
@@ -44,7 +45,8 @@ public final class HostsModule implements NodeModule {
             MembershipModule membership,
             LinksModule links,
             InstrumentModule instruments,
-            Topic<List<SpanRecord>> spans) {
+            Topic<List<SpanRecord>> spans,
+            MirrorModule mirror) {
         this.context = context;
         this.links = links;
         this.spans = spans;
@@ -65,7 +67,10 @@ public final class HostsModule implements NodeModule {
                 membership.directory(),
                 membership.fanout(),
                 context.scheduler().readers(),
-                log);
+                log,
+                mirror.reads());
+        mirror.add(new HostSampleFeed(
+                log, context.clock(), context.config().history().retention()));
     }
 
     private static String kernelHostName(HostsConfig config) {

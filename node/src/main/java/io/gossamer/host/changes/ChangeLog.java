@@ -10,6 +10,8 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.host.HostQuery;
+import io.gossamer.mirror.Copy;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.ChangeListGrpc;
 import io.gossamer.proto.ListChangesReply;
@@ -62,12 +64,15 @@ public final class ChangeLog {
         }
     }
 
-    ChangeLog(NodeContext context, MembershipModule membership, ChangeStore store) {
+    ChangeLog(NodeContext context, MembershipModule membership, ChangeStore store, MirrorModule mirror) {
         this.store = store;
         clock = context.clock();
         readers = context.scheduler().readers();
         files = task -> context.scheduler().after(context.scheduler().files(), Duration.ZERO, "storing a change", task);
         query = new HostQuery<>(membership, ChangeListGrpc.getLocalChangesMethod(), this::local);
+        mirror.add(new ChangeFeed(store, clock));
+        query.fallBackOn(mirror.reads()
+                .declare("changes", ListChangesRequest.parser(), ListChangesReply.parser(), ChangeLog::copied));
     }
 
     void register(Registry registry, Consumer<Caller> admit) {
@@ -155,9 +160,7 @@ public final class ChangeLog {
         long from = Instant.parse(request.getSince()).toEpochMilli();
         long to = Instant.parse(request.getUntil()).toEpochMilli();
         int limit = Math.max(1, Math.min(LISTED_MAX, request.getLimit()));
-        Predicate<Change> wanted = change -> matches(request.getService(), change.getService())
-                && matches(request.getHost(), change.getHost())
-                && matches(request.getKind(), change.getKind());
+        Predicate<Change> wanted = filter(request);
         return readers.submit(() -> {
             try {
                 return store.read(from, to, wanted, limit);
@@ -167,6 +170,19 @@ public final class ChangeLog {
                         .build();
             }
         });
+    }
+
+    private static ListChangesReply copied(Copy copy, ListChangesRequest request) throws StorageException {
+        TimeRange range = TimeRange.ofMillis(
+                Instant.parse(request.getSince()).toEpochMilli(),
+                Instant.parse(request.getUntil()).toEpochMilli());
+        return ChangeFeed.changes(copy, range, filter(request), Math.max(1, Math.min(LISTED_MAX, request.getLimit())));
+    }
+
+    private static Predicate<Change> filter(ListChangesRequest request) {
+        return change -> matches(request.getService(), change.getService())
+                && matches(request.getHost(), change.getHost())
+                && matches(request.getKind(), change.getKind());
     }
 
     private static boolean matches(String filter, String value) {

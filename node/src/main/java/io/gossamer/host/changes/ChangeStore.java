@@ -37,6 +37,7 @@ final class ChangeStore {
     private final Optional<RecordLog> events;
     private final Map<String, Change> recent = new LinkedHashMap<>();
     private final Object writing = new Object();
+    private long arrivals;
     /** The times of stored changes by id, or null until the first write. Guarded by {@link #writing}. */
     private @Nullable Map<String, Long> stored;
 
@@ -50,9 +51,23 @@ final class ChangeStore {
         if (known != null && millis(known) <= millis(change)) {
             return false;
         }
+        recent.remove(change.getId());
+        arrivals++;
         recent.put(change.getId(), change);
         trim(recent);
         return true;
+    }
+
+    synchronized long arrivals() {
+        return arrivals;
+    }
+
+    /** At least the changes that came after so many {@link #arrivals}. Empty if they are no longer all in memory. */
+    synchronized Optional<List<Change>> arrivedAfter(long count) {
+        long older = recent.size() - (arrivals - count);
+        return older < 0
+                ? Optional.empty()
+                : Optional.of(recent.values().stream().skip(older).toList());
     }
 
     private synchronized void forget(Change change) {

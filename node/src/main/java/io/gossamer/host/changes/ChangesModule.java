@@ -6,6 +6,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.history.HistoryStore;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.storage.archive.HistoryArchive;
 import java.util.function.Consumer;
 
@@ -15,9 +16,14 @@ public final class ChangesModule implements NodeModule {
     private final Consumer<Caller> admit;
 
     /** @param admit throws for a caller that may not send telemetry */
-    public ChangesModule(NodeContext context, HistoryStore store, MembershipModule membership, Consumer<Caller> admit) {
+    public ChangesModule(
+            NodeContext context,
+            HistoryStore store,
+            MembershipModule membership,
+            Consumer<Caller> admit,
+            MirrorModule mirror) {
         this.admit = admit;
-        log = new ChangeLog(context, membership, new ChangeStore(store.archive().map(HistoryArchive::events)));
+        log = new ChangeLog(context, membership, new ChangeStore(store.archive().map(HistoryArchive::events)), mirror);
     }
 
     @Override

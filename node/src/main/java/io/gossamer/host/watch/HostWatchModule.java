@@ -27,6 +27,7 @@ import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramDirectory;
 import io.gossamer.host.programs.ProgramWatcher;
 import io.gossamer.host.resources.ResourceWatcher;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.network.bandwidth.passive.HostAddress;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.ChangeReply;
@@ -269,6 +270,10 @@ public final class HostWatchModule implements NodeModule {
     /** Lets a higher layer add to this host's list of programs. */
     public void annotateWith(UnaryOperator<HostPrograms> additions) {
         annotator = additions;
+    }
+
+    public void copyProgramsTo(MirrorModule mirror) {
+        ProgramCopies.connect(mirror, query, this::localPrograms);
     }
 
     /** Published on the host thread. */

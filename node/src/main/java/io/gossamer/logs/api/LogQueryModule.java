@@ -13,6 +13,7 @@ import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.api.QueryRoutes;
 import io.gossamer.tracing.api.TraceQueryModule;
+import io.gossamer.tracing.ingest.SkewedLogs;
 
 /** Answers log queries, on the threads of trace queries, and takes Loki's pushes. */
 public final class LogQueryModule implements NodeModule {
@@ -36,6 +37,8 @@ public final class LogQueryModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         traceQuery.shard().readLogsWith(shard);
+        traceQuery.readCopiedLogsWith(
+                node -> new LogShard(() -> node, new SkewedLogs(), context.clock()::monotonicNanos));
         traceQuery.queries().findLogsWith(LogQueries::ofTrace);
         QueryRoutes routes = traceQuery.routes(registry);
         routes.add("logs", TraceQueryGrpc.getSearchLogsMethod(), queries::search);

@@ -34,6 +34,11 @@ public record RuleTelemetry(
     }
 
     @Override
+    public String promQlLike(String logQl) {
+        return new LogMetricQuery(logQl).outline();
+    }
+
+    @Override
     public TraceQlReply traceQl(TraceQlRequest request) {
         return queries.run(request);
     }

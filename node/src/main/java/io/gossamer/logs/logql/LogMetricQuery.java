@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -176,5 +177,19 @@ public final class LogMetricQuery {
                                     .setSteps(steps.count());
                     gather.apply(request).finish(steps, checkDeadline, visitor);
                 });
+    }
+
+    /** The query as PromQL, with a count in place of each range aggregation that more lines can only raise, and an average for the others. */
+    public String outline() {
+        StringBuilder text = new StringBuilder(promQl);
+        new TreeMap<>(byOffset).descendingMap().forEach((start, aggregation) -> {
+            boolean counts = aggregation.unwrapped.isEmpty() && aggregation.function != RangeFunction.ABSENT_OVER_TIME;
+            long millis = Math.max(1, (aggregation.rangeNanos + aggregation.offsetNanos) / 1_000_000);
+            text.replace(
+                    start,
+                    start + aggregation.text.length(),
+                    (counts ? "count" : "avg") + "_over_time(lines[" + millis + "ms])");
+        });
+        return text.toString();
     }
 }

@@ -45,7 +45,8 @@ final class LogTail {
 
     static String token(LogTailPositions.Builder positions, Map<String, ShardReply> replies) {
         replies.forEach((node, reply) -> {
-            if (reply.getLogqlApplied() || reply.getNoStore()) {
+            if ((reply.getLogqlApplied() || reply.getNoStore())
+                    && reply.getCopyNote().isEmpty()) {
                 positions.putByNode(node, reply.getLogPosition());
             }
         });

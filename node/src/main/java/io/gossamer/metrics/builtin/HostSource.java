@@ -1,7 +1,7 @@
 package io.gossamer.metrics.builtin;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.history.hosts.HostsModule;
+import io.gossamer.core.time.TimeRange;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.proto.DiskSample;
 import io.gossamer.proto.HostSample;
@@ -18,7 +18,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** This host's samples as series. */
+/** A host's samples as series. */
 public final class HostSource extends HistorySource {
     private static final Map<String, ToDoubleFunction<HostSample>> HOST = Map.of(
             "gossamer_host_cpu_busy_ratio", host -> share(host.hasCpuBusy(), host.getCpuBusy()),
@@ -40,9 +40,14 @@ public final class HostSource extends HistorySource {
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 
-    private final HostsModule hosts;
+    /** Gives the samples that overlap a range, oldest first, merged into steps. */
+    public interface Reader {
+        List<HostSample> read(TimeRange range, long stepMillis) throws StorageException;
+    }
 
-    public HostSource(Supplier<Labels> own, Clock clock, HostsModule hosts) {
+    private final Reader hosts;
+
+    public HostSource(Supplier<Labels> own, Clock clock, Reader hosts) {
         super(own, clock);
         this.hosts = hosts;
     }

@@ -2,9 +2,13 @@ package io.gossamer.metrics.builtin;
 
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Matcher;
+import io.gossamer.metrics.model.MemorySource;
+import io.gossamer.metrics.model.MergedSource;
 import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.model.SeriesSource;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -28,7 +32,7 @@ public final class NodeSource implements SeriesSource {
         histories.add(history);
     }
 
-    /** Whether the series is one of those from history. A stored one with the same labels would appear twice, so it is left out. */
+    /** Whether the series is one of those from history. A stored one with the same labels stems from an earlier host of this name. */
     public boolean isFromHistory(Labels labels) {
         return labels.metricName().startsWith("gossamer_")
                 && histories.stream().anyMatch(history -> history.names().contains(labels.metricName()))
@@ -38,22 +42,29 @@ public final class NodeSource implements SeriesSource {
     @Override
     public void select(List<Matcher> matchers, long fromMillis, long toMillis, BiConsumer<Labels, Samples> visitor) {
         beforeRead.run();
+        MemorySource inherited = new MemorySource();
         stored.select(matchers, fromMillis, toMillis, (labels, samples) -> {
-            if (!isFromHistory(labels)) {
+            if (isFromHistory(labels)) {
+                inherited.add(labels, samples);
+            } else {
                 visitor.accept(labels, samples);
             }
         });
-        histories.forEach(history -> history.select(matchers, fromMillis, toMillis, visitor));
+        SeriesSource measured =
+                (wanted, from, to, each) -> histories.forEach(history -> history.select(wanted, from, to, each));
+        new MergedSource(measured, inherited).select(matchers, fromMillis, toMillis, visitor);
     }
 
     @Override
     public void selectLabels(List<Matcher> matchers, long fromMillis, long toMillis, Consumer<Labels> visitor) {
-        stored.selectLabels(matchers, fromMillis, toMillis, labels -> {
-            if (!isFromHistory(labels)) {
+        Set<Labels> seen = new HashSet<>();
+        Consumer<Labels> once = labels -> {
+            if (!isFromHistory(labels) || seen.add(labels)) {
                 visitor.accept(labels);
             }
-        });
-        histories.forEach(history -> history.selectLabels(matchers, fromMillis, toMillis, visitor));
+        };
+        stored.selectLabels(matchers, fromMillis, toMillis, once);
+        histories.forEach(history -> history.selectLabels(matchers, fromMillis, toMillis, once));
     }
 
     @Override

@@ -13,6 +13,20 @@ public interface SeriesSource {
      */
     void select(List<Matcher> matchers, long fromMillis, long toMillis, BiConsumer<Labels, Samples> visitor);
 
+    /** What {@link #select} gives for the series with exactly these labels. The caller may keep it. */
+    default Samples read(Labels labels, long fromMillis, long toMillis) {
+        Samples[] found = {new Samples()};
+        List<Matcher> matchers = labels.toMap().entrySet().stream()
+                .map(label -> Matcher.equal(label.getKey(), label.getValue()))
+                .toList();
+        select(matchers, fromMillis, toMillis, (each, samples) -> {
+            if (each.equals(labels)) {
+                found[0] = samples.slice(Long.MIN_VALUE, Long.MAX_VALUE);
+            }
+        });
+        return found[0];
+    }
+
     /** Visits the labels of at least the series that {@link #select} would visit. */
     default void selectLabels(List<Matcher> matchers, long fromMillis, long toMillis, Consumer<Labels> visitor) {
         select(matchers, fromMillis, toMillis, (labels, samples) -> visitor.accept(labels));

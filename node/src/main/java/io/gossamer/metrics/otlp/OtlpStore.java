@@ -7,6 +7,7 @@ import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.internal.series.SeriesStore;
 import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.TraceStore;
@@ -86,6 +87,11 @@ public final class OtlpStore {
                 : Optional.of("Node " + node + " has not copied all metrics from before its upgrade yet.");
         return series.ifUsed(
                 store -> new OtlpReader(store, sinceNanos / 1_000_000, oldestMillis(), newestMillis(), warning));
+    }
+
+    /** The same from the copy of another node's series. */
+    public MetricSource reader(SeriesStore copy, long sinceNanos) {
+        return new OtlpReader(copy, sinceNanos / 1_000_000, oldestMillis(), newestMillis(), Optional.empty());
     }
 
     /** The points that PromQL does not see, because another with the same labels has the same time. */

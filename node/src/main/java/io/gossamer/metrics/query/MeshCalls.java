@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
@@ -57,12 +56,7 @@ final class MeshCalls {
     /** The request is made when the call starts, from {@link #workMillis}. */
     <Q, A extends Message> CompletableFuture<A> call(
             Member member, MethodDescriptor<Q, A> method, IntFunction<Q> request) {
-        if (!member.state().isCounted()) {
-            return CompletableFuture.failedFuture(new CallFailure(
-                    CallFailure.Kind.UNAVAILABLE,
-                    "it is " + member.state().name().toLowerCase(Locale.ROOT),
-                    ""));
-        }
+
         int lane = calls++ % LANES;
         CompletableFuture<A> reply = lanes.get(lane)
                 .thenCompose(previous -> {

@@ -8,7 +8,8 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.metrics.copy.CopiedSeries;
+import io.gossamer.metrics.copy.SeriesView;
 import io.gossamer.metrics.promql.Engine;
 import io.gossamer.metrics.promql.Overlaps;
 import io.gossamer.metrics.promql.QueryLimits;
@@ -60,7 +61,7 @@ public final class MeshQueries implements AutoCloseable {
     private final NodeContext context;
     private final MembershipModule membership;
     private final LocalSeries series;
-    private final SeriesSource source;
+    private final CopiedSeries source;
     private final AtomicLong peerBytes = new AtomicLong();
     private final Overlaps overlaps = new Overlaps();
     private final Supplier<List<TargetStatus>> targets;
@@ -96,7 +97,7 @@ public final class MeshQueries implements AutoCloseable {
             NodeContext context,
             MembershipModule membership,
             LocalSeries series,
-            SeriesSource source,
+            CopiedSeries source,
             Supplier<List<TargetStatus>> targets) {
         this.targets = targets;
         this.context = context;
@@ -154,8 +155,8 @@ public final class MeshQueries implements AutoCloseable {
         return query(text, steps, countDown(timeout.toMillis()), names);
     }
 
-    /** This node's series, including the built-in ones. */
-    public SeriesSource localSeries() {
+    /** This node's series, including the built-in ones and the copies that it holds. */
+    public CopiedSeries localSeries() {
         return source;
     }
 
@@ -165,28 +166,56 @@ public final class MeshQueries implements AutoCloseable {
 
     private QueryResult query(String text, Steps steps, LongSupplier remainingNanos, Predicate<String> names) {
         MeshCalls calls = calls(remainingNanos);
+        MissingNodes missing = new MissingNodes(source.presence(), calls.others());
+        QueryResult result = ask(text, steps, remainingNanos, names, missing);
+        boolean again = missing.addFailures(result.unreached());
+        QueryResult partial = missing.annotate(result, names);
+        if (!again) {
+            return partial;
+        }
+        try {
+            QueryResult second = ask(text, steps, remainingNanos, names, missing);
+            missing.addFailures(second.unreached());
+            return second.unreached().isEmpty() ? missing.annotate(second, names) : partial;
+        } catch (QueryException | CallFailure noTimeOrRoom) {
+            return partial;
+        }
+    }
+
+    private QueryResult ask(
+            String text, Steps steps, LongSupplier remainingNanos, Predicate<String> names, MissingNodes missing) {
+        MeshCalls calls = calls(remainingNanos);
+        String self = context.config().node().name();
+        List<String> ids = missing.ids();
         List<Shard> shards = new ArrayList<>();
-        for (Member member : calls.others()) {
+        for (Member member : missing.toAsk()) {
             shards.add(new NamedShard(calls.ref(member).getName(), request -> calls.call(
                             member, PromQlShardGrpc.getEvaluateFragmentMethod(), millis -> request.toBuilder()
+                                    .addAllMissing(ids)
                                     .setTimeoutMillis(millis)
                                     .build())
                     .thenApply(reply -> {
+                        missing.noteCopies(member.name(), reply.getCopiesList());
                         peerBytes.addAndGet(request.getSerializedSize() + (long) reply.getSerializedSize());
                         return reply;
                     })));
         }
         shards.removeIf(shard -> !names.test(shard.name()));
         if (shards.isEmpty()) {
-            return Engine.query(text, steps, limits(remainingNanos), source);
+            SeriesView view = source.view(ids);
+            missing.noteCopies(self, view.copies());
+            return Engine.query(text, steps, limits(remainingNanos), view.all());
         }
-        shards.add(new NamedShard(
-                context.config().node().name(),
-                request -> withinDeadline(
+        shards.add(new NamedShard(self, request -> withinDeadline(
                         evaluateHere(request.toBuilder()
+                                .addAllMissing(ids)
                                 .setTimeoutMillis(calls.workMillis())
                                 .build()),
-                        calls)));
+                        calls)
+                .thenApply(reply -> {
+                    missing.noteCopies(self, reply.getCopiesList());
+                    return reply;
+                })));
         // Nodes that hold the same sample must be merged in the same order, whichever is asked.
         shards.sort(Comparator.comparing(Shard::name));
         return Engine.query(text, steps, limits(remainingNanos), shards, overlaps);
@@ -204,7 +233,10 @@ public final class MeshQueries implements AutoCloseable {
         LongSupplier remainingNanos = countDown(request.getTimeoutMillis());
         return parts.submit(() -> {
             try {
-                PromQlShardReply reply = ShardEvaluator.answer(request, limits(remainingNanos), source);
+                SeriesView view = source.view(request.getMissingList());
+                PromQlShardReply reply = ShardEvaluator.answer(request, limits(remainingNanos), view.all()).toBuilder()
+                        .addAllCopies(view.copies())
+                        .build();
                 if (reply.getSerializedSize() > REPLY_BYTES_MAX) {
                     throw new QueryException(
                             QueryException.Kind.LIMIT,
@@ -226,10 +258,15 @@ public final class MeshQueries implements AutoCloseable {
         BooleanSupplier expired = expired(countDown(request.getTimeoutMillis()));
         return parts.submit(() -> {
             try {
-                return request.getKind() == PromQlListRequest.Kind.KIND_TARGETS
-                        ? LabelLister.list(
-                                targets.get(), context.config().node().name())
-                        : LabelLister.list(request, series, source, expired);
+                if (request.getKind() == PromQlListRequest.Kind.KIND_TARGETS) {
+                    return LabelLister.list(
+                            targets.get(), context.config().node().name());
+                }
+                SeriesView view = source.view(request.getMissingList());
+                return LabelLister.list(request, series, view.all(), expired).toBuilder()
+                        .addAllCopies(
+                                request.getKind() == PromQlListRequest.Kind.KIND_METADATA ? List.of() : view.copies())
+                        .build();
             } catch (QueryException refused) {
                 throw CallFailure.invalid(refused.getMessage(), "");
             }
@@ -238,15 +275,16 @@ public final class MeshQueries implements AutoCloseable {
 
     /** Blocks, and throws {@link QueryException}. */
     Listing list(PromQlListRequest.Builder builder, LongSupplier remainingNanos) {
-        PromQlListRequest request = builder.build();
-        request.getSelectorsList().forEach(Parser::parseMatchers);
         MeshCalls calls = calls(remainingNanos);
+        MissingNodes missing = new MissingNodes(source.presence(), calls.others());
+        PromQlListRequest request = builder.addAllMissing(missing.ids()).build();
+        request.getSelectorsList().forEach(Parser::parseMatchers);
         IntFunction<PromQlListRequest> timed =
                 millis -> request.toBuilder().setTimeoutMillis(millis).build();
         List<Map.Entry<String, CompletableFuture<PromQlListReply>>> replies = new ArrayList<>();
         replies.add(Map.entry(
                 context.config().node().name(), withinDeadline(listHere(timed.apply(calls.workMillis())), calls)));
-        calls.others()
+        missing.toAsk()
                 .forEach(member -> replies.add(Map.entry(
                         calls.ref(member).getName(),
                         calls.call(member, PromQlShardGrpc.getListLabelsMethod(), timed))));
@@ -255,6 +293,7 @@ public final class MeshQueries implements AutoCloseable {
         for (Map.Entry<String, CompletableFuture<PromQlListReply>> reply : replies) {
             try {
                 merged.add(reply.getValue().join());
+                missing.noteCopies(reply.getKey(), reply.getValue().join().getCopiesList());
             } catch (CompletionException failure) {
                 unreached.put(reply.getKey(), CallFailure.of(failure).getMessage());
             }
@@ -265,7 +304,7 @@ public final class MeshQueries implements AutoCloseable {
                 .sorted(Arrays::compare)
                 .map(List::of)
                 .toList();
-        return new Listing(entries, all.getTruncated(), unreached);
+        return new Listing(entries, all.getTruncated(), missing.unreached(unreached, name -> true));
     }
 
     @Override

@@ -46,12 +46,12 @@ record ActiveAlert(
             Map<String, ActiveAlert> before,
             Collection<Match> found,
             long time,
-            Function<Optional<Set<Long>>, String> doubts) {
+            Function<ActiveAlert, String> doubts) {
         Map<String, ActiveAlert> after = new TreeMap<>();
         found.forEach(match -> after.put(match.id(), found(rule, before.get(match.id()), match, time)));
         before.forEach((id, alert) -> {
             if (!after.containsKey(id)) {
-                alert.missed(rule, time, doubts.apply(alert.sources)).ifPresent(kept -> after.put(id, kept));
+                alert.missed(rule, time, doubts.apply(alert)).ifPresent(kept -> after.put(id, kept));
             }
         });
         return after;

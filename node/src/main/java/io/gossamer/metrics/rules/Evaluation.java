@@ -14,13 +14,13 @@ import io.gossamer.proto.RuleBatchReply;
 import io.gossamer.proto.TraceQlReply;
 import io.gossamer.proto.TraceQlRequest;
 import io.gossamer.proto.TraceQlSeries;
-import io.gossamer.proto.Unreached;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,11 +35,11 @@ final class Evaluation {
     final List<String> warnings = new ArrayList<>();
 
     private final Rule rule;
-    private final long time;
-    private final Nodes.Round round;
+    final long time;
+    final Nodes.Round round;
 
     /** The replies of the nodes that hold data for the rule. */
-    private final Map<NodeRef, RuleBatchReply.Result> results = new HashMap<>();
+    final Map<NodeRef, RuleBatchReply.Result> results = new HashMap<>();
 
     private final Map<Long, Set<Long>> holdersByPartition = new HashMap<>();
     private final Set<Long> holders = new HashSet<>();
@@ -66,7 +66,11 @@ final class Evaluation {
                         .add(source(node)));
             }
         });
-        List<String> silent = silent().map(NodeRef::getName).sorted().toList();
+        List<String> silent = round.silent()
+                .filter(node -> rule.telemetry().isPresent() || !isCopied(node, time))
+                .map(NodeRef::getName)
+                .sorted()
+                .toList();
         if (!silent.isEmpty()) {
             warnings.add("the data of " + some(silent) + " is missing");
         }
@@ -81,7 +85,7 @@ final class Evaluation {
     /** What the nodes are asked. {@code here} has each evaluate the rule over its own series. */
     static RuleBatch.Task.Builder task(Rule rule, long time, boolean here, int limit) {
         RuleBatch.Task.Builder task =
-                RuleBatch.Task.newBuilder().setId(rule.id()).setPartition(rule.partition());
+                RuleBatch.Task.newBuilder().setId(rule.id()).setPartition(rule.scope());
         Rule.TelemetryQuery telemetry = rule.telemetry().orElse(null);
         if (here) {
             task.setQuery(rule.query().text())
@@ -100,6 +104,52 @@ final class Evaluation {
     /** Whether two nodes hold series that the rule may combine. */
     boolean isShared() {
         return holdersByPartition.values().stream().anyMatch(nodes -> nodes.size() > 1);
+    }
+
+    /** The members that gave no answer for this rule. */
+    Stream<NodeRef> unanswered() {
+        return failed.isEmpty()
+                ? round.silent()
+                : Stream.concat(
+                        round.silent(),
+                        round.replies().keySet().stream().filter(node -> failed.contains(node.getName())));
+    }
+
+    /** Whether a copy has answered for a node's series since a time. */
+    boolean isCopied(NodeRef node, long sinceMillis) {
+        return round.replies().entrySet().stream()
+                .filter(reply -> reply.getValue().getCopiesCount() > 0
+                        && !failed.contains(reply.getKey().getName()))
+                .flatMap(reply -> reply.getValue().getCopiesList().stream())
+                .anyMatch(
+                        copy -> copy.getId().equals(node.getId()) && copy.getSinceMillis() <= Math.max(0, sinceMillis));
+    }
+
+    boolean wasMissingAt(NodeRef node, long millis) {
+        return round.absences().getOrDefault(node, Duration.ZERO).toMillis() > time - millis;
+    }
+
+    /** The partitions of which an unknown node may hold a part: those that were taken over, are spread, or come from a copy. */
+    List<Long> likelyShared() {
+        Set<Long> moved = new HashSet<>();
+        round.replies().values().forEach(reply -> moved.addAll(reply.getTakenOverList()));
+        results.values().forEach(result -> moved.addAll(result.getOnlyCopiedList()));
+        return holdersByPartition.entrySet().stream()
+                .filter(each -> each.getValue().size() > 1 || moved.contains(each.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether a running node now scrapes the series' instance in place of a missing one, and has data of it. */
+    boolean isTakenOver(Labels series) {
+        long value = Labels.fingerprint(series.get("instance"));
+        return rule.partition().equals("instance")
+                && results.entrySet().stream()
+                        .anyMatch(each -> Objects.requireNonNull(round.replies().get(each.getKey()))
+                                        .getTakenOverList()
+                                        .contains(value)
+                                && each.getValue().getPartitionsList().contains(value)
+                                && !each.getValue().getOnlyCopiedList().contains(value));
     }
 
     Set<Long> holders() {
@@ -229,7 +279,7 @@ final class Evaluation {
         }
         if (vouching.isEmpty() && unsure.isEmpty()) {
             round.gone().forEach(node -> halves(source(node)).forEach(vouching::add));
-            silent().forEach(node -> unsure.put(source(node), node.getName()));
+            round.silent().forEach(node -> unsure.put(source(node), node.getName()));
             round.replies().forEach((node, reply) -> {
                 if (reply.getUpMillis() < warmUp.toMillis() || failed.contains(node.getName())) {
                     unsure.put(source(node), node.getName());
@@ -250,11 +300,7 @@ final class Evaluation {
         return Stream.of((int) (source >> 32), (int) source);
     }
 
-    private Stream<NodeRef> silent() {
-        return Stream.concat(round.down().stream(), round.failed().stream().map(Unreached::getNode));
-    }
-
-    private static String some(List<String> names) {
+    static String some(List<String> names) {
         return String.join(", ", names.subList(0, Math.min(3, names.size())))
                 + (names.size() > 3 ? " and " + (names.size() - 3) + " more" : "");
     }

@@ -2,8 +2,10 @@ package io.gossamer.metrics.rules;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.Matcher;
 import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.rules.template.Template;
 import io.gossamer.proto.RuleBatch;
 import io.gossamer.text.Escape;
@@ -69,6 +71,8 @@ final class GroupRunner {
     private final Duration timeout;
     private final Recorder.Owner owner;
 
+    private boolean endedInherited;
+
     /** Of the running evaluation. */
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -100,7 +104,7 @@ final class GroupRunner {
             problems.add("evaluations were skipped, because they take longer than the interval");
         }
         return CompletableFuture.completedFuture(0)
-                .thenComposeAsync(first -> round(first, time), environment.executor())
+                .thenComposeAsync(first -> round(first, time, false), environment.executor())
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         LOG.error("Failed to evaluate rule group {}", group.name(), failure);
@@ -110,14 +114,14 @@ final class GroupRunner {
                 });
     }
 
-    private CompletableFuture<Boolean> round(int first, long time) {
+    private CompletableFuture<Boolean> round(int first, long time, boolean tried) {
         if (first == states.size()) {
             return CompletableFuture.completedFuture(true);
         }
         List<RuleState> batch = batch(first);
         // A node must not record before it is known whether it has all the series that the rule needs.
-        boolean trial =
-                batch.stream().anyMatch(state -> state.rule.records() && state.isSplittable() && state.shared == null);
+        boolean moving = !tried && !environment.nodes().isSettled();
+boolean trial = batch.stream().anyMatch(state -> state.rule.records() && state.isPerNode() && (state.shared == null || moving));
         RuleBatch.Builder request = RuleBatch.newBuilder()
                 .setTimeMillis(time)
                 .setTimeoutMillis((int) timeout.toMillis())
@@ -145,12 +149,12 @@ final class GroupRunner {
                             for (int i = 0; i < batch.size(); i++) {
                                 Evaluation evaluation = new Evaluation(batch.get(i).rule, time, round, i);
                                 if (trial) {
-                                    batch.get(i).shared = evaluation.isShared();
+                                    survey(batch.get(i), evaluation);
                                 } else {
                                     finish(batch.get(i), evaluation, time, half);
                                 }
                             }
-                            return round(trial ? first : first + batch.size(), time);
+                            return round(trial ? first : first + batch.size(), time, trial);
                         },
                         environment.executor());
     }
@@ -171,6 +175,49 @@ final class GroupRunner {
         return states.subList(first, end);
     }
 
+    /** Notes who holds the rule's data and what is missing. The leader records a rule of which some results must be left out. */
+    private BlindSpots survey(RuleState state, Evaluation evaluation) {
+        state.holdings = state.holdings.after(evaluation.round, evaluation.results);
+        BlindSpots spots = new BlindSpots(state, evaluation, environment.telemetry());
+        state.blindSpots = spots;
+        state.shared = evaluation.isShared() || (state.rule.records() && spots.exist());
+        return spots;
+    }
+
+    /** Why an alert that the result lacks is not over, or empty if it is. */
+    private String doubt(RuleState state, Evaluation evaluation, ActiveAlert alert) {
+        Optional<Labels> series = alert.match().map(match -> match.sample().labels());
+        BlindSpots spots = state.blindSpots;
+        boolean hidden = spots != null && series.map(spots::hide).orElse(spots.hideAll());
+        Optional<Set<Long>> sources = series.filter(labels -> !hidden && evaluation.isTakenOver(labels)).map(evaluation::sourcesOf).or(alert::sources);
+        String doubt = evaluation.doubt(sources, warmUp());
+        return doubt.isEmpty() && hidden ? "part of its data is missing" : doubt;
+    }
+
+    /**
+     * After this leader's first complete evaluation, ends the series that an earlier leader wrote and this one did not. They are known by
+     * the time of their last sample, which is one of the group's slots. Blocks.
+     */
+    void endInherited(long time) {
+        if (endedInherited || !problems.isEmpty()) {
+            return;
+        }
+        endedInherited = true;
+        String names = states.stream().filter(state -> !state.rule.records() || !state.isSplittable())
+                .map(state -> state.rule.output().replaceAll("[\\\\.+*?()|\\[\\]^$]", "\\\\$0")).distinct().collect(Collectors.joining("|"));
+        try {
+            String query = "{" + new Matcher(Labels.NAME, Matcher.Type.REGEX, names) + "}[5m]";
+            List<QueryResult.Series> recent = names.isEmpty() ? List.of() : environment.nodes().query(query, Steps.instant(time), timeout, node -> true).series();
+            environment.recorder().endInherited(recent.stream().filter(series -> {
+                long last = series.samples().time(series.samples().size() - 1);
+                long due = last + group.offset().toMillis();
+                return last < time && group.slot(due) == due;
+            }).map(QueryResult.Series::labels).toList(), time);
+        } catch (QueryException | CallFailure failed) {
+            LOG.debug("The series of an earlier leader end with the lookback", failed);
+        }
+    }
+
     private void finish(RuleState state, Evaluation evaluation, long time, Supplier<Duration> timeLeft) {
         Rule rule = state.rule;
         boolean onNodes = state.isPerNode() && (rule.records() || !evaluation.isShared());
@@ -182,16 +229,17 @@ final class GroupRunner {
             List<QueryResult.Series> result = onNodes
                     ? evaluation.fromNodes()
                     : evaluation.fromMesh(environment.nodes(), environment.telemetry(), timeLeft.get());
-            RuleShard.checkLimit(group.limit(), result.size());
+            BlindSpots spots = survey(state, evaluation);
+if (spots.isBlind()) {
+    evaluation.errors.add("it is blind without the data of " + Evaluation.some(spots.nodes()));
+}
+RuleShard.checkLimit(group.limit(), result.size());
             if (!rule.records()) {
                 found = matches(
-                        state,
-                        evaluation,
-                        result,
-                        upstream,
+                        state, evaluation, result.stream().filter(series -> spots.allowAlert(series.labels())).toList(), upstream,
                         environment.nodes().templateQueries(time, timeLeft, evaluation::answered));
             } else if (!onNodes) {
-                environment.recorder().record(owner, rule.id(), result, rule.recordedLabels(), time);
+                environment.recorder().record(owner, rule.id(), result, rule.recordedLabels(), time, spots::hide);
             }
         } catch (QueryException | CallFailure | IllegalArgumentException failed) {
             evaluation.fail(String.valueOf(failed.getMessage()));
@@ -200,7 +248,7 @@ final class GroupRunner {
             state.sources = onNodes ? upstream : union(upstream, evaluation.holders());
         } else {
             try {
-                update(state, found, time, sources -> evaluation.doubt(sources, warmUp()));
+                update(state, found, time, alert -> doubt(state, evaluation, alert));
             } catch (QueryException notStored) {
                 evaluation.errors.add(Rule.ALERTS + ": " + notStored.getMessage());
             }
@@ -265,7 +313,7 @@ final class GroupRunner {
             RuleState state,
             Collection<ActiveAlert.Match> found,
             long time,
-            Function<Optional<Set<Long>>, String> doubts) {
+            Function<ActiveAlert, String> doubts) {
         Map<String, ActiveAlert> before =
                 state.alerts == null ? environment.inherited().apply(state.rule.id()) : state.alerts();
         state.alerts = ActiveAlert.next(state.rule, before, found, time, doubts);
@@ -292,7 +340,7 @@ final class GroupRunner {
                         Set.of()))
                 .toList();
         try {
-            update(failing, found, time, sources -> "");
+            update(failing, found, time, alert -> "");
         } catch (QueryException notStored) {
             LOG.debug("The series of {} was not stored", FAILING, notStored);
         }

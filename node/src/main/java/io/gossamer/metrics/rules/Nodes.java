@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The members of the mesh, as the evaluation of rules reaches them. */
 interface Nodes {
@@ -26,13 +27,22 @@ interface Nodes {
      * @param failed members that are up, but did not answer
      * @param older members whose release has no rules
      * @param gone nodes that left or were forgotten, so that no alert waits for them
+     * @param absences for at least how long each member that is down has been so
      */
     record Round(
             Map<NodeRef, RuleBatchReply> replies,
             List<Unreached> failed,
             List<NodeRef> down,
             List<NodeRef> older,
-            List<NodeRef> gone) {}
+            List<NodeRef> gone,
+            Map<NodeRef, Duration> absences) {
+        Stream<NodeRef> silent() {
+            return Stream.concat(down.stream(), failed.stream().map(Unreached::getNode));
+        }
+    }
+
+    /** Whether all members have been up for a while, so that no scrape target is moving. */
+    boolean isSettled();
 
     /** The name of this node. */
     String self();

@@ -9,8 +9,10 @@ import io.gossamer.metrics.series.Appender;
 import io.gossamer.storage.database.StorageException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -65,24 +67,47 @@ final class Recorder {
 
     /** Stores an instant query's series with these labels added. Throws {@link QueryException}. */
     void record(Owner owner, String rule, List<QueryResult.Series> result, Map<String, String> labels, long time) {
+        record(owner, rule, result, labels, time, series -> false);
+    }
+
+    /** The same, but series that are {@code unknown} get neither a sample nor an end. */
+    void record(
+            Owner owner,
+            String rule,
+            List<QueryResult.Series> result,
+            Map<String, String> labels,
+            long time,
+            Predicate<Labels> unknown) {
         Map<Labels, Samples> all = new HashMap<>();
         for (QueryResult.Series series : result) {
+            if (unknown.test(series.labels())) {
+                continue;
+            }
             Map<String, String> merged = series.labels().toMap();
             merged.putAll(labels);
             if (all.put(Labels.of(merged), series.samples()) != null) {
                 throw QueryException.execution("two series are both " + Labels.of(merged) + " with the rule's labels");
             }
         }
-        Written before = all.isEmpty()
-                ? written.remove(rule)
-                : written.put(rule, new Written(owner, Set.copyOf(all.keySet()), time));
-        if (before != null) {
-            before.series().forEach(series -> all.computeIfAbsent(series, vanished -> sample(time, Samples.STALE)));
+        Set<Labels> open = new HashSet<>(all.keySet());
+        for (Labels series :
+                Optional.ofNullable(written.get(rule)).map(Written::series).orElse(Set.of())) {
+            if (unknown.test(series)) {
+                open.add(series);
+            } else {
+                all.computeIfAbsent(series, vanished -> sample(time, Samples.STALE));
+            }
         }
+        written.compute(rule, (id, before) -> open.isEmpty() ? null : new Written(owner, Set.copyOf(open), time));
         List<String> refused = write(all);
         if (!refused.isEmpty()) {
             throw QueryException.execution("the result was not stored: " + refused.get(0));
         }
+    }
+
+    /** Ends series that another node or process has recorded. */
+    void endInherited(Collection<Labels> series, long time) {
+        write(series.stream().collect(Collectors.toMap(labels -> labels, labels -> sample(time, Samples.STALE))));
     }
 
     private List<String> write(Map<Labels, Samples> series) {

@@ -107,4 +107,9 @@ record Rule(
                 .findFirst()
                 .orElse("");
     }
+
+    /** The label by which nodes say what data they hold: the partition, or else one that the rule aggregates by. */
+    String scope() {
+        return partition().isEmpty() && telemetry.isEmpty() ? query.groupLabel() : partition();
+    }
 }

@@ -99,6 +99,7 @@ final class RuleListing {
                 .setHealth(!evaluated ? "unknown" : state.error.isEmpty() ? "ok" : "err")
                 .setError(Escape.truncate(state.error, 1_000))
                 .setWarning(state.warning)
+                .setBlind(state.isBlind())
                 .setPerNode(state.isPerNode())
                 .setPending(alerts.size() - firing)
                 .setFiring(firing);

@@ -8,6 +8,7 @@ import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.query.MeshQueries;
+import io.gossamer.mirror.Presence;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reaches the real members. Thread-safe. */
 final class RuleNodes implements Nodes {
@@ -36,6 +38,7 @@ final class RuleNodes implements Nodes {
     private final MembershipModule membership;
     private final Supplier<ControlView> control;
     private final MeshQueries queries;
+    private final Presence presence;
     private final Function<RuleBatch, CompletableFuture<RuleBatchReply>> local;
     private final RelayedQuery<RuleBatch, RuleBatchReply> others;
 
@@ -52,6 +55,7 @@ final class RuleNodes implements Nodes {
         this.membership = membership;
         this.control = control;
         this.queries = queries;
+        presence = queries.localSeries().presence();
         this.local = local;
         others = membership.relays().declare(RuleShardGrpc.getEvaluateRulesMethod());
     }
@@ -67,14 +71,33 @@ final class RuleNodes implements Nodes {
     }
 
     @Override
-    public CompletableFuture<Round> ask(RuleBatch batch) {
+    public boolean isSettled() {
+        long now = context.clock().monotonicNanos();
+        return membership.view().members().stream()
+                .allMatch(member -> member.id().equals(context.self())
+                        || ((member.state() == MemberState.ALIVE || member.state() == MemberState.LEFT)
+                                && now - member.stateSinceNanos() > Evaluation.WARM_UP_MAX.toNanos()));
+    }
+
+    @Override
+    public CompletableFuture<Round> ask(RuleBatch tasks) {
         Round round = new Round(
                 new ConcurrentHashMap<>(),
                 new CopyOnWriteArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
-                new ArrayList<>());
+                new ArrayList<>(),
+                new HashMap<>());
         List<NodeRef> up = sortMembers(round);
+        RuleBatch batch = tasks.toBuilder()
+                .addAllMissing(Stream.concat(
+                                round.down().stream(), round.gone().stream().filter(node -> membership
+                                        .view()
+                                        .member(NodeId.parse(node.getId()))
+                                        .isPresent()))
+                        .map(NodeRef::getId)
+                        .toList())
+                .build();
         NodeRef self = membership.directory().ref(context.self());
         Duration timeout = Duration.ofMillis(batch.getTimeoutMillis() * 9L / 8);
         return CompletableFuture.allOf(
@@ -106,6 +129,12 @@ final class RuleNodes implements Nodes {
                 round.gone().add(node);
             } else {
                 round.down().add(node);
+                round.absences()
+                        .put(
+                                node,
+                                presence.absence(member.id())
+                                        .orElse(Duration.ofNanos(
+                                                context.clock().monotonicNanos() - member.stateSinceNanos())));
             }
         }
         departures.keySet().forEach(id -> round.gone()
@@ -118,6 +147,15 @@ final class RuleNodes implements Nodes {
         round.down().forEach(node -> lastSilentNanos.put(node.getId(), now));
         round.failed().forEach(failed -> lastSilentNanos.put(failed.getNode().getId(), now));
         lastSilentNanos.values().removeIf(at -> now - at > Evaluation.WARM_UP_MAX.toNanos());
+        round.replies()
+                .replaceAll((node, reply) -> reply.getCopiesCount() == 0
+                        ? reply
+                        : reply.toBuilder()
+                                .clearCopies()
+                                .addAllCopies(reply.getCopiesList().stream()
+                                        .filter(presence::isCoveredBy)
+                                        .toList())
+                                .build());
         round.replies().replaceAll((node, reply) -> {
             Long silent = lastSilentNanos.get(node.getId());
             return silent == null

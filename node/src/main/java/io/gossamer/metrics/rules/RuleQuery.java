@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,33 @@ final class RuleQuery {
     /** The labels for which each series of the result depends only on stored series with the same value. */
     List<String> partitions() {
         return partitions;
+    }
+
+    /** Any label by which the query aggregates throughout, or empty. */
+    String groupLabel() {
+        Set<String> names = new TreeSet<>();
+        root.contains(node -> {
+            if (node instanceof Expr.Aggregation aggregation) {
+                names.addAll(aggregation.grouping().names());
+            }
+            return false;
+        });
+        return names.stream()
+                .filter(label -> !Labels.isMetadata(label) && !label.equals("le") && keeps(root, label))
+                .findFirst()
+                .orElse("");
+    }
+
+    Expr root() {
+        return root;
+    }
+
+    /** The time of the oldest sample that an evaluation may read. */
+    long start(long time) {
+        return selections(time).stream()
+                .mapToLong(PromQlSelection::getFromMillis)
+                .min()
+                .orElse(time);
     }
 
     private static boolean keeps(Expr node, String label) {

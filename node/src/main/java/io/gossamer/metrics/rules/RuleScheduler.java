@@ -1,6 +1,5 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.model.Labels;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,7 +80,7 @@ final class RuleScheduler {
         groups = next;
     }
 
-    /** Does not block. Groups are spread over their interval by their names. */
+    /** Does not block. */
     synchronized void tick(boolean leads, long nowMillis) {
         if (led && !leads) {
             use(groups.stream().map(group -> group.runner.group).toList(), Map.of());
@@ -89,23 +88,16 @@ final class RuleScheduler {
         led = leads;
         if (leads) {
             groups.stream()
-                    .filter(group -> !group.running && slot(group.runner.group, nowMillis) != group.slot)
+                    .filter(group -> !group.running && group.runner.group.slot(nowMillis) != group.slot)
                     .sorted(Comparator.comparingLong(group -> group.slot))
                     .limit(Math.max(0, RUNNING_MAX - running.get()))
                     .forEach(group -> start(group, nowMillis));
         }
     }
 
-    private static long slot(RuleGroup group, long nowMillis) {
-        return nowMillis
-                - Math.floorMod(
-                        nowMillis - (Labels.fingerprint(group.name()) >>> 1),
-                        group.interval().toMillis());
-    }
-
     private void start(Scheduled scheduled, long nowMillis) {
         RuleGroup group = scheduled.runner.group;
-        long slot = slot(group, nowMillis);
+        long slot = group.slot(nowMillis);
         boolean first = scheduled.slot == 0;
         boolean late = !first && slot - scheduled.slot > group.interval().toMillis();
         long time = first ? nowMillis : slot;
@@ -116,6 +108,8 @@ final class RuleScheduler {
         var unused = scheduled
                 .runner
                 .evaluate(time - group.offset().toMillis(), late)
+                .thenRun(() ->
+                        scheduled.runner.endInherited(time - group.offset().toMillis()))
                 .whenComplete((done, failure) -> {
                     scheduled.evaluatedAt = time;
                     scheduled.tookNanos = environment.nanoTime().getAsLong() - startNanos;

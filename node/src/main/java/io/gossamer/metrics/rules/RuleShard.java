@@ -1,6 +1,7 @@
 package io.gossamer.metrics.rules;
 
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.metrics.copy.SeriesView;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.promql.Engine;
@@ -17,12 +18,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** A node's part of a batch: it evaluates the rules that need only its own series, and says for which others it holds data. */
 final class RuleShard {
     private final String node;
-    private final SeriesSource series;
+    private final Function<List<String>, SeriesView> views;
     private final Telemetry telemetry;
     private final Recorder recorder;
     private final Recorder asLeader;
@@ -32,14 +34,14 @@ final class RuleShard {
     /** @param asLeader stores the results that this node computes for the whole mesh while it leads */
     RuleShard(
             String node,
-            SeriesSource series,
+            Function<List<String>, SeriesView> views,
             Telemetry telemetry,
             Recorder recorder,
             Recorder asLeader,
             LongSupplier samplesMax,
             LongSupplier nanoTime) {
         this.node = node;
-        this.series = series;
+        this.views = views;
         this.telemetry = telemetry;
         this.recorder = recorder;
         this.asLeader = asLeader;
@@ -49,7 +51,8 @@ final class RuleShard {
 
     /** Blocks. Each task gets half of the time that is left, so that a slow one does not fail the others. */
     RuleBatchReply.Builder answer(RuleBatch batch, long deadlineNanos) {
-        RuleBatchReply.Builder reply = RuleBatchReply.newBuilder();
+        SeriesView view = views.apply(batch.getMissingList());
+        RuleBatchReply.Builder reply = RuleBatchReply.newBuilder().addAllCopies(view.copies());
         endMovedAndRemoved(batch);
         long bytes = 0;
         for (int i = 0; i < batch.getTasksCount(); i++) {
@@ -59,7 +62,18 @@ final class RuleShard {
             RuleBatchReply.Result.Builder result = RuleBatchReply.Result.newBuilder();
             Set<String> partitions = new HashSet<>();
             try {
-                run(batch, batch.getTasks(i), expired, partitions, result);
+                RuleBatch.Task task = batch.getTasks(i);
+                run(batch, task, view.all(), expired, partitions, result);
+                if (view.live().isPresent() && !partitions.isEmpty() && !task.hasLogs()) {
+                    Set<String> copied = new HashSet<>(partitions);
+                    select(
+                            view.live().get(),
+                            task.getQuery().isEmpty()
+                                    ? task.getSelectionsList()
+                                    : new RuleQuery(task.getQuery()).selections(batch.getTimeMillis()),
+                            labels -> copied.remove(labels.get(task.getPartition())));
+                    copied.forEach(value -> result.addOnlyCopied(Labels.fingerprint(value)));
+                }
             } catch (QueryException | CallFailure | IllegalArgumentException failed) {
                 result.setError(String.valueOf(failed.getMessage()));
             }
@@ -94,9 +108,15 @@ final class RuleShard {
         }
     }
 
+    private static void select(SeriesSource series, List<PromQlSelection> selections, Consumer<Labels> visitor) {
+        selections.forEach(wanted -> series.selectLabels(
+                Parser.parseMatchers(wanted.getSelector()), wanted.getFromMillis(), wanted.getToMillis(), visitor));
+    }
+
     private void run(
             RuleBatch batch,
             RuleBatch.Task task,
+            SeriesSource series,
             BooleanSupplier expired,
             Set<String> partitions,
             RuleBatchReply.Result.Builder result) {
@@ -112,10 +132,7 @@ final class RuleShard {
             return;
         }
         Consumer<Labels> note = labels -> partitions.add(labels.get(task.getPartition()));
-        for (PromQlSelection wanted : task.getSelectionsList()) {
-            series.selectLabels(
-                    Parser.parseMatchers(wanted.getSelector()), wanted.getFromMillis(), wanted.getToMillis(), note);
-        }
+        select(series, task.getSelectionsList(), note);
         if (task.getQuery().isEmpty()) {
             return;
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ final class RuleState {
     /** The nodes that a recorded result rests on, besides the one that stores it. */
     volatile Set<Long> sources = Set.of();
 
+    volatile Holdings holdings = Holdings.UNKNOWN;
+
+    /** Of the last evaluation. */
+    volatile @Nullable BlindSpots blindSpots;
+
     volatile String error = "";
     volatile String warning = "";
 
@@ -35,11 +41,16 @@ final class RuleState {
         this.rule = rule;
         if (before != null) {
             alerts = before.alerts;
+            holdings = before.rule.describe().equals(rule.describe()) ? before.holdings : Holdings.UNKNOWN;
         }
     }
 
     Map<String, ActiveAlert> alerts() {
         return Objects.requireNonNullElse(alerts, Map.of());
+    }
+
+    boolean isBlind() {
+        return Optional.ofNullable(blindSpots).filter(BlindSpots::isBlind).isPresent();
     }
 
     boolean isSplittable() {

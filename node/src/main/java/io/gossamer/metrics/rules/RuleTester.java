@@ -113,7 +113,7 @@ final class RuleTester {
                     .map(sample -> new ActiveAlert.Match(sample, rule.alertLabels(sample, queries), Map.of(), Set.of()))
                     .toList();
             RuleShard.checkLimit(group.limit(), found.size());
-            alerts = ActiveAlert.next(rule, alerts, found, time, sources -> "");
+            alerts = ActiveAlert.next(rule, alerts, found, time, alert -> "");
             for (String id : List.copyOf(open.keySet())) {
                 if (!alerts.containsKey(id)) {
                     Objects.requireNonNull(open.remove(id)).setResolvedAt(Timestamps.fromMillis(time));

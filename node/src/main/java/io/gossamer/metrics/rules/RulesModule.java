@@ -17,6 +17,7 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.metrics.MetricsModule;
+import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.scrape.ScrapeConfig;
 import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.model.Capability;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Evaluates rule groups and service objectives. It starts no thread while there are none. */
@@ -48,6 +50,7 @@ public final class RulesModule implements NodeModule {
     private final ConfigSection<RulesConfig> section;
     private final Telemetry telemetry;
     private final RuleShard shard;
+    private final Supplier<Set<String>> takenOver;
     private final List<Recorder> recorders;
     private final RuleNodes nodes;
     private final RuleScheduler scheduler;
@@ -73,6 +76,7 @@ public final class RulesModule implements NodeModule {
         this.alerting = alerting;
         this.section = section;
         this.telemetry = telemetry;
+        takenOver = metrics::takenOver;
         startNanos = context.clock().monotonicNanos();
         groups = new WorkerPool(Niceness.threads("gossamer-rules"), 2, context.apiTally());
         parts = new WorkerPool(Niceness.threads("gossamer-rules-part"), 2, context.apiTally());
@@ -83,7 +87,7 @@ public final class RulesModule implements NodeModule {
         recorders = List.of(own, asLeader);
         shard = new RuleShard(
                 context.config().node().name(),
-                metrics.queries().localSeries(),
+                metrics.queries().localSeries()::currentView,
                 telemetry,
                 own,
                 asLeader,
@@ -166,6 +170,8 @@ public final class RulesModule implements NodeModule {
     private CompletableFuture<RuleBatchReply> evaluateHere(RuleBatch batch) {
         long now = context.clock().monotonicNanos();
         return parts.submit(() -> shard.answer(batch, now + Math.min(batch.getTimeoutMillis(), 60_000) * 1_000_000L)
+                .addAllTakenOver(
+                        takenOver.get().stream().map(Labels::fingerprint).toList())
                 .setUpMillis((now - startNanos) / 1_000_000)
                 .build());
     }

@@ -17,4 +17,7 @@ public interface Telemetry {
 
     /** By service, the number of matching records that this node received. */
     Map<String, Long> countLogs(SearchLogsRequest filter, BooleanSupplier expired);
+
+    /** PromQL that reads as far back as a LogQL query, and reacts to missing data in the same way. */
+    String promQlLike(String logQl);
 }

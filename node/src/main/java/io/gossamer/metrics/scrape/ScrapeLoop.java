@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,6 +69,8 @@ final class ScrapeLoop {
     private ScrapeTarget target;
     private ScrapeBudget.Share remembered;
     private boolean stopped;
+    private boolean tentative;
+    private LongConsumer afterFirstScrape = millis -> {};
     private long lastMillis = Long.MIN_VALUE;
     private volatile TargetStatus status;
 
@@ -95,7 +98,24 @@ final class ScrapeLoop {
                 seconds);
     }
 
-    void retarget(ScrapeTarget changed) {
+    /** The action gets the scrape's time. */
+    void afterFirstScrape(LongConsumer action) {
+        afterFirstScrape = action;
+    }
+
+    void endInherited(Set<Labels> inherited, long millis) {
+        try {
+            Appender appender = environment.series().appender();
+            recorder.endInherited(inherited, millis, appender);
+            appender.commit();
+        } catch (StorageException unwritable) {
+            LOG.debug("The vanished series of {} end with the lookback", status.url(), unwritable);
+        }
+    }
+
+    /** A node that hears nobody may be cut off itself. It is {@code unsure} of the others' targets, and records none as down before it has reached it. */
+    void retarget(ScrapeTarget changed, boolean unsure) {
+        tentative = unsure;
         target = changed;
         recorder.retarget(changed);
     }
@@ -134,8 +154,12 @@ final class ScrapeLoop {
                                     "skipped, because other responses fill the memory",
                                     millis,
                                     seconds);
-                        } else {
+                        } else if (response != null
+                                || !tentative
+                                || !status.health().equals("unknown")) {
                             store(response, failure, millis, seconds);
+                            afterFirstScrape.accept(millis);
+                            afterFirstScrape = later -> {};
                         }
                     }
                 } finally {

@@ -137,6 +137,15 @@ final class ScrapeRecorder {
         report(millis, sink, 1, seconds, page.scraped, page.readings.size(), page.added);
     }
 
+    /** Ends those series of an earlier scraper that the last scrape did not have. */
+    void endInherited(Set<Labels> inherited, long millis, SampleSink sink) throws StorageException {
+        for (Labels labels : inherited) {
+            if (!live.contains(labels) && !REPORTS.contains(labels.metricName())) {
+                sink.add(labels, millis, Samples.STALE);
+            }
+        }
+    }
+
     int remembered() {
         return known.size();
     }

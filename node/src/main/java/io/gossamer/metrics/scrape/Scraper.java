@@ -2,28 +2,28 @@ package io.gossamer.metrics.scrape;
 
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.SharedFilesConfig;
-import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.outbound.HttpSender;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.metrics.discovery.Discovery;
 import io.gossamer.metrics.discovery.FileDiscovery;
 import io.gossamer.metrics.discovery.TargetGroup;
 import io.gossamer.metrics.model.Formats;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.promql.syntax.QueryException;
 import io.gossamer.metrics.series.LocalSeries;
-import io.gossamer.model.Capability;
+import io.gossamer.mirror.Presence;
 import io.gossamer.model.Member;
-import io.gossamer.model.NodeId;
-import io.gossamer.network.targets.spec.VantageRule;
+import io.gossamer.proto.LocalTargets;
 import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,12 +42,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scraper implements AutoCloseable {
     private static final Duration PLAN_PERIOD = Duration.ofSeconds(2);
-    private static final VantageRule ONE_NODE = VantageRule.parse("1 any");
+    /** Jobs that appear this soon after the start were probably scraped before it. */
+private static final Duration STARTING = Duration.ofSeconds(30);
+
     private static final int TARGETS_MAX = 2_000;
     private static final int PROBLEMS_MAX = 5;
 
     private final NodeContext context;
-    private final MembershipModule membership;
+    private final Presence presence;
+private final LastScrape lastScrape;
+private final WorkerPool lookups;
+private final long startNanos;
     private final LocalSeries series;
 
     /** Plans, parses and stores, so that at most one response is decoded at a time. */
@@ -63,16 +68,22 @@ public final class Scraper implements AutoCloseable {
     private Map<Source, Resolved> resolved = Map.of();
 
     private volatile List<String> problems = List.of();
-    private @Nullable HttpSender http;
+    private volatile Set<String> takenOver = Set.of();
+private volatile Optional<LocalTargets> localTargets = Optional.empty();
+private Set<String> wereElsewhere = Set.of();
+private @Nullable HttpSender http;
     private boolean started;
 
     private record Source(ScrapeJob job, List<TargetGroup> groups, boolean perNode) {}
 
     private record Resolved(Map<String, ScrapeTarget> byKey, List<String> problems) {}
 
-    public Scraper(NodeContext context, MembershipModule membership, LocalSeries series) {
+    public Scraper(NodeContext context, Presence presence, LocalSeries series, LastScrape lastScrape) {
         this.context = context;
-        this.membership = membership;
+        this.presence = presence;
+this.lastScrape = lastScrape;
+lookups = new WorkerPool(Niceness.threads("gossamer-scrape-takeover"), 1, context.apiTally());
+startNanos = context.clock().monotonicNanos();
         this.series = series;
         addDiscovery(FileDiscovery.KEY, entry -> new FileDiscovery(entry, this::files));
     }
@@ -95,6 +106,15 @@ public final class Scraper implements AutoCloseable {
         }
     }
 
+    public Set<String> takenOver() {
+        return takenOver;
+    }
+
+    /** Empty until the first plan. */
+    public synchronized Optional<LocalTargets> localTargets() {
+        return started ? localTargets : Optional.of(LocalTargets.getDefaultInstance());
+    }
+
     public List<TargetStatus> targets() {
         return loops.values().stream().map(ScrapeLoop::status).toList();
     }
@@ -112,44 +132,31 @@ public final class Scraper implements AutoCloseable {
 
     private void plan() {
         List<ScrapeJob> jobs = context.config().section(ScrapeConfig.SECTION).jobs();
-        List<Member> able = membership.view().members().stream()
-                .filter(member -> member.profile().supports(Capability.SCRAPING))
-                .toList();
+        Assignment assignment = new Assignment(presence.view(), presence.isAlone());
         List<String> found = new ArrayList<>();
         Map<Source, Resolved> current = new HashMap<>();
-        Map<String, ScrapeTarget> mine = new LinkedHashMap<>();
-        Set<String> elsewhere = new HashSet<>();
+        Map<String, ScrapeTarget> mine = assignment.mine;
         Set<Discoveries.Entry> used = new HashSet<>();
         for (ScrapeJob job : jobs) {
-            Set<NodeId> ids = job.nodes().choose(able, job.name());
-            List<Member> nodes =
-                    able.stream().filter(member -> ids.contains(member.id())).toList();
-            Optional<Member> self = nodes.stream()
-                    .filter(member -> member.id().equals(context.self()))
-                    .findAny();
+            List<Member> nodes = assignment.nodes(job);
+boolean takesPart = nodes.stream().anyMatch(member -> member.id().equals(context.self()));
             Consumer<String> report =
                     problem -> found.add("Scrape job " + Formats.quote(job.name()) + ": " + Escape.line(problem));
             if (nodes.isEmpty()) {
                 report.accept("no running node matches " + job.nodes().text()
                         + ", so nothing is scraped; change its nodes or tag a node");
             }
-            List<Discoveries.Entry> entries = self.isEmpty() ? List.of() : job.discoveries();
+            List<Discoveries.Entry> entries = takesPart ? job.discoveries() : List.of();
             used.addAll(entries);
             for (Source source : sources(job, entries, report)) {
                 Resolved targets = current.computeIfAbsent(
                         source, absent -> resolved.containsKey(source) ? resolved.get(source) : resolve(source));
                 targets.problems().forEach(report);
-                targets.byKey().forEach((key, target) -> {
-                    boolean local = source.perNode() || target.isLocal();
-                    if (self.isPresent() && (local || ONE_NODE.chooses(self.get(), nodes, key))) {
-                        mine.put(key, target);
-                    } else if (!local && !nodes.isEmpty()) {
-                        elsewhere.add(key);
-                    }
-                });
+                assignment.add(job, targets.byKey(), source.perNode());
             }
         }
-        if (mine.size() > TARGETS_MAX) {
+        mine.putAll(assignment.unattended);
+if (mine.size() > TARGETS_MAX) {
             found.add(
                     0,
                     "Limit of " + TARGETS_MAX + " scrape targets per node reached: " + (mine.size() - TARGETS_MAX)
@@ -159,7 +166,13 @@ public final class Scraper implements AutoCloseable {
         discoveries.retain(used);
         resolved = current;
         problems = found.stream().limit(PROBLEMS_MAX).toList();
-        run(mine, elsewhere);
+        run(assignment);
+wereElsewhere = assignment.elsewhere;
+takenOver = assignment.takenOver;
+LocalTargets.Builder local = LocalTargets.newBuilder();
+assignment.local.stream().flatMap(key -> Optional.ofNullable(mine.get(key)).stream()).forEach(target -> local.addTargetsBuilder()
+        .addAllLabels(List.of(target.labels().with(Labels.NAME, "up").toArray())).setIntervalMillis(target.interval().toMillis()));
+localTargets = Optional.of(local.build());
     }
 
     /** The targets that the job's nodes divide, and those that only this node has found. */
@@ -205,19 +218,32 @@ public final class Scraper implements AutoCloseable {
         return targets;
     }
 
-    private void run(Map<String, ScrapeTarget> mine, Set<String> elsewhere) {
+    private void run(Assignment assignment) {
         for (String key : List.copyOf(loops.keySet())) {
-            if (!mine.containsKey(key)) {
-                Objects.requireNonNull(loops.remove(key)).stop(elsewhere.contains(key));
+            if (!assignment.mine.containsKey(key)) {
+                Objects.requireNonNull(loops.remove(key)).stop(assignment.elsewhere.contains(key));
             }
         }
-        mine.forEach((key, target) -> loops.computeIfAbsent(key, absent -> {
-                    ScrapeLoop loop = new ScrapeLoop(
-                            new ScrapeLoop.Environment(context, thread, http(), series, responses, remembered), target);
-                    loop.scheduleNext();
-                    return loop;
-                })
-                .retarget(target));
+        assignment.mine.forEach((key, target) -> loops.computeIfAbsent(key, absent -> start(target, assignment.local.contains(key)))
+                .retarget(target, assignment.unattended.containsKey(key)));
+    }
+
+    private ScrapeLoop start(ScrapeTarget target, boolean local) {
+        ScrapeLoop loop = new ScrapeLoop(new ScrapeLoop.Environment(context, thread, http(), series, responses, remembered), target);
+        if (wereElsewhere.contains(target.key()) || context.clock().monotonicNanos() - startNanos < STARTING.toNanos()) {
+            loop.afterFirstScrape(millis -> lookups.execute(() -> endInherited(loop, target, millis, local)));
+        }
+        loop.scheduleNext();
+        return loop;
+    }
+
+    private void endInherited(ScrapeLoop loop, ScrapeTarget target, long millis, boolean local) {
+        try {
+            Set<Labels> inherited = lastScrape.series(target.labels(), millis, !local && !presence.isAlone());
+            context.scheduler().after(thread, Duration.ZERO, "Ending vanished series", () -> loop.endInherited(inherited, millis));
+        } catch (QueryException | CallFailure failed) {
+            // They end with the lookback.
+        }
     }
 
     private synchronized HttpSender http() {
@@ -230,6 +256,7 @@ public final class Scraper implements AutoCloseable {
     @Override
     public synchronized void close() {
         thread.shutdownNow();
+lookups.close(Duration.ZERO);
         discoveries.retain(Set.of());
         if (http != null) {
             http.close();

@@ -73,9 +73,11 @@ public final class SelfScraper implements AutoCloseable {
 
     /** The labels of a node's built-in series. */
     public static Labels labels(NodeProfile node) {
-        String zone = node.zone().path();
-        return Labels.of(
-                "instance", node.name(), "job", JOB, "node", node.name(), "zone", zone.isEmpty() ? "(none)" : zone);
+        return labels(node.name(), node.zone().path());
+    }
+
+    public static Labels labels(String node, String zone) {
+        return Labels.of("instance", node, "job", JOB, "node", node, "zone", zone.isEmpty() ? "(none)" : zone);
     }
 
     /** Does not block. The result completes with the first recording, or after two seconds. */

@@ -1,6 +1,5 @@
 package io.gossamer.metrics.series;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.CallFailure;
@@ -9,11 +8,7 @@ import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Matcher;
 import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.model.SeriesSource;
-import io.gossamer.metrics.promql.Wire;
-import io.gossamer.proto.PromQlHistogram;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.Condition;
-import io.gossamer.storage.internal.series.Points;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SampleBatch;
 import io.gossamer.storage.internal.series.SeriesStore;
@@ -25,7 +20,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -217,49 +211,12 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
 
     @Override
     public void select(List<Matcher> matchers, long fromMillis, long toMillis, BiConsumer<Labels, Samples> visitor) {
-        Samples samples = new Samples();
-        ifUsed(open -> {
-            open.select(conditions(matchers), fromMillis, toMillis, (labels, points) -> {
-                samples.wrap(points.times(), points.values(), points.size());
-                samples.setRolledUpUntil(points.rolledUpUntil());
-                if (points.mayHavePayloads()) {
-                    readHistograms(points, samples);
-                }
-                visitor.accept(Labels.wrap(labels), samples);
-            });
-            return true;
-        });
-    }
-
-    private static void readHistograms(Points points, Samples samples) {
-        for (int i = 0; i < points.size(); i++) {
-            byte[] payload = points.payload(i);
-            try {
-                if (payload != null) {
-                    samples.set(i, Wire.histogram(PromQlHistogram.parseFrom(payload)));
-                }
-            } catch (InvalidProtocolBufferException damaged) {
-                throw unavailable(new StorageException("a stored histogram is damaged", damaged));
-            }
-        }
-        samples.deriveResetHints();
+        ifUsed(StoredSeries::new).ifPresent(stored -> stored.select(matchers, fromMillis, toMillis, visitor));
     }
 
     @Override
     public void selectLabels(List<Matcher> matchers, long fromMillis, long toMillis, Consumer<Labels> visitor) {
-        ifUsed(open -> {
-            open.selectLabels(
-                    conditions(matchers), fromMillis, toMillis, labels -> visitor.accept(Labels.wrap(labels)));
-            return true;
-        });
-    }
-
-    private static List<Condition> conditions(List<Matcher> matchers) {
-        List<Condition> conditions = new ArrayList<>();
-        matchers.forEach(
-                matcher -> conditions.add(new Condition(matcher.name(), matcher.onlyValues(), matcher::matches)));
-        conditions.add(new Condition(Labels.NAME, Optional.empty(), name -> !name.equals(HIDDEN)));
-        return conditions;
+        ifUsed(StoredSeries::new).ifPresent(stored -> stored.selectLabels(matchers, fromMillis, toMillis, visitor));
     }
 
     public void register(Registry registry) {

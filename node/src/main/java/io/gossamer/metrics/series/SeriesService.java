@@ -7,8 +7,7 @@ import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.model.MemberState;
+import io.gossamer.model.Member;
 import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.BackupRequest;
 import io.gossamer.proto.HandOverSeriesReply;
@@ -20,9 +19,9 @@ import io.gossamer.proto.SeriesUsageReply;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.SeriesStore;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The RPCs that describe this node's series and move them: into a backup and back, or to another node before this one leaves. */
@@ -32,8 +31,11 @@ public final class SeriesService {
     private final LocalSeries series;
     private final MembershipModule membership;
     private final WorkerPool disk;
+    private final Supplier<List<Member>> recipients;
 
-    public SeriesService(LocalSeries series, MembershipModule membership, WorkerPool disk) {
+    public SeriesService(
+            LocalSeries series, MembershipModule membership, WorkerPool disk, Supplier<List<Member>> recipients) {
+        this.recipients = recipients;
         this.series = series;
         this.membership = membership;
         this.disk = disk;
@@ -90,7 +92,7 @@ public final class SeriesService {
         }
     }
 
-    /** Nodes are tried in a fixed order, so that all pages go to the same one while it answers. */
+    /** The partner is tried first, so that adopting its copy adds no sample twice. */
     private CompletableFuture<HandOverSeriesReply> handOver(BackupPage page) {
         HandOverSeriesReply reply = HandOverSeriesReply.newBuilder()
                 .setChunks(page.getRowsCount())
@@ -99,12 +101,8 @@ public final class SeriesService {
         if (page.getRowsCount() == 0) {
             return CompletableFuture.completedFuture(reply);
         }
-        String self = membership.directory().self().toString();
-        List<NodeRef> candidates = membership.view().members().stream()
-                .filter(member -> member.state() == MemberState.ALIVE)
+        List<NodeRef> candidates = recipients.get().stream()
                 .map(member -> membership.directory().ref(member.id()))
-                .filter(node -> !node.getId().equals(self))
-                .sorted(Comparator.comparingLong(node -> Labels.fingerprint(self, node.getId())))
                 .limit(5)
                 .toList();
         return membership

@@ -38,6 +38,7 @@ final class MeshShards implements Shards {
     private final MembershipModule membership;
     private final RelayedQuery<ShardRequest, ShardReply> query;
     private final LocalShard local;
+    private final CopyShards copies;
     private final Function<List<TraceId>, Map<TraceId, Set<String>>> directory;
     private HostDirectory hosts = new HostDirectory();
     private long hostsVersion = Long.MIN_VALUE;
@@ -45,10 +46,12 @@ final class MeshShards implements Shards {
     MeshShards(
             MembershipModule membership,
             LocalShard local,
+            CopyShards copies,
             Function<List<TraceId>, Map<TraceId, Set<String>>> directory) {
         this.membership = membership;
         this.query = membership.relays().declare(TraceShardGrpc.getReadShardMethod(), LocalShard::merge);
         this.local = local;
+        this.copies = copies;
         this.directory = directory;
     }
 
@@ -117,6 +120,7 @@ final class MeshShards implements Shards {
         }
         pending.join().forEach(node -> replies.failures().put(node.getNode().getName(), node.getReason()));
         replies.answers().putAll(answers);
+        copies.standIn(members, request, replies);
         return replies;
     }
 

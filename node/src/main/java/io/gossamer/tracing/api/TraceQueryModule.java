@@ -11,6 +11,7 @@ import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.host.programs.ProgramDirectory;
 import io.gossamer.host.programs.ProgramMap;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Member;
 import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.proto.ServiceDependenciesReply;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /** Answers queries about traces and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
@@ -42,6 +44,7 @@ public final class TraceQueryModule implements NodeModule {
     private final InstrumentModule instruments;
     private volatile Optional<ProgramDirectory> programs = Optional.empty();
     private final LocalShard shard;
+    private final CopyShards copies;
     private final TraceQueries queries;
     private final RosterPublisher rosters;
     private final TraceQlQueries traceQl;
@@ -60,7 +63,8 @@ public final class TraceQueryModule implements NodeModule {
             TracingModule tracing,
             LinkHistoryReader history,
             HostEvidence hosts,
-            InstrumentModule instruments) {
+            InstrumentModule instruments,
+            MirrorModule mirror) {
         this.tracing = tracing;
         this.instruments = instruments;
         this.context = context;
@@ -73,7 +77,8 @@ public final class TraceQueryModule implements NodeModule {
                         .member(membership.directory().self())
                         .map(Member::name)
                         .orElse(""));
-        MeshShards shards = new MeshShards(membership, shard, tracing::holders);
+        copies = new CopyShards(mirror, tracing, context.clock());
+        MeshShards shards = new MeshShards(membership, shard, copies, tracing::holders);
         rosters = new RosterPublisher(context, tracing, shards);
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
@@ -165,6 +170,11 @@ public final class TraceQueryModule implements NodeModule {
 
     public QueryRoutes routes(Registry registry) {
         return new QueryRoutes(registry, coordinators, queries.memory());
+    }
+
+    /** Sets what reads the copied logs of the node with a given name. */
+    public void readCopiedLogsWith(Function<String, LocalShard.LogReader> byNode) {
+        copies.readLogsWith(byNode);
     }
 
     public LocalShard shard() {

@@ -3,6 +3,8 @@ package io.gossamer.tracing.keep;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.mirror.MirrorModule;
+import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.proto.TraceCopies;
@@ -29,14 +31,16 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives this node's kept records a second copy on a partner, in another zone if there is one, and stores the copies of others. While
+ * Gives this node's kept records a second copy on the node that {@link MirrorModule} names, and stores the copies of others. While
  * the partner is away, new records go to a substitute. After an hour it is replaced and everything is copied again. Likewise, the
  * copies of a node that stays away are passed on to the partner.
  */
@@ -49,12 +53,15 @@ public final class CopyService {
     private final TracePeers peers;
     private final IngestGate gate;
     private final Clock clock;
+    private final MirrorModule mirror;
+    private final Queue<String> newlyAdopted = new ConcurrentLinkedQueue<>();
     private final CopySources sources = new CopySources();
     private long partnerSeenNanos;
     private int failedRuns;
     private volatile @Nullable String problem;
 
-    public CopyService(TracePeers peers, IngestGate gate, Clock clock) {
+    public CopyService(TracePeers peers, IngestGate gate, Clock clock, MirrorModule mirror) {
+        this.mirror = mirror;
         this.peers = peers;
         this.gate = gate;
         this.clock = clock;
@@ -69,8 +76,21 @@ public final class CopyService {
         return Optional.ofNullable(problem);
     }
 
+    /** Says that the kept tier has records of a node that is gone, which no other node holds. */
+    public void noteAdopted(String origin) {
+        newlyAdopted.add(origin);
+    }
+
+    void markHandedOver() {
+        mirror.markHandedOver();
+    }
+
     /** Sends what was kept since the last run. One thread only; blocks on the network. */
     public void run(TraceStore store) throws StorageException {
+        for (String origin = newlyAdopted.peek(); origin != null; origin = newlyAdopted.peek()) {
+            sources.adoptNow(store, origin);
+            newlyAdopted.remove();
+        }
         List<String> targets = targets(store);
         if (targets.isEmpty()) {
             return;
@@ -113,16 +133,11 @@ public final class CopyService {
 
     /** The live nodes in order of preference. The order differs between nodes, which spreads the copies. */
     private synchronized List<String> targets(TraceStore store) throws StorageException {
-        Member self = peers.self();
         String partner = store.state(PARTNER).getOrDefault("", "");
-        List<String> targets = peers.others().stream()
-                .filter(member -> member.state() == MemberState.ALIVE)
+        List<String> targets = mirror.recipients().stream()
+                .filter(member -> member.profile().supports(Capability.TRACE_INGEST))
                 .sorted(Comparator.comparing(
-                                (Member member) -> !member.id().toString().equals(partner))
-                        .thenComparing(member ->
-                                member.profile().zone().equals(self.profile().zone()))
-                        .thenComparing(
-                                member -> (member.id().hashCode() ^ self.id().hashCode()) * 0x9E3779B9))
+                        (Member member) -> !member.id().toString().equals(partner)))
                 .map(member -> member.id().toString())
                 .toList();
         if (targets.contains(partner)) {

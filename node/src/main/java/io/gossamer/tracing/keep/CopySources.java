@@ -53,6 +53,12 @@ final class CopySources {
         return pending;
     }
 
+    /** Has the records of an origin copied again, whoever held them. */
+    synchronized void adoptNow(TraceStore store, String origin) throws StorageException {
+        Positions.save(store, POSITION, 0);
+        store.putState(PREFIX + origin, PENDING);
+    }
+
     synchronized void markCopied(TraceStore store) throws StorageException {
         replace(store, PENDING, COPIED);
     }

@@ -59,6 +59,9 @@ public final class TransferService {
                     if (step.records() > 0) {
                         copies.handOver(store, step.copies());
                     }
+                    if (step.nextCursor().isEmpty()) {
+                        copies.markHandedOver();
+                    }
                     return HandOverTracesReply.newBuilder()
                             .setRecords(step.records())
                             .setNextCursor(step.nextCursor())

@@ -85,6 +85,9 @@ public final class QueryRun {
         missing.putAll(replies.failures());
         stores.removeAll(replies.failures().keySet());
         replies.answers().forEach((node, reply) -> {
+            if (!reply.getCopyNote().isEmpty()) {
+                warn(reply.getCopyNote());
+            }
             if (reply.getNoStore()) {
                 stores.remove(node);
             }

@@ -2,6 +2,7 @@ package io.gossamer.metrics.rules;
 
 import io.gossamer.config.ConfigException;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.metrics.copy.SeriesView;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.MemorySource;
 import io.gossamer.metrics.promql.Engine;
@@ -39,6 +40,8 @@ final class FakeNodes implements Nodes, Telemetry {
     final Map<String, Recorder> recorders = new HashMap<>();
     final Map<String, Recorder> asLeader = new HashMap<>();
     String leader;
+Duration absence = Duration.ZERO;
+final Set<String> takenOver = new HashSet<>();
 
     /** The first one leads. */
     FakeNodes(String... names) {
@@ -88,9 +91,7 @@ final class FakeNodes implements Nodes, Telemetry {
         series.forEach((name, source) -> {
             if (!down.contains(name) && !gone.contains(name)) {
                 RuleShard shard = new RuleShard(
-                        name,
-                        source,
-                        this,
+                        name, missing -> SeriesView.of(source), this,
                         recorders.computeIfAbsent(name, this::recorder),
                         asLeader.computeIfAbsent(name, this::recorder),
                         () -> 1_000_000,
@@ -98,7 +99,7 @@ final class FakeNodes implements Nodes, Telemetry {
                 replies.put(
                         ref(name),
                         shard.answer(batch, 1_000)
-                                .setUpMillis(restarted.contains(name) ? 0 : 3_600_000)
+                                .addAllTakenOver(takenOver.stream().map(Labels::fingerprint).toList()).setUpMillis(restarted.contains(name) ? 0 : 3_600_000)
                                 .build());
             }
         });
@@ -107,7 +108,7 @@ final class FakeNodes implements Nodes, Telemetry {
                 List.of(),
                 down.stream().map(FakeNodes::ref).toList(),
                 List.of(),
-                gone.stream().map(FakeNodes::ref).toList()));
+                gone.stream().map(FakeNodes::ref).toList(), down.stream().collect(Collectors.toMap(FakeNodes::ref, name -> absence))));
     }
 
     @Override
@@ -143,5 +144,15 @@ final class FakeNodes implements Nodes, Telemetry {
     @Override
     public Map<String, Long> countLogs(SearchLogsRequest filter, BooleanSupplier expired) {
         return Map.of("api", 2L);
+    }
+
+    @Override
+    public boolean isSettled() {
+        return down.isEmpty();
+    }
+
+    @Override
+    public String promQlLike(String logQl) {
+        throw new UnsupportedOperationException();
     }
 }

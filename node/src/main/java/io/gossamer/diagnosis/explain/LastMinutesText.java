@@ -1,0 +1,45 @@
+package io.gossamer.diagnosis.explain;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.text.Escape;
+import io.gossamer.topology.Observation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Puts the observations of a lost host's last minutes into sentences, each of which fits an alert's evidence. */
+public final class LastMinutesText {
+    /** A share that moved less was at its level all along. */
+    private static final double RISE_MIN = 0.05;
+
+    private LastMinutesText() {}
+
+    public static List<String> sentences(List<Observation> seen) {
+        String resources = seen.stream()
+                .filter(each -> each.is(Observation.Kind.STEP))
+                .map(each -> "; " + usage(each))
+                .collect(Collectors.joining());
+        List<String> sentences = new ArrayList<>();
+        for (Observation each : seen) {
+            String at = Phrases.at(Timestamps.fromMillis(each.lastMillis()));
+            switch (each.kind()) {
+                case LOST -> sentences.add(each.entity().label() + " stopped answering" + at + resources);
+                case ERROR ->
+                    sentences.add("Its last error was " + Phrases.quote(each.quotation()) + ", from "
+                            + Phrases.name(each.entity().name()) + at);
+                case CHANGED -> sentences.add("Its last change was" + at + ": " + each.quotation());
+                default -> {}
+            }
+        }
+        return sentences.stream().map(Escape::line).toList();
+    }
+
+    private static String usage(Observation seen) {
+        return seen.quotation()
+                + (seen.value() - seen.usual() >= RISE_MIN ? " had risen to " : " was at ")
+                + Phrases.percent(seen.value())
+                + seen.pointsAt()
+                        .map(program -> ", mostly " + Phrases.name(program.name()))
+                        .orElse("");
+    }
+}

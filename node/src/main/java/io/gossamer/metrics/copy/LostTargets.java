@@ -1,0 +1,48 @@
+package io.gossamer.metrics.copy;
+
+import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.Matcher;
+import io.gossamer.metrics.model.Samples;
+import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.mirror.Feed;
+import io.gossamer.mirror.SnapshotFeed;
+import io.gossamer.proto.LocalTargets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The series {@code up} of the targets that only a lost node could scrape, at zero. It is not stored, because a node that was merely cut
+ * off returns with the true samples.
+ */
+public record LostTargets(LocalTargets targets, long sinceMillis, long nowMillis) implements SeriesSource {
+    static final String FEED = "targets";
+
+    /** Within the lookback, whatever the scrape interval. */
+    private static final long STEP_MILLIS_MAX = 60_000;
+
+    public static Feed feed(Supplier<Optional<LocalTargets>> own) {
+        return new SnapshotFeed(FEED, Duration.ofSeconds(5), own::get);
+    }
+
+    @Override
+    public void select(List<Matcher> matchers, long fromMillis, long toMillis, BiConsumer<Labels, Samples> visitor) {
+        for (LocalTargets.Target target : targets.getTargetsList()) {
+            Labels labels = Labels.of(target.getLabelsList().toArray(String[]::new));
+            if (!Matcher.allMatch(matchers, labels)) {
+                continue;
+            }
+            long step = Math.max(1_000, Math.min(STEP_MILLIS_MAX, target.getIntervalMillis()));
+            long skipped = Math.max(1, (Math.max(fromMillis, sinceMillis) - sinceMillis + step - 1) / step);
+            Samples samples = new Samples();
+            for (long time = sinceMillis + skipped * step; time <= Math.min(toMillis, nowMillis); time += step) {
+                samples.add(time, 0);
+            }
+            if (samples.size() > 0) {
+                visitor.accept(labels, samples);
+            }
+        }
+    }
+}

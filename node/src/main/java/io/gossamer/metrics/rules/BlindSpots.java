@@ -1,0 +1,145 @@
+package io.gossamer.metrics.rules;
+
+import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.promql.syntax.Expr;
+import io.gossamer.proto.NodeRef;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Which series of one evaluation's result the data of missing nodes could change. Immutable once it is built. */
+final class BlindSpots {
+    /** One stage of TraceQL that more spans can only raise. */
+    private static final Pattern COUNTS_SPANS = Pattern.compile("(?s)\\s*\\{[^{}]*}\\s*\\|\\s*(rate|count_over_time)\\s*\\(\\s*\\)\\s*(by\\s*\\([^()]*\\)\\s*)?");
+
+    private final Rule rule;
+    private final String scope;
+
+    /** The nodes for which no copy answers, and whose data the rule may need. */
+    private final Set<String> nodes = new TreeSet<>();
+
+    /** Hashes of the scope's values that depend on those nodes, unless all do. */
+    private final Set<Long> values = new HashSet<>();
+
+    private boolean everywhere;
+    private boolean inherited;
+
+    /** Values whose data comes only from a copy, and so is no longer updated. */
+    private final Set<Long> frozen = new HashSet<>();
+
+    private final Set<Long> live = new HashSet<>();
+    private Certainty selected = Certainty.EXACT;
+
+    BlindSpots(RuleState state, Evaluation evaluation, Telemetry telemetry) {
+        rule = state.rule;
+        scope = rule.scope();
+        if (evaluation.unanswered().findAny().isPresent()) {
+            evaluation.results.values().forEach(result -> {
+                Set<Long> copied = Set.copyOf(result.getOnlyCopiedList());
+                result.getPartitionsList().forEach(value -> (copied.contains(value) ? frozen : live).add(value));
+            });
+            frozen.removeAll(live);
+            if (rule.telemetry().isPresent()) {
+                addTelemetryGaps(rule.telemetry().get(), state.holdings, evaluation, telemetry);
+            } else if (rule.query().root().contains(Expr.Selector.class::isInstance)) {
+                addSeriesGaps(state.holdings, evaluation);
+            }
+            state.inputs.forEach(input -> Optional.ofNullable(input.blindSpots).ifPresent(this::inherit));
+        }
+    }
+
+    private void addSeriesGaps(Holdings holdings, Evaluation evaluation) {
+        long start = rule.query().start(evaluation.time);
+        for (NodeRef node : evaluation.unanswered().filter(each -> !evaluation.isCopied(each, start)).toList()) {
+            Optional<List<Long>> held = holdings.of(node).filter(known -> !known.isEmpty() || !evaluation.results.containsKey(node));
+            if (rule.partition().isEmpty()) {
+                everywhere |= held.isEmpty();
+                add(node, held.orElse(List.of(0L)));
+            } else if (!evaluation.wasMissingAt(node, start)) {
+                // An instance that has moved to another node is complete once the rule reads no further back than that.
+                add(node, held.orElseGet(evaluation::likelyShared));
+            }
+        }
+    }
+
+    /** Copies do not answer for spans and logs here. A missing node receives none, so the gap ends with the rule's window. */
+    private void addTelemetryGaps(Rule.TelemetryQuery source, Holdings holdings, Evaluation evaluation, Telemetry telemetry) {
+        long start = evaluation.time - source.window().toMillis();
+        if (!source.logQl().isEmpty()) {
+            RuleQuery outline = new RuleQuery(telemetry.promQlLike(source.logQl()));
+            selected = Certainty.of(outline.root(), Certainty.NONE, false);
+            start = outline.start(evaluation.time);
+        } else if (!source.countsLogs()) {
+            selected = COUNTS_SPANS.matcher(source.traceQl()).matches() ? Certainty.AT_LEAST : Certainty.NONE;
+        }
+        for (NodeRef node : evaluation.unanswered().toList()) {
+            boolean hadNone = source.countsLogs() && !evaluation.results.containsKey(node) && holdings.of(node).filter(List::isEmpty).isPresent();
+            if (!hadNone && !evaluation.wasMissingAt(node, start)) {
+                everywhere |= scope.isEmpty();
+                add(node, List.of(Labels.fingerprint(node.getName())));
+            }
+        }
+    }
+
+    private void add(NodeRef node, List<Long> affected) {
+        values.addAll(affected);
+        if (!affected.isEmpty()) {
+            nodes.add(node.getName());
+        }
+    }
+
+    /** What an input could not record is missing here too, or is out of date. */
+    private void inherit(BlindSpots input) {
+        boolean sameScope = scope.equals(input.scope);
+        if (sameScope) {
+            frozen.addAll(input.frozen);
+        }
+        if (input.isBlind()) {
+            inherited = true;
+            everywhere |= input.everywhere || !sameScope;
+            values.addAll(input.values);
+            nodes.addAll(input.nodes);
+        }
+    }
+
+    /** A rule that reads only current values loses nothing but the series of the missing nodes themselves. */
+    boolean isBlind() {
+        return !nodes.isEmpty() && (!isExact() || (rule.records() && !live.containsAll(values)));
+    }
+
+    private boolean isExact() {
+        return !inherited && Certainty.of(rule.query().root(), selected, rule.telemetry().isPresent()) == Certainty.EXACT;
+    }
+
+    /** Whether a result must be looked at before it is recorded. */
+    boolean exist() {
+        return isBlind() || !frozen.isEmpty();
+    }
+
+    List<String> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Whether the missing data could change this series, or is why the result lacks it. */
+    boolean hide(Labels series) {
+        long value = value(series);
+        return frozen.contains(value) || ((everywhere || values.contains(value)) && !(live.contains(value) && isExact()));
+    }
+
+    /** Whether an alert may start from this series of the result. */
+    boolean allowAlert(Labels series) {
+        return !hide(series) || (!inherited && !frozen.contains(value(series)) && Certainty.provesPresence(rule.query().root(), selected, rule.telemetry().isPresent()));
+    }
+
+    /** Whether any missing node could change a series whose labels are not known. */
+    boolean hideAll() {
+        return everywhere && !isExact();
+    }
+
+    private long value(Labels series) {
+        return Labels.fingerprint(series.get(scope));
+    }
+}

@@ -1,0 +1,103 @@
+package io.gossamer.tracing.api;
+
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.metrics.copy.SeriesFeed;
+import io.gossamer.mirror.Copy;
+import io.gossamer.mirror.CopyReads;
+import io.gossamer.mirror.MirrorModule;
+import io.gossamer.model.Capability;
+import io.gossamer.model.Member;
+import io.gossamer.proto.ShardReply;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.internal.series.SeriesCopy;
+import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.time.Clock;
+import io.gossamer.tracing.TracingModule;
+import io.gossamer.tracing.keep.CopiedTelemetry;
+import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.Shards;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Answers shard requests in place of a missing node: for its logs and application metrics, and for its spans if it copied those. */
+final class CopyShards {
+    private final MirrorModule mirror;
+    private final TracingModule tracing;
+    private final Clock clock;
+    private final CopyReads.Query<ShardRequest, ShardReply> query;
+
+    /** By node id, when a copy last had no spans. Analyses ask in many rounds, which must not each wait for the same answer. */
+    private final Map<String, Long> withoutSpansNanos = new ConcurrentHashMap<>();
+
+    private volatile Optional<Function<String, LocalShard.LogReader>> logReaders = Optional.empty();
+
+    CopyShards(MirrorModule mirror, TracingModule tracing, Clock clock) {
+        this.mirror = mirror;
+        this.tracing = tracing;
+        this.clock = clock;
+        query = mirror.reads().declare("shard", ShardRequest.parser(), ShardReply.parser(), this::read);
+    }
+
+    void readLogsWith(Function<String, LocalShard.LogReader> byNode) {
+        logReaders = Optional.of(byNode);
+    }
+
+    /** Moves the nodes for which a copy answers from the failures to the answers. Blocks. */
+    void standIn(Map<String, Member> members, ShardRequest request, Shards.Replies replies) {
+        if (request.hasRosters() || request.getLinks().getMinutesCount() > 0) {
+            return;
+        }
+        long now = clock.monotonicNanos();
+        withoutSpansNanos.values().removeIf(at -> now - at > TimeUnit.SECONDS.toNanos(30));
+        Map<Member, CompletableFuture<Optional<ShardReply>>> asked = new HashMap<>();
+        for (String name : replies.failures().keySet()) {
+            Member member = members.get(name);
+            // A running node that failed, as on a scan that took too long, has more than its copy.
+            if (member != null && member.profile().supports(Capability.MIRROR) && mirror.presence().isMissing(member.id())
+                    && !(needsSpans(request) && withoutSpansNanos.containsKey(member.id().toString()))) {
+                asked.put(member, query.ask(member.id().toString(), request));
+            }
+        }
+        asked.forEach((member, pending) -> {
+            Optional<ShardReply> reply = pending.join();
+            if (reply.isPresent()) {
+                replies.failures().remove(member.name());
+                replies.answers().put(member.name(), reply.get());
+            } else if (needsSpans(request)) {
+                withoutSpansNanos.put(member.id().toString(), now);
+            }
+        });
+    }
+
+    private static boolean needsSpans(ShardRequest request) {
+        return !(request.hasLogs() || LocalShard.scansLogs(request) || request.hasMetrics() || request.hasLinks());
+    }
+
+    private ShardReply read(Copy copy, ShardRequest request) throws StorageException {
+        boolean hasSpans = CopiedTelemetry.hasSpans(copy);
+        if (needsSpans(request) && !hasSpans) {
+            throw new CallFailure(CallFailure.Kind.NOT_FOUND, "its spans were not copied", "");
+        }
+        String name = copy.origin().getName();
+        // Positions in a copy are not those of its origin, so following waits for that to return.
+        boolean follows = !request.getLogs().getFollow().isEmpty() && !request.getLogs().getFollow().equals("start");
+        Optional<TraceStore> store = request.hasMetrics() || follows ? Optional.empty() : CopiedTelemetry.store(copy, mirror.config(), clock);
+        Optional<SeriesCopy> series = request.hasMetrics() ? SeriesFeed.stored(copy) : Optional.empty();
+        Optional<SeriesStore> readable = series.isPresent() ? Optional.of(series.get().readable()) : Optional.empty();
+        LocalShard shard = new LocalShard(() -> store, since -> readable.map(each -> tracing.metrics(each, since)), minute -> List.of(), () -> name);
+        logReaders.ifPresent(byNode -> shard.readLogsWith(byNode.apply(name)));
+        return shard.read(request).toBuilder()
+                .setCopyNote(name + " does not answer. Its copy has " + (hasSpans || request.hasMetrics() ? "its data" : "its last 15 minutes of logs")
+                        + " until " + Instant.ofEpochSecond(copy.receivedMillis() / 1000) + ".")
+                .build();
+    }
+}
