@@ -165,6 +165,7 @@ mirror.add(LostTargets.feed(scraper::localTargets));
     @Override
     public void register(Registry registry) {
         series.register(registry);
+context.disk().watchTelemetry(series::loss);
         queries.register(registry);
         new QueryService(queries, membership, context.clock()).register(registry.rpcs());
         new SeriesService(series, membership, context.scheduler().readers(), mirror::recipients).register(registry.rpcs());

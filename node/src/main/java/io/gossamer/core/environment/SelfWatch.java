@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How this process and its disk are: what a daemon must know of itself before it speaks of others. Reads /proc where there
@@ -57,9 +59,12 @@ public final class SelfWatch {
                 telemetryLoss.get());
     }
 
-    /** Sets the source of {@link StorageHealth#telemetryLoss}, which must not block. */
-    public void watchTelemetry(Supplier<String> loss) {
-        telemetryLoss = loss;
+    /** Adds a source of {@link StorageHealth#telemetryLoss}, which must not block. */
+    public synchronized void watchTelemetry(Supplier<String> loss) {
+        Supplier<String> earlier = telemetryLoss;
+        telemetryLoss = () -> Stream.of(earlier.get(), loss.get())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     private static long rssBytes() {

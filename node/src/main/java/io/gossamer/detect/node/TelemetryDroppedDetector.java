@@ -37,7 +37,9 @@ public final class TelemetryDroppedDetector implements Detector {
                 String summary = name + " drops telemetry, and service alerts are blind to what it drops: "
                         + health.telemetryLoss();
                 Finding.Evidence hint = new Finding.Evidence(
-                        node, "`gossamer traces status` on " + name + " lists the senders and reasons", false);
+                        node,
+                        "`gossamer status` and `gossamer traces status` on " + name + " list the senders and reasons",
+                        false);
                 found.add(new Detection(
                         new Finding(rule(), node.toString(), name, summary, picture.labelsOf(node), List.of(hint)),
                         true));

@@ -4,6 +4,7 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.scheduler.Scheduler;
+import io.gossamer.metrics.model.Formats;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Matcher;
 import io.gossamer.metrics.model.Samples;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -66,6 +69,8 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
     private volatile @Nullable SeriesStore store;
     private volatile @Nullable String failure;
     private volatile SeriesStore.Usage lastUsage = new SeriesStore.Usage(0, Map.of(), 0, OptionalLong.empty());
+    private volatile String loss = "";
+    private long lossNanos;
     private long nextAttemptNanos;
     private boolean closed;
 
@@ -112,6 +117,7 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
         try {
             open().maintain(config().limits());
             lastUsage = open().usage();
+            describeLoss(open());
             failure = null;
         } catch (StorageException e) {
             if (failure == null && !upkeep.isShutdown()) {
@@ -119,6 +125,39 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
             }
             failure = e.getMessage();
         }
+    }
+
+    /** Counting a job's labels takes a moment, so it is repeated only every minute. */
+    private void describeLoss(SeriesStore open) {
+        long now = clock.monotonicNanos();
+        Rejection worst = rejections.worstLimit(now).orElse(null);
+        if (worst == null || config().limits().seriesMax() == 0) {
+            loss = "";
+        } else if (loss.isEmpty() || now - lossNanos > TimeUnit.MINUTES.toNanos(1)) {
+            boolean ofJob = worst.reason() == Rejection.Reason.SOURCE_LIMIT;
+            String job = ofJob
+                    ? worst.source()
+                    : lastUsage.activeBySource().entrySet().stream()
+                            .max(Map.Entry.comparingByValue())
+                            .map(Map.Entry::getKey)
+                            .orElse("");
+            loss = Escape.line("new series exceed " + (ofJob ? "metrics.series_per_job_max" : "metrics.series_max")
+                    + open.widestLabel(job, metric -> !metric.equals(HIDDEN))
+                            .map(widest -> String.format(
+                                    Locale.ROOT,
+                                    "; label %s has %,d values in %s of job %s",
+                                    Escape.truncate(widest.label(), 40),
+                                    widest.values(),
+                                    Escape.truncate(widest.metric(), 60),
+                                    Formats.quote(Escape.truncate(job, 40))))
+                            .orElse(""));
+            lossNanos = now;
+        }
+    }
+
+    /** Says that series were refused lately, and which label is the likely cause. Otherwise it is empty. Does not block. */
+    public String loss() {
+        return loss;
     }
 
     /** Returns the store, creating it if necessary. */

@@ -5,10 +5,12 @@ import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SeriesLimits;
 import io.gossamer.text.Escape;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The samples that were not stored lately, by job and reason. Thread-safe. */
@@ -27,13 +29,27 @@ final class RejectionLog {
         total.addAndGet(count);
         expire(nowNanos);
         Entry known = recent.get(rejection);
-        if (known != null || recent.size() < SHOWN_MAX) {
+        if (known != null || recent.size() < (isLimit(rejection) ? 2 : 1) * SHOWN_MAX) {
             recent.put(rejection, new Entry(count + (known == null ? 0 : known.count), nowNanos));
         }
     }
 
     private void expire(long nowNanos) {
         recent.values().removeIf(entry -> nowNanos - entry.lastNanos > SHOWN_NANOS);
+    }
+
+    private static boolean isLimit(Rejection rejection) {
+        return rejection.reason() == Rejection.Reason.SOURCE_LIMIT
+                || rejection.reason() == Rejection.Reason.SERIES_LIMIT;
+    }
+
+    /** The recent refusal of new series that has cost the most samples. */
+    synchronized Optional<Rejection> worstLimit(long nowNanos) {
+        expire(nowNanos);
+        return recent.entrySet().stream()
+                .filter(entry -> isLimit(entry.getKey()))
+                .max(Comparator.comparingLong(entry -> entry.getValue().count))
+                .map(Map.Entry::getKey);
     }
 
     long total() {

@@ -17,6 +17,7 @@ final class ActiveSeries {
     private final Map<String, List<Series>> byName = new HashMap<>();
     private final Map<String, Integer> weights = new HashMap<>();
     private int weight;
+    private int vitalWeight;
 
     /** No other series has a sample after this time. */
     private long othersUntil = Long.MIN_VALUE;
@@ -39,11 +40,29 @@ final class ActiveSeries {
                 .toList();
     }
 
+    /** At the node's limit, a job still gets an equal share, but at most half of the reserve that is left. So some is left for the next. */
     Rejection.@Nullable Reason refusal(Series series, SeriesLimits limits) {
-        if (weights.getOrDefault(series.source(), 0) + series.weight() > limits.sourceSeriesMax()) {
+        if (series.isVital() && limits.seriesMax() > 0 && vitalWeight < SeriesLimits.VITAL_SERIES_MAX) {
+            return null;
+        }
+        int own = weights.getOrDefault(series.source(), 0) + series.weight();
+        if (own > limits.sourceSeriesMax()) {
             return Rejection.Reason.SOURCE_LIMIT;
         }
-        return weight + series.weight() > limits.seriesMax() ? Rejection.Reason.SERIES_LIMIT : null;
+        int jobs = weights.size() + (weights.containsKey(series.source()) ? 0 : 1);
+        long reserve = (long) limits.seriesMax()
+                + limits.seriesMax() / SeriesLimits.RESERVE_DIVISOR
+                - (weight - Math.min(vitalWeight, SeriesLimits.VITAL_SERIES_MAX));
+        return weight + series.weight() <= limits.seriesMax() || own <= Math.min(limits.seriesMax() / jobs, reserve)
+                ? null
+                : Rejection.Reason.SERIES_LIMIT;
+    }
+
+    List<LabelSet> ofSource(String source) {
+        return byId.values().stream()
+                .filter(series -> series.source().equals(source))
+                .map(series -> series.labels)
+                .toList();
     }
 
     void add(Series series) {
@@ -53,6 +72,7 @@ final class ActiveSeries {
                 .add(series);
         weights.merge(series.source(), series.weight(), Integer::sum);
         weight += series.weight();
+        vitalWeight += series.isVital() ? series.weight() : 0;
     }
 
     void removeIf(Predicate<Series> test) {
@@ -63,6 +83,7 @@ final class ActiveSeries {
             byId.remove(series.id);
             weights.merge(series.source(), -series.weight(), (a, b) -> a + b == 0 ? null : a + b);
             weight -= series.weight();
+            vitalWeight -= series.isVital() ? series.weight() : 0;
             noteOther(series);
         }
     }

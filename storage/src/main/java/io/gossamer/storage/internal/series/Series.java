@@ -30,4 +30,16 @@ final class Series {
     int weight() {
         return 1 + labels.characters() / SeriesLimits.CHARACTERS_PER_SERIES;
     }
+
+    boolean isVital() {
+        return switch (labels.get(LabelSet.NAME)) {
+            case "up",
+                    "ALERTS",
+                    "scrape_duration_seconds",
+                    "scrape_samples_scraped",
+                    "scrape_samples_post_metric_relabeling",
+                    "scrape_series_added" -> true;
+            default -> false;
+        };
+    }
 }

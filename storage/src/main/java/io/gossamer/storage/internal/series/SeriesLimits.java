@@ -23,6 +23,12 @@ public record SeriesLimits(
     /** Of one histogram: several thousand buckets. */
     public static final int PAYLOAD_BYTES_MAX = 65_536;
 
+    /** Jobs within their share may exceed the node's limit by one part in this many, so that others cannot lock them out. */
+    static final int RESERVE_DIVISOR = 4;
+
+    /** Series that alerting itself needs have this limit of their own. It is twice what a node's targets and rules can give. */
+    static final int VITAL_SERIES_MAX = 100_000;
+
     /** How far a sender's clock may be ahead. */
     public static final Duration FUTURE_MAX = Duration.ofMinutes(10);
 

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,10 +85,10 @@ public final class SeriesStore implements AutoCloseable {
         try {
             database.change(handle -> {
                 if (copy) {
-    store.writer.recoverAsCopy(handle);
-} else {
-    store.writer.recover(handle);
-}
+                    store.writer.recoverAsCopy(handle);
+                } else {
+                    store.writer.recover(handle);
+                }
                 return true;
             });
         } catch (StorageException | RuntimeException failure) {
@@ -254,6 +255,17 @@ public final class SeriesStore implements AutoCloseable {
     /** Why samples cannot be written, if so. Never blocks. */
     public Optional<String> problem() {
         return Optional.of(database.health().problem()).filter(problem -> !problem.isEmpty());
+    }
+
+    /** Of a job's active series whose names pass the test. */
+    public Optional<WidestLabel> widestLabel(String job, Predicate<String> metrics) {
+        List<LabelSet> all;
+        synchronized (writer) {
+            all = writer.active.ofSource(job);
+        }
+        return WidestLabel.of(all.stream()
+                .filter(labels -> metrics.test(labels.get(LabelSet.NAME)))
+                .toList());
     }
 
     public Usage usage() throws StorageException {

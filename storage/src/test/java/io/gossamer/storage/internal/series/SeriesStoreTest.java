@@ -238,6 +238,26 @@ class SeriesStoreTest {
     }
 
     @Test
+    void aFullNodeStillTakesSmallJobsAndWhatAlertingNeeds() throws StorageException {
+        SampleBatch batch = new SampleBatch();
+        for (String job : List.of("one", "two", "three")) {
+            IntStream.range(0, 700).forEach(id -> batch.add(labels("a", job, id), now, 1));
+        }
+        store.append(batch, LIMITS);
+
+        assertThat(store.usage().activeBySource()).isEqualTo(Map.of("one", 600, "two", 400, "three", 125));
+        assertThat(append(labels("errors_total", "small", 0), now, 1)).isEmpty();
+        for (String vital : List.of("up", "scrape_duration_seconds", "ALERTS")) {
+            assertThat(append(labels(vital, "one", 0), now, 1)).isEmpty();
+        }
+        assertThat(store.widestLabel("one", metric -> true)).contains(new WidestLabel("a", "id", 600));
+        for (int job = 0; job < 1_000; job++) {
+            append(labels("a", "job" + job, 0), now, 1);
+        }
+        assertThat(store.usage().activeSeries()).isEqualTo(1_253);
+    }
+
+    @Test
     void badSamplesAreNamedAndTheOthersStored() throws StorageException {
         SampleBatch batch = new SampleBatch();
         batch.add(labels("a", "j", 1), now - 3 * DAY, 1);
