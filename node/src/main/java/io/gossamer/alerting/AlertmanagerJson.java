@@ -50,6 +50,7 @@ final class AlertmanagerJson {
                         .limit(3)
                         .map(EvidenceRecord::getStatement)
                         .collect(Collectors.joining("\n"))));
+        annotations.putAll(alert.getDetails().getAnnotationsMap());
         if (alert.hasAcknowledged()) {
             annotations.put("acknowledged_by", alert.getAcknowledged().getBy());
         }

@@ -1,10 +1,12 @@
 package io.gossamer.config;
 
+import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.RawValue.Mapping;
 import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.RawValue.Sequence;
+import io.gossamer.config.value.Scalars;
 import io.gossamer.text.Escape;
 import io.gossamer.text.TextFiles;
 import java.io.ByteArrayInputStream;
@@ -17,7 +19,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +48,8 @@ public final class RuleFiles {
      * Users have many rule files, so one replaces only the groups that it names, and a group without rules is removed. Any other
      * document is returned as it is.
      */
-    public static SharedConfig merged(String document, SharedConfig given, SharedConfig inForce) {
+    public static SharedConfig merged(
+            String document, SharedConfig given, SharedConfig inForce, List<String> warnings) {
         boolean isRuleFile = YamlSource.read(document, "", new Problems())
                 .filter(root -> root.fields().containsKey(GROUPS))
                 .isPresent();
@@ -57,7 +65,13 @@ public final class RuleFiles {
             if (index < 0) {
                 groups.add(group);
             } else {
-                groups.set(index, group);
+                Set<String> lost = ruleNames(groups.set(index, group));
+                lost.removeAll(ruleNames(group));
+                if (!lost.isEmpty()) {
+                    warnings.add("The group '" + name(group) + "' replaces the one of that name, which removes "
+                            + Escape.truncate(String.join(", ", lost), 1_000)
+                            + ". If they belong to another file, rename one group and apply both files again");
+                }
                 names.set(index, "\n"); // so that a name which the file repeats is still refused
             }
         }
@@ -65,6 +79,36 @@ public final class RuleFiles {
                 && mapping.fields().get("rules") instanceof Sequence rules
                 && rules.items().isEmpty());
         return given.put(KEY, new Sequence(groups, added.place()));
+    }
+
+    /** The values of the label {@code severity} in the rule groups of a whole configuration, in lower case. */
+    public static Set<String> severities(ConfigValues values) {
+        ConfigKey<Map<String, String>> labels = ConfigKey.field("labels", Plurals.map(".*", 0, Scalars.line()));
+        return Stream.concat(
+                        entries(values, OBJECTIVES_KEY),
+                        entries(values, KEY).flatMap(group -> Stream.concat(Stream.of(group), entries(group, "rules"))))
+                .flatMap(entry -> entry.find(labels).map(all -> all.get("severity")).stream())
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+    }
+
+    /** The keys themselves are declared above this package, and values are found by their paths. */
+    private static Stream<ConfigValues> entries(ConfigValues values, String path) {
+        return values.find(ConfigKey.field(path, Plurals.list(ConfigValues.mapping()))).orElse(List.of()).stream();
+    }
+
+    private static Set<String> ruleNames(RawValue group) {
+        Set<String> names = new TreeSet<>();
+        if (group instanceof Mapping mapping && mapping.fields().get("rules") instanceof Sequence rules) {
+            for (RawValue rule : rules.items()) {
+                if (rule instanceof Mapping entry
+                        && entry.fields().get(entry.fields().containsKey("alert") ? "alert" : "record")
+                                instanceof Scalar name) {
+                    names.add(name.text());
+                }
+            }
+        }
+        return names;
     }
 
     private static String name(RawValue group) {

@@ -29,9 +29,11 @@ final class MatcherCheck {
             List.of("severity", "alertname", "from_zone", "operation", "receiver", "direction", "component");
 
     private final Set<String> rules = new TreeSet<>(RuleNames.CONFIGURABLE.names());
+    private final Set<String> severities = new TreeSet<>(SEVERITIES);
     private final Consumer<String> warn;
 
-    MatcherCheck(List<Threshold> thresholds, Consumer<String> warn) {
+    MatcherCheck(List<Threshold> thresholds, Set<String> ruleSeverities, Consumer<String> warn) {
+        severities.addAll(ruleSeverities);
         this.warn = warn;
         rules.addAll(
                 List.of(Routing.RECEIVER_FAILING, "service_errors", "service_latency", "service_absent", "root_cause"));
@@ -45,10 +47,10 @@ final class MatcherCheck {
             String where = fields.place(values).where() + ": " + key + ": ";
             labels(List.of(matcher.name()), fields.place(values), key);
             for (LabelMatcher each : alternatives(matcher)) {
-                if (each.name().equals("severity") && namesNone(each, SEVERITIES)) {
+                if (each.name().equals("severity") && namesNone(each, severities)) {
                     warn.accept(where + "no alert has the severity '" + each.value() + "'"
                             + Nearest.hint(each.value(), SEVERITIES)
-                            + "; the severities are info, warning and critical");
+                            + "; the severities are info, warning and critical, and those of your rules");
                 } else if (List.of("rule", "alertname").contains(each.name()) && namesNone(each, rules)) {
                     slip(each.value(), rules)
                             .ifPresent(rule -> warn.accept(

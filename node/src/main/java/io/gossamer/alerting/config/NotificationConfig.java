@@ -8,6 +8,7 @@ import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigSection;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.config.RuleFiles;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.ValueType.WrongValueException;
@@ -84,7 +85,7 @@ public record NotificationConfig(
             throws WrongValueException {
         GossamerConfig.Alerting core = context.core().alerting();
         List<Threshold> thresholds = part(values, THRESHOLDS, ThresholdSchema::bind);
-        MatcherCheck check = new MatcherCheck(thresholds, context::warn);
+        MatcherCheck check = new MatcherCheck(thresholds, RuleFiles.severities(values), context::warn);
         RouteSchema schema = new RouteSchema(
                 part(values, RECEIVERS, receivers -> routable(receivers, core)),
                 part(values, TIMES, TimeIntervalSchema::bind),

@@ -35,6 +35,7 @@ final class Notifications {
                 .setSubject(alert.getSubject())
                 .setSummary(summary(alert))
                 .putAllLabels(alert.getLabelsMap())
+                .putAllAnnotations(alert.getDetails().getAnnotationsMap())
                 .setStartsAt(instant(start))
                 .setPendingSeconds((start.getStateNanos() - alert.getPendingAt().getStateNanos()) / 1e9)
                 .setScope(alert.getLocal() ? "local" : "mesh")

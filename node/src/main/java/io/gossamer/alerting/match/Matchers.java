@@ -2,6 +2,7 @@ package io.gossamer.alerting.match;
 
 import io.gossamer.alerting.match.LabelMatcher.Operator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -59,7 +60,13 @@ public record Matchers(List<LabelMatcher> all) {
 
     private boolean matches(Map<String, String> labels, UnaryOperator<String> rename) {
         for (LabelMatcher matcher : all) {
-            if (!matcher.matches(labels.get(rename.apply(matcher.name())))) {
+            boolean holds = matcher.matches(labels.get(rename.apply(matcher.name())));
+            // An alert has both its severity and the word that its rule wrote, such as "page".
+            String written = matcher.name().equals("severity") ? labels.get("rule_severity") : null;
+            if (written != null && holds == matcher.isNegative()) {
+                holds = matcher.matches(written.toLowerCase(Locale.ROOT));
+            }
+            if (!holds) {
                 return false;
             }
         }

@@ -7,14 +7,19 @@ import io.gossamer.config.value.ValueType.WrongValueException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Lists and maps of single values. On one line, as in a variable or a flag: {@code a,b} and {@code k=v,k=v}. */
 public final class Plurals {
     public static final int ITEMS_MAX = 256;
+
+    /** For lists that tools generate, such as targets. The size of a document bounds them first. */
+    public static final int MANY_ITEMS_MAX = 50_000;
 
     private Plurals() {}
 
@@ -26,12 +31,9 @@ public final class Plurals {
         return new ValueType<>() {
             @Override
             public List<T> read(RawValue raw) throws WrongValueException {
-                List<T> values = new ArrayList<>();
-                for (RawValue part : items(raw)) {
-                    T value = item.read(part);
-                    if (!values.contains(value)) {
-                        values.add(value);
-                    }
+                Set<T> values = new LinkedHashSet<>();
+                for (RawValue part : items(raw, Math.max(ITEMS_MAX, itemsMax))) {
+                    values.add(item.read(part));
                 }
                 if (values.size() > itemsMax) {
                     throw new WrongValueException(raw, "at most " + itemsMax + " items are allowed");
@@ -66,6 +68,10 @@ public final class Plurals {
     }
 
     public static List<RawValue> items(RawValue raw) throws WrongValueException {
+        return items(raw, ITEMS_MAX);
+    }
+
+    private static List<RawValue> items(RawValue raw, int itemsMax) throws WrongValueException {
         List<RawValue> items;
         if (raw instanceof Sequence sequence) {
             items = sequence.items();
@@ -79,8 +85,8 @@ public final class Plurals {
         } else {
             throw new WrongValueException(raw, "expected a list");
         }
-        if (items.size() > ITEMS_MAX) {
-            throw new WrongValueException(raw, "at most " + ITEMS_MAX + " items are allowed");
+        if (items.size() > itemsMax) {
+            throw new WrongValueException(raw, "at most " + itemsMax + " items are allowed");
         }
         return items;
     }

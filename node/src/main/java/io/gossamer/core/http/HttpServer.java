@@ -31,7 +31,9 @@ import java.util.concurrent.TimeUnit;
  * and holds the clients of streams. See {@link HttpRoutes} for what is where.
  */
 public final class HttpServer implements AutoCloseable {
-    static final int LINE_BYTES_MAX = 4096;
+    /** Dashboards put hundreds of host names into the URL of a query. */
+    static final int LINE_BYTES_MAX = 64 * 1024;
+
     static final int HEADER_BYTES_MAX = 16 * 1024;
     static final int BODY_BYTES_MAX = 64 * 1024;
     static final long REPLY_BYTES_MAX = 144L * 1024 * 1024;

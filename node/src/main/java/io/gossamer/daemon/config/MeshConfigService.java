@@ -180,7 +180,8 @@ final class MeshConfigService {
             }
             StaleEdits.check(missed, unmasked, before, source);
             return before.without(request.getUnsetList())
-                    .with(RuleFiles.merged(request.getDocument(), unmasked, inForce.without(request.getUnsetList())));
+                    .with(RuleFiles.merged(
+                            request.getDocument(), unmasked, inForce.without(request.getUnsetList()), warnings));
         });
         return change(
                 base,

@@ -13,11 +13,12 @@ import java.util.Map;
 /** Addresses with common labels: one entry of {@code static_configs}, or of a file of targets. */
 public record TargetGroup(List<String> targets, Map<String, String> labels) {
     private static final ConfigKey<List<String>> TARGETS =
-            ConfigKey.field("targets", Plurals.list(Scalars.line()), "[]");
+            ConfigKey.field("targets", Plurals.list(Scalars.line(), Plurals.MANY_ITEMS_MAX), "[]");
     private static final ConfigKey<Map<String, String>> LABELS = ConfigKey.field(
             "labels", Plurals.map(".{1,200}", SeriesLimits.LABELS_MAX, Scalars.verbatim(Scalars.TEXT_MAX)), "{}");
 
-    public static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(TARGETS, LABELS));
+    public static final ValueType<List<ConfigValues>> LIST =
+            Plurals.list(ConfigValues.mapping(TARGETS, LABELS), Plurals.MANY_ITEMS_MAX);
 
     public static List<TargetGroup> read(List<ConfigValues> entries) throws ValueType.WrongValueException {
         List<TargetGroup> groups = new ArrayList<>();

@@ -76,7 +76,8 @@ final class OtlpReader implements MetricSource {
             } catch (IllegalArgumentException foreign) {
                 continue;
             }
-            visitor.visit(stream.describe(entry.getKey()));
+            visitor.visit(
+                    stream.describe(entry.getKey(), entry.getValue().get(0).get("instance")));
         }
     }
 

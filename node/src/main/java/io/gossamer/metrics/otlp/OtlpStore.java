@@ -279,7 +279,7 @@ public final class OtlpStore {
         Map<String, String> notes =
                 series.ifUsed(store -> store.notes(MIGRATED)).orElse(Map.of());
         long since = Long.parseLong(notes.getOrDefault("", "0"));
-        OtlpTranslator older = new OtlpTranslator(node);
+        OtlpTranslator older = new OtlpTranslator(node, false);
         Appender appender = series.importer();
         long[] newest = {0};
         traces.metricSamples(since, points -> {

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -49,6 +50,9 @@ final class OtlpTranslator {
 
     private static final Set<String> IDENTIFYING = Set.of("service.name", "service.namespace", "service.instance.id");
 
+    /** A total that has had no sample for this long gets one before its next delta. */
+    private static final long QUIET_MILLIS = 90_000;
+
     /** What is remembered of one series. */
     private static final class Stream {
         /** For each writer, its start time and the time of its last point. */
@@ -63,6 +67,7 @@ final class OtlpTranslator {
     }
 
     private final String node;
+    private final boolean anchorsDeltas;
 
     /** By fingerprint, least recently used first. */
     private final Map<Long, Stream> streams = new LinkedHashMap<>(16, 0.75f, true);
@@ -74,6 +79,12 @@ final class OtlpTranslator {
     private String name = "";
 
     OtlpTranslator(String node) {
+        this(node, true);
+    }
+
+    /** Without {@code anchorsDeltas}, each point gives exactly one sample per series. */
+    OtlpTranslator(String node, boolean anchorsDeltas) {
+        this.anchorsDeltas = anchorsDeltas;
         this.node = node;
     }
 
@@ -226,6 +237,9 @@ final class OtlpTranslator {
             } else if (!delta) {
                 sink.add(entry.getKey(), millis, entry.getValue());
             } else if (Double.isFinite(entry.getValue())) {
+                if (needsAnchor(entry.getKey(), millis)) {
+                    sink.add(entry.getKey(), millis - 1, stream(entry.getKey()).total);
+                }
                 Stream stream = advance(entry.getKey(), millis);
                 stream.total += entry.getValue();
                 sink.add(entry.getKey(), stream.lastMillis, stream.total);
@@ -242,6 +256,11 @@ final class OtlpTranslator {
         return newest;
     }
 
+    /** A sender of deltas is silent while nothing happens, but {@code increase} needs the total before a delta in the same range. */
+    private boolean needsAnchor(Labels labels, long millis) {
+        return anchorsDeltas && millis - stream(labels).lastMillis > QUIET_MILLIS;
+    }
+
     /** A total must not fall in order of time, so a delta that arrives late is dated just after the previous one. */
     private Stream advance(Labels labels, long millis) {
         Stream stream = stream(labels);
@@ -254,6 +273,12 @@ final class OtlpTranslator {
         if (!delta || !histogram.isValid()) {
             sink.add(labels, millis, histogram);
             return;
+        }
+        if (needsAnchor(labels, millis)) {
+            sink.add(
+                    labels,
+                    millis - 1,
+                    Objects.requireNonNullElse(stream(labels).histogram, histogram.map(value -> 0)));
         }
         Stream stream = advance(labels, millis);
         Histogram total = stream.histogram == null ? histogram : stream.histogram.plus(histogram);

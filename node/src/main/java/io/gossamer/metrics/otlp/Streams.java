@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Names streams. A stream is an OTLP metric with one resource, scope and set of attributes. It has a hidden series per writer, whose labels
@@ -37,7 +38,8 @@ final class Streams {
             "service.instance.id",
             "deployment.environment",
             "deployment.environment.name",
-            "k8s.namespace.name");
+            "k8s.namespace.name",
+            "k8s.pod.name");
 
     /** @param shape holds the attributes of any type of point, and the bounds of a histogram */
     record Stream(Metric metric, Resource resource, HistogramDataPoint shape) {
@@ -54,7 +56,9 @@ final class Streams {
             }
         }
 
-        MetricSeries describe(long id) {
+        MetricSeries describe(long id, String instance) {
+            Map<String, String> sender = new TreeMap<>(Attributes.toMap(resource.getAttributesList()));
+            sender.put("instance", instance);
             return new MetricSeries(
                     id,
                     Attributes.text(resource.getAttributesList(), Attributes.SERVICE_NAME),
@@ -65,7 +69,7 @@ final class Streams {
                     !metric.hasGauge() && !DataPoints.isDelta(metric),
                     metric.getSum().getIsMonotonic(),
                     Attributes.toMap(shape.getAttributesList()),
-                    Attributes.toMap(resource.getAttributesList()));
+                    sender);
         }
     }
 

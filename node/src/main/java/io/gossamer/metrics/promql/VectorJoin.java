@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** An arithmetic or comparison operator between two vectors, as a hash join. The "one" side is kept, and the "many" side streams. */
@@ -50,6 +51,11 @@ final class VectorJoin {
     void run() {
         Double fillOne = swapped ? matching.fillLeft() : matching.fillRight();
         Double fillMany = swapped ? matching.fillRight() : matching.fillLeft();
+        if (swapped && !Objects.equals(fillOne, fillMany)) {
+            Evaluation.add(
+                    evaluator.evaluation.warnings,
+                    "with group_right, fill_left and fill_right fill the side that they name, but Prometheus may fill the other; swap the operands and use group_left");
+        }
         for (StepSeries one : evaluator.collect(swapped ? binary.left() : binary.right(), steps)) {
             ones.computeIfAbsent(matching.grouping().key(one.labels), absent -> new ArrayList<>())
                     .add(one);

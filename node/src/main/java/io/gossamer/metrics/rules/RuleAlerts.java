@@ -11,6 +11,7 @@ import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.rules.template.Template;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.AlertSources;
@@ -121,12 +122,29 @@ final class RuleAlerts implements QueryAlerts {
                         open++;
                         openByRule.put(rule, ofRule + 1);
                     }
-                    detections.add(new Detection(finding(picture, key, node, state, alert), alert.firing()));
+                    detections.add(new Detection(finding(picture, key, node, state, alert), alert.firing())
+                            .with(details(alert.match().get())));
                 }
             }
             state.withoutRoom = withoutRoom;
         }
         return detections;
+    }
+
+    /** The shortest annotations first. One that does not fit is left out, because half a link is of no use. */
+    private static AlertDetails.Builder details(ActiveAlert.Match match) {
+        AlertDetails.Builder details = AlertDetails.newBuilder();
+        int bytes = 0;
+        for (Map.Entry<String, String> annotation : match.annotations().entrySet().stream()
+                .sorted(Comparator.comparingInt(each -> each.getValue().length()))
+                .toList()) {
+            byte[] text = annotation.getValue().getBytes(StandardCharsets.UTF_8);
+            bytes += text.length + annotation.getKey().getBytes(StandardCharsets.UTF_8).length;
+            if (bytes <= RuleLimits.ANNOTATION_BYTES_MAX) {
+                details.putAnnotations(storable(annotation.getKey()), new String(text, StandardCharsets.UTF_8));
+            }
+        }
+        return details;
     }
 
     private static Optional<NodeId> nodeOf(Labels labels, Map<String, NodeId> members) {

@@ -19,6 +19,9 @@ final class RuleLimits {
     /** Characters of an alert's labels in the replicated state, whose records have 32 KiB. */
     static final int LABELS_LENGTH_MAX = 3_000;
 
+    /** Of its annotations, which receivers get as they were written. */
+    static final int ANNOTATION_BYTES_MAX = 3_000;
+
     /** Nodes that an alert's record lists as its sources. Without the list, every silent node delays its end after a failover. */
     static final int SOURCES_MAX = 500;
 
@@ -27,6 +30,9 @@ final class RuleLimits {
 
     /** Different queries in the templates of one rule's evaluation. */
     static final int TEMPLATE_QUERIES_MAX = 200;
+
+    /** More than fit the mesh-wide configuration. */
+    static final int RULES_PER_GROUP_MAX = 2_000;
 
     private RuleLimits() {}
 }

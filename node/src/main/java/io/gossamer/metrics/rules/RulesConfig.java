@@ -66,8 +66,10 @@ public final class RulesConfig {
     private static final ConfigKey<Integer> LIMIT = ConfigKey.field("limit", Scalars.whole(0, 10_000_000), "0");
     private static final ConfigKey<List<ConfigValues>> RULES = ConfigKey.field(
             "rules",
-            Plurals.list(ConfigValues.mapping(
-                    ALERT, RECORD, EXPR, TRACEQL, LOGQL, LOGS, WINDOW, FOR, KEEP, LABELS, ANNOTATIONS)),
+            Plurals.list(
+                    ConfigValues.mapping(
+                            ALERT, RECORD, EXPR, TRACEQL, LOGQL, LOGS, WINDOW, FOR, KEEP, LABELS, ANNOTATIONS),
+                    RuleLimits.RULES_PER_GROUP_MAX),
             "[]");
 
     private static final ConfigKey<List<ConfigValues>> GROUPS = ConfigKey.of(

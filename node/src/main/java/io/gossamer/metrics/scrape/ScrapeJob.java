@@ -42,7 +42,8 @@ record ScrapeJob(
         List<Discoveries.Entry> discoveries,
         List<RelabelRule> targetRules,
         List<RelabelRule> metricRules) {
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int JOBS_MAX = 2_000;
+private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     static final ConfigKey<Duration> EVALUATION_INTERVAL =
             ConfigKey.field("evaluation_interval", Quantity.duration("1s", "1d"));
@@ -102,7 +103,7 @@ record ScrapeJob(
             RELABEL, METRIC_RELABEL);
 
     static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(
-            Stream.concat(FIELDS.stream(), DISCOVERIES.stream().map(DiscoveryType::key)).toArray(ConfigKey<?>[]::new)));
+            Stream.concat(FIELDS.stream(), DISCOVERIES.stream().map(DiscoveryType::key)).toArray(ConfigKey<?>[]::new)), JOBS_MAX);
 
     /** The last two are for rules. Prometheus' queries do not see external labels either. */
     static final ValueType<ConfigValues> GLOBAL =

@@ -188,7 +188,8 @@ final class ScrapeRecorder {
                 .mapToObj(Formats::bound)
                 .findAny()
                 .orElse(text));
-        labels.values().removeIf(String::isEmpty);
+        // An honoured label that is empty keeps the target's away, as the Pushgateway needs.
+        labels.values().removeIf(value -> value.isEmpty() && !target.job().honorLabels());
         target.labels().toMap().forEach((name, value) -> {
             String own = target.job().honorLabels() ? labels.putIfAbsent(name, value) : labels.put(name, value);
             if (own != null && !target.job().honorLabels()) {
@@ -200,6 +201,7 @@ final class ScrapeRecorder {
                 labels.put(exported, own);
             }
         });
+        labels.values().removeIf(String::isEmpty);
         if (!RelabelRule.applyAll(target.job().metricRules(), labels)) {
             return Labels.EMPTY;
         }

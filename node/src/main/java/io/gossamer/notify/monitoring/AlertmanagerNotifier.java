@@ -67,7 +67,18 @@ public final class AlertmanagerNotifier extends StateNotifier {
 
     private JsonObject postable(AlertNotification alert) {
         Map<String, String> labels = new TreeMap<>(Map.of("cluster", alert.getCluster()));
-        AlertLabels.of(alert).forEach((name, value) -> labels.put(name.replaceAll("\\W|^(?=\\d)", "_"), value));
+        AlertLabels.of(alert).forEach((name, value) -> labels.put(validName(name), value));
+        labels.put("severity", alert.getLabelsOrDefault("rule_severity", alert.getSeverity()));
+        Map<String, String> annotations = new TreeMap<>(Map.of(
+                "summary",
+                alert.getSummary(),
+                "headline",
+                MessageModel.headline(alert),
+                "subject",
+                alert.getSubject(),
+                "description",
+                String.join("\n", alert.getEvidenceList())));
+        alert.getAnnotationsMap().forEach((name, text) -> annotations.put(validName(name), text));
         labels.values().removeIf(String::isEmpty);
         Instant start = Instant.parse(alert.getStartsAt());
         Instant end = Message.isFiring(alert)
@@ -82,16 +93,12 @@ public final class AlertmanagerNotifier extends StateNotifier {
                 "endsAt",
                 end.toString(),
                 "annotations",
-                object(
-                        "summary",
-                        alert.getSummary(),
-                        "headline",
-                        MessageModel.headline(alert),
-                        "subject",
-                        alert.getSubject(),
-                        "description",
-                        String.join("\n", alert.getEvidenceList())),
+                annotations,
                 "generatorURL",
                 MessageModel.link(context.webUrl().get(), alert.getAlertId()));
+    }
+
+    private static String validName(String name) {
+        return name.replaceAll("\\W|^(?=\\d)", "_");
     }
 }

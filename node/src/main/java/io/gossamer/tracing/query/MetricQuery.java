@@ -9,6 +9,7 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.internal.MetricSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Application metrics: listing them, and reading one metric's series from every shard. */
 final class MetricQuery {
@@ -24,6 +28,16 @@ final class MetricQuery {
     private static final int POINTS_MAX = 400;
     /** The most that one node lists. */
     private static final int LIST_BYTES_MAX = 4 << 20;
+
+    /** The attributes of a sender that may tell equal series apart, the most readable first. */
+    private static final List<String> SENDER_KEYS = List.of(
+            "deployment.environment.name",
+            "deployment.environment",
+            "service.namespace",
+            "k8s.namespace.name",
+            "k8s.pod.name",
+            "instance",
+            "gossamer.resource");
 
     private MetricQuery() {}
 
@@ -67,6 +81,7 @@ final class MetricQuery {
         Map<String, AppMetric> metrics = new TreeMap<>();
         Set<String> warnings = new TreeSet<>();
         store.warning().ifPresent(warnings::add);
+        List<Map<String, String>> senders = new ArrayList<>();
         AtomicLong listBytes = new AtomicLong();
         store.series(name -> wanted.getName().isEmpty() || wanted.getName().equals(name), series -> {
             if (!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service())) {
@@ -94,6 +109,7 @@ final class MetricQuery {
             List<AppMetricSeries.Point> points =
                     MetricSteps.read(store, series, range, stepNanos(range), warnings::add);
             if (!points.isEmpty()) {
+                senders.add(series.resource());
                 AppMetricSeries.Builder plotted = out.addSeriesBuilder()
                         .setService(series.service())
                         .putAllAttributes(series.attributes())
@@ -102,7 +118,26 @@ final class MetricQuery {
                         .ifPresent(id -> plotted.putAttributes("service.instance.id", id));
             }
         });
+        SENDER_KEYS.forEach(
+                key -> tellApart(out, key, index -> senders.get(index).getOrDefault(key, "")));
+        tellApart(out, "stream", index -> Integer.toString(index + 1));
         out.addAllMetrics(metrics.values()).getCoverageBuilder().addAllWarnings(warnings);
+    }
+
+    /** Adds an attribute to the series that have equal labels, if they differ in it. */
+    private static void tellApart(AppMetricsReply.Builder out, String key, IntFunction<String> values) {
+        IntStream.range(0, out.getSeriesCount())
+                .boxed()
+                .collect(Collectors.groupingBy(index -> Map.entry(
+                        out.getSeriesOrBuilder(index).getService(),
+                        Map.copyOf(out.getSeriesOrBuilder(index).getAttributesMap()))))
+                .values()
+                .stream()
+                .filter(equal -> equal.stream().map(values::apply).distinct().count() > 1)
+                .flatMap(List::stream)
+                .filter(index -> !values.apply(index).isEmpty()
+                        && !out.getSeriesOrBuilder(index).containsAttributes(key))
+                .forEach(index -> out.getSeriesBuilder(index).putAttributes(key, values.apply(index)));
     }
 
     private static long stepNanos(TimeRange range) {
