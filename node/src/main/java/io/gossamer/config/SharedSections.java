@@ -35,6 +35,7 @@ public final class SharedSections {
 
     static {
         KEYS.put("oidc", List.of("api.oidc"));
+        KEYS.put("remote_write", List.of("metrics.remote_write"));
         KEYS.put("rule_groups", List.of(RuleFiles.KEY));
         KEYS.put("objectives", List.of(RuleFiles.OBJECTIVES_KEY));
         KEYS.put("scrape_configs", List.of("metrics.global", "metrics.scrape_configs"));

@@ -22,6 +22,7 @@ import io.gossamer.metrics.copy.CopiedSeries;
 import io.gossamer.metrics.copy.LostTargets;
 import io.gossamer.metrics.copy.SeriesFeed;
 import io.gossamer.metrics.discovery.Discovery;
+import io.gossamer.metrics.export.RemoteWriters;
 import io.gossamer.metrics.ingest.RemoteWriteReceiver;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.SeriesSource;
@@ -58,7 +59,7 @@ public final class MetricsModule implements NodeModule {
 
     private final NodeContext context;
     private final MembershipModule membership;
-private final MirrorModule mirror;
+    private final MirrorModule mirror;
     private final Consumer<Caller> requireSender;
     private final BooleanSupplier accepting;
     private final Supplier<Optional<TraceStore>> traces;
@@ -68,6 +69,7 @@ private final MirrorModule mirror;
     private final SelfScraper self;
     private final NodeSource source;
     private final MeshQueries queries;
+    private final RemoteWriters writers;
 
     /** One thread decodes all requests, which bounds their CPU and heap. */
     private final WorkerPool ingest;
@@ -85,13 +87,14 @@ private final MirrorModule mirror;
     public MetricsModule(
             NodeContext context,
             MembershipModule membership,
-            MirrorModule mirror, MetricsRegistry meters,
+            MirrorModule mirror,
+            MetricsRegistry meters,
             Consumer<Caller> requireSender,
             BooleanSupplier accepting,
             Supplier<Optional<TraceStore>> traces) {
         this.context = context;
         this.membership = membership;
-this.mirror = mirror;
+        this.mirror = mirror;
         this.requireSender = requireSender;
         this.accepting = accepting;
         this.traces = traces;
@@ -106,15 +109,24 @@ this.mirror = mirror;
         scraper = new Scraper(context, mirror.presence(), series, this::lastScrape);
         source = new NodeSource(series, this::ownLabels, this::awaitOwnMetrics);
         self = new SelfScraper(context, membership::view, series, meters, source::isFromHistory);
-        queries = new MeshQueries(context, membership, series, new CopiedSeries(source, mirror.holder(), mirror.presence(), context.clock()), scraper::targets);
-mirror.add(new SeriesFeed(series, context.clock()));
-mirror.add(LostTargets.feed(scraper::localTargets));
+        queries = new MeshQueries(
+                context,
+                membership,
+                series,
+                new CopiedSeries(source, mirror.holder(), mirror.presence(), context.clock()),
+                scraper::targets);
+        mirror.add(new SeriesFeed(series, context.clock()));
+        mirror.add(LostTargets.feed(scraper::localTargets));
+        writers = new RemoteWriters(context, series);
         ingest = new WorkerPool(Niceness.threads("gossamer-remote-write"), 1, context.apiTally());
         migration = new WorkerPool(Niceness.threads("gossamer-series-migration"), 1, context.apiTally());
     }
 
     private Set<Labels> lastScrape(Labels target, long beforeMillis, boolean anyNode) {
-        return LastScrape.find(target, beforeMillis, (text, time) -> queries.query(text, Steps.instant(time), Duration.ofSeconds(10), node -> anyNode));
+        return LastScrape.find(
+                target,
+                beforeMillis,
+                (text, time) -> queries.query(text, Steps.instant(time), Duration.ofSeconds(10), node -> anyNode));
     }
 
     /** The instances and nodes whose targets this node scrapes in place of a missing member. */
@@ -165,13 +177,15 @@ mirror.add(LostTargets.feed(scraper::localTargets));
     @Override
     public void register(Registry registry) {
         series.register(registry);
-context.disk().watchTelemetry(series::loss);
+        context.disk().watchTelemetry(series::loss);
         queries.register(registry);
         new QueryService(queries, membership, context.clock()).register(registry.rpcs());
-        new SeriesService(series, membership, context.scheduler().readers(), mirror::recipients).register(registry.rpcs());
+        new SeriesService(series, membership, context.scheduler().readers(), mirror::recipients)
+                .register(registry.rpcs());
         new PrometheusApi(queries, context.clock()).register(registry.http());
         new RemoteWriteReceiver(series, this::admit, ingest).register(registry.http());
         scraper.register(registry);
+        writers.register(registry);
         registry.limits()
                 .watch(
                         "one OTLP point per series and time",
@@ -193,6 +207,7 @@ context.disk().watchTelemetry(series::loss);
     public void start() {
         series.start(context.scheduler());
         series.whenUsed(self::start);
+        series.whenUsed(writers::start);
         scraper.startIfNeeded();
         if (!migrated.isDone()) {
             migration.execute(this::migrate);
@@ -225,6 +240,7 @@ context.disk().watchTelemetry(series::loss);
     public void close() {
         closed = true;
         scraper.close();
+        writers.close();
         self.close();
         queries.close();
         ingest.close();

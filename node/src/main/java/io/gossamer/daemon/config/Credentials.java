@@ -27,13 +27,32 @@ final class Credentials {
     private static final String CHANGED = MASK + " (changed)";
     private static final String WEBHOOKS = "alerting.webhooks";
     private static final String JOBS = "metrics.scrape_configs";
-    private static final List<String> LISTS = List.of(HostView.RECEIVERS, WEBHOOKS, JOBS, HostView.OIDC);
+    private static final String WRITES = "metrics.remote_write";
+    private static final List<String> LISTS = List.of(HostView.RECEIVERS, WEBHOOKS, JOBS, WRITES, HostView.OIDC);
     /** The settings that decide who is sent a credential. */
     private static final List<String> ADDRESS = List.of(
-            "type", "url", "url_file", "smtp", "starttls", "smpp", "server", "plugin", "oauth2_token_url", "issuer");
+            "type",
+            "url",
+            "url_file",
+            "smtp",
+            "starttls",
+            "smpp",
+            "server",
+            "plugin",
+            "oauth2_token_url",
+            "issuer",
+            "tls_config");
 
     private static final List<String> JOB_ADDRESS = List.of(
-            "scheme", "metrics_path", "params", "static_configs", "file_sd_configs", "relabel_configs", "tls_config");
+            "scheme",
+            "metrics_path",
+            "params",
+            "static_configs",
+            "file_sd_configs",
+            "dns_sd_configs",
+            "http_sd_configs",
+            "relabel_configs",
+            "tls_config");
 
     private Credentials() {}
 
@@ -75,9 +94,10 @@ final class Credentials {
         if (value instanceof Mapping mapping) {
             Map<String, RawValue> old = earlier instanceof Mapping before ? before.fields() : Map.of();
             Map<String, RawValue> fields = new LinkedHashMap<>(mapping.fields());
-            fields.replaceAll((name, part) -> key.equals(JOBS) && name.matches("username|type|.*_file")
-                    ? part
-                    : mask(key, part, old.getOrDefault(name, part)));
+            fields.replaceAll(
+                    (name, part) -> (key.equals(JOBS) || key.equals(WRITES)) && name.matches("username|type|.*_file")
+                            ? part
+                            : mask(key, part, old.getOrDefault(name, part)));
             return new Mapping(fields, value.place());
         }
         return text(value).isEmpty() && !(value instanceof Sequence)
@@ -87,8 +107,17 @@ final class Credentials {
 
     /** Whether the field is shown, but may have credentials inside, as in the target {@code redis://:PASSWORD@cache}. */
     private static boolean mayEmbed(String key, String field) {
+        if (key.equals(WRITES)) {
+            return field.equals("url");
+        }
         return key.equals(JOBS)
-                && List.of("static_configs", "params", "metrics_path", "relabel_configs", "proxy_url")
+                && List.of(
+                                "static_configs",
+                                "http_sd_configs",
+                                "params",
+                                "metrics_path",
+                                "relabel_configs",
+                                "proxy_url")
                         .contains(field);
     }
 
@@ -126,8 +155,8 @@ final class Credentials {
 
     /** Of a type or setting that only a newer version knows, everything may be secret. */
     private static boolean isSecret(String key, Mapping item, String field) {
-        if (key.equals(JOBS)) {
-            return List.of("basic_auth", "authorization", "bearer_token", "oauth2", "http_headers")
+        if (key.equals(JOBS) || key.equals(WRITES)) {
+            return List.of("headers", "basic_auth", "authorization", "bearer_token", "oauth2", "http_headers")
                     .contains(field);
         }
         if (key.equals(HostView.OIDC)) {

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restores the sections that a node of release 0.3 leaves out of the versions that it writes. A section that such a version does not
+ * Restores the sections that a node of an earlier release leaves out of the versions that it writes. A section that such a version does not
  * list as changed keeps its earlier value. This happens on reading, so the replicated state stays the same on voters of both releases.
  * Thread-safe.
  */
 final class KeptSections {
     /** The format of the records that this release writes. */
-    static final int FORMAT = 1;
+    static final int FORMAT = 2;
 
     /** The last result, because the current version is asked for at every change of the replicated state. */
     private MeshConfigState lastHistory = MeshConfigState.getDefaultInstance();
@@ -51,7 +51,7 @@ final class KeptSections {
                     ? record
                     : record.toBuilder()
                             .setDocument(RuleFiles.pack(whole))
-                            .setFormat(FORMAT)
+                            .setFormat(versions.get(0).getFormat())
                             .build();
         } catch (ConfigException unreadable) {
             return record;
@@ -72,13 +72,16 @@ final class KeptSections {
                 || (offered.getVersion() == held.getVersion() && offered.getFormat() > held.getFormat());
     }
 
-    /** The versions up to the given one, from the last that this release wrote; empty if it wrote none of them. */
+    /** The versions up to the given one, from the last of the newest format; empty if release 0.3 wrote all of them. */
     private static List<MeshConfigRecord> sinceLastComplete(MeshConfigState history, long version) {
         List<MeshConfigRecord> versions = history.getVersionsList().stream()
                 .filter(record -> record.getVersion() <= version)
                 .toList();
-        for (int first = versions.size() - 1; first >= 0; first--) {
-            if (versions.get(first).getFormat() >= FORMAT) {
+        int newest = Math.min(
+                FORMAT,
+                versions.stream().mapToInt(MeshConfigRecord::getFormat).max().orElse(0));
+        for (int first = versions.size() - 1; first >= 0 && newest > 0; first--) {
+            if (versions.get(first).getFormat() >= newest) {
                 return versions.subList(first, versions.size());
             }
         }

@@ -29,6 +29,8 @@ final class TargetDocument {
             document = new Compose(LoadSettings.builder()
                             .setMaxAliasesForCollections(0)
                             .setCodePointLimit(Integer.MAX_VALUE)
+                            // The parser fails on a surrogate pair that straddles two buffers.
+                            .setBufferSize(text.length() + 1)
                             .build())
                     .composeString(json ? text.replace('\t', ' ') : text)
                     .orElse(null);
@@ -56,7 +58,9 @@ final class TargetDocument {
     }
 
     private static List<Node> items(@Nullable Node node) throws IOException {
-        return node == null || isNull(node) ? List.of() : as(SequenceNode.class, node).getValue();
+        return node == null || isNull(node)
+                ? List.of()
+                : as(SequenceNode.class, node).getValue();
     }
 
     private static Map<String, Node> fields(@Nullable Node node) throws IOException {

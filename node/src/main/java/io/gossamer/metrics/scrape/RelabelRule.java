@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** One entry of {@code relabel_configs} or {@code metric_relabel_configs}. */
-record RelabelRule(
+public record RelabelRule(
         String action,
         List<String> sources,
         String separator,
@@ -54,10 +54,10 @@ record RelabelRule(
     private static final ConfigKey<String> REPLACEMENT = ConfigKey.field("replacement", TEXT, "$1");
     private static final ConfigKey<Integer> MODULUS = ConfigKey.field("modulus", Scalars.whole(1, Integer.MAX_VALUE));
 
-    static final ValueType<List<ConfigValues>> LIST =
+    public static final ValueType<List<ConfigValues>> LIST =
             Plurals.list(ConfigValues.mapping(ACTION, SOURCES, SEPARATOR, REGEX, TARGET, REPLACEMENT, MODULUS));
 
-    static List<RelabelRule> read(List<ConfigValues> entries) throws ValueType.WrongValueException {
+    public static List<RelabelRule> read(List<ConfigValues> entries) throws ValueType.WrongValueException {
         List<RelabelRule> rules = new ArrayList<>();
         for (ConfigValues entry : entries) {
             String action = entry.get(ACTION);
@@ -79,7 +79,7 @@ record RelabelRule(
     }
 
     /** Changes the labels, and returns false if a rule drops them. */
-    static boolean applyAll(List<RelabelRule> rules, Map<String, String> labels) {
+    public static boolean applyAll(List<RelabelRule> rules, Map<String, String> labels) {
         for (RelabelRule rule : rules) {
             if (!rule.apply(labels)) {
                 return false;

@@ -13,7 +13,7 @@ import java.util.Map;
  *
  * @param ownInterval zero if the node does not record its own metrics
  */
-public record ScrapeConfig(List<ScrapeJob> jobs, Duration ownInterval) {
+public record ScrapeConfig(List<ScrapeJob> jobs, Duration ownInterval, Map<String, String> externalLabels) {
     private static final ConfigKey<Duration> OWN_INTERVAL = ConfigKey.of(
             "metrics.own_interval",
             Quantity.duration("0s", "2m"),
@@ -37,7 +37,8 @@ public record ScrapeConfig(List<ScrapeJob> jobs, Duration ownInterval) {
                 if (!own.isZero() && own.toSeconds() < 1) {
                     throw values.error(OWN_INTERVAL, "must be 0s or at least 1s");
                 }
-                return new ScrapeConfig(ScrapeJob.read(values.get(JOBS), values.find(GLOBAL)), own);
+                return new ScrapeConfig(
+                        ScrapeJob.read(values.get(JOBS), values.find(GLOBAL)), own, externalLabels(values));
             });
 
     /** Of the jobs; zero without any. */
@@ -52,7 +53,7 @@ public record ScrapeConfig(List<ScrapeJob> jobs, Duration ownInterval) {
                 .orElse(Duration.ofMinutes(1));
     }
 
-    /** The labels that the alerts of rule groups get. */
+    /** The labels that the alerts of rule groups and the series of remote write get. */
     public static Map<String, String> externalLabels(ConfigValues values) {
         return values.find(GLOBAL)
                 .flatMap(global -> global.find(ScrapeJob.EXTERNAL_LABELS))

@@ -7,6 +7,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
+import io.gossamer.metrics.client.ScrapeAccess;
 import io.gossamer.metrics.discovery.DiscoveryType;
 import io.gossamer.metrics.discovery.TargetGroup;
 import io.gossamer.network.targets.spec.VantageRule;
@@ -43,7 +44,7 @@ record ScrapeJob(
         List<RelabelRule> targetRules,
         List<RelabelRule> metricRules) {
     private static final int JOBS_MAX = 2_000;
-private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     static final ConfigKey<Duration> EVALUATION_INTERVAL =
             ConfigKey.field("evaluation_interval", Quantity.duration("1s", "1d"));
@@ -100,10 +101,14 @@ private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
             ScrapeAccess.BEARER_TOKEN_FILE,
             ScrapeAccess.TLS,
             STATIC,
-            RELABEL, METRIC_RELABEL);
+            RELABEL,
+            METRIC_RELABEL);
 
-    static final ValueType<List<ConfigValues>> LIST = Plurals.list(ConfigValues.mapping(
-            Stream.concat(FIELDS.stream(), DISCOVERIES.stream().map(DiscoveryType::key)).toArray(ConfigKey<?>[]::new)), JOBS_MAX);
+    static final ValueType<List<ConfigValues>> LIST = Plurals.list(
+            ConfigValues.mapping(
+                    Stream.concat(FIELDS.stream(), DISCOVERIES.stream().map(DiscoveryType::key))
+                            .toArray(ConfigKey<?>[]::new)),
+            JOBS_MAX);
 
     /** The last two are for rules. Prometheus' queries do not see external labels either. */
     static final ValueType<ConfigValues> GLOBAL =

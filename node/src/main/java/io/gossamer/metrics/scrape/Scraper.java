@@ -8,8 +8,11 @@ import io.gossamer.core.os.Niceness;
 import io.gossamer.core.outbound.HttpSender;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.metrics.client.AuthenticatedClient;
 import io.gossamer.metrics.discovery.Discovery;
+import io.gossamer.metrics.discovery.DnsDiscovery;
 import io.gossamer.metrics.discovery.FileDiscovery;
+import io.gossamer.metrics.discovery.HttpDiscovery;
 import io.gossamer.metrics.discovery.TargetGroup;
 import io.gossamer.metrics.model.Formats;
 import io.gossamer.metrics.model.Labels;
@@ -43,16 +46,17 @@ import org.jspecify.annotations.Nullable;
 public final class Scraper implements AutoCloseable {
     private static final Duration PLAN_PERIOD = Duration.ofSeconds(2);
     /** Jobs that appear this soon after the start were probably scraped before it. */
-private static final Duration STARTING = Duration.ofSeconds(30);
+    private static final Duration STARTING = Duration.ofSeconds(30);
 
     private static final int TARGETS_MAX = 2_000;
     private static final int PROBLEMS_MAX = 5;
 
     private final NodeContext context;
     private final Presence presence;
-private final LastScrape lastScrape;
-private final WorkerPool lookups;
-private final long startNanos;
+    private final LastScrape lastScrape;
+    private final WorkerPool lookups;
+    private final WorkerPool nameLookups;
+    private final long startNanos;
     private final LocalSeries series;
 
     /** Plans, parses and stores, so that at most one response is decoded at a time. */
@@ -69,9 +73,9 @@ private final long startNanos;
 
     private volatile List<String> problems = List.of();
     private volatile Set<String> takenOver = Set.of();
-private volatile Optional<LocalTargets> localTargets = Optional.empty();
-private Set<String> wereElsewhere = Set.of();
-private @Nullable HttpSender http;
+    private volatile Optional<LocalTargets> localTargets = Optional.empty();
+    private Set<String> wereElsewhere = Set.of();
+    private @Nullable HttpSender http;
     private boolean started;
 
     private record Source(ScrapeJob job, List<TargetGroup> groups, boolean perNode) {}
@@ -81,11 +85,17 @@ private @Nullable HttpSender http;
     public Scraper(NodeContext context, Presence presence, LocalSeries series, LastScrape lastScrape) {
         this.context = context;
         this.presence = presence;
-this.lastScrape = lastScrape;
-lookups = new WorkerPool(Niceness.threads("gossamer-scrape-takeover"), 1, context.apiTally());
-startNanos = context.clock().monotonicNanos();
+        this.lastScrape = lastScrape;
+        lookups = new WorkerPool(Niceness.threads("gossamer-scrape-takeover"), 1, context.apiTally());
+        nameLookups = new WorkerPool(Niceness.threads("gossamer-scrape-dns"), 8, context.apiTally());
+        startNanos = context.clock().monotonicNanos();
         this.series = series;
         addDiscovery(FileDiscovery.KEY, entry -> new FileDiscovery(entry, this::files));
+        addDiscovery(DnsDiscovery.KEY, entry -> DnsDiscovery.open(entry, nameLookups, context.clock()));
+        addDiscovery(
+                HttpDiscovery.KEY,
+                entry -> HttpDiscovery.open(
+                        entry, new AuthenticatedClient(http(), this::files), thread, context.clock()));
     }
 
     public void addDiscovery(ConfigKey<?> key, Discovery.Factory factory) {
@@ -139,7 +149,7 @@ startNanos = context.clock().monotonicNanos();
         Set<Discoveries.Entry> used = new HashSet<>();
         for (ScrapeJob job : jobs) {
             List<Member> nodes = assignment.nodes(job);
-boolean takesPart = nodes.stream().anyMatch(member -> member.id().equals(context.self()));
+            boolean takesPart = nodes.stream().anyMatch(member -> member.id().equals(context.self()));
             Consumer<String> report =
                     problem -> found.add("Scrape job " + Formats.quote(job.name()) + ": " + Escape.line(problem));
             if (nodes.isEmpty()) {
@@ -156,7 +166,7 @@ boolean takesPart = nodes.stream().anyMatch(member -> member.id().equals(context
             }
         }
         mine.putAll(assignment.unattended);
-if (mine.size() > TARGETS_MAX) {
+        if (mine.size() > TARGETS_MAX) {
             found.add(
                     0,
                     "Limit of " + TARGETS_MAX + " scrape targets per node reached: " + (mine.size() - TARGETS_MAX)
@@ -167,12 +177,16 @@ if (mine.size() > TARGETS_MAX) {
         resolved = current;
         problems = found.stream().limit(PROBLEMS_MAX).toList();
         run(assignment);
-wereElsewhere = assignment.elsewhere;
-takenOver = assignment.takenOver;
-LocalTargets.Builder local = LocalTargets.newBuilder();
-assignment.local.stream().flatMap(key -> Optional.ofNullable(mine.get(key)).stream()).forEach(target -> local.addTargetsBuilder()
-        .addAllLabels(List.of(target.labels().with(Labels.NAME, "up").toArray())).setIntervalMillis(target.interval().toMillis()));
-localTargets = Optional.of(local.build());
+        wereElsewhere = assignment.elsewhere;
+        takenOver = assignment.takenOver;
+        LocalTargets.Builder local = LocalTargets.newBuilder();
+        assignment.local.stream()
+                .flatMap(key -> Optional.ofNullable(mine.get(key)).stream())
+                .forEach(target -> local.addTargetsBuilder()
+                        .addAllLabels(
+                                List.of(target.labels().with(Labels.NAME, "up").toArray()))
+                        .setIntervalMillis(target.interval().toMillis()));
+        localTargets = Optional.of(local.build());
     }
 
     /** The targets that the job's nodes divide, and those that only this node has found. */
@@ -224,13 +238,16 @@ localTargets = Optional.of(local.build());
                 Objects.requireNonNull(loops.remove(key)).stop(assignment.elsewhere.contains(key));
             }
         }
-        assignment.mine.forEach((key, target) -> loops.computeIfAbsent(key, absent -> start(target, assignment.local.contains(key)))
-                .retarget(target, assignment.unattended.containsKey(key)));
+        assignment.mine.forEach(
+                (key, target) -> loops.computeIfAbsent(key, absent -> start(target, assignment.local.contains(key)))
+                        .retarget(target, assignment.unattended.containsKey(key)));
     }
 
     private ScrapeLoop start(ScrapeTarget target, boolean local) {
-        ScrapeLoop loop = new ScrapeLoop(new ScrapeLoop.Environment(context, thread, http(), series, responses, remembered), target);
-        if (wereElsewhere.contains(target.key()) || context.clock().monotonicNanos() - startNanos < STARTING.toNanos()) {
+        ScrapeLoop loop = new ScrapeLoop(
+                new ScrapeLoop.Environment(context, thread, http(), series, responses, remembered), target);
+        if (wereElsewhere.contains(target.key())
+                || context.clock().monotonicNanos() - startNanos < STARTING.toNanos()) {
             loop.afterFirstScrape(millis -> lookups.execute(() -> endInherited(loop, target, millis, local)));
         }
         loop.scheduleNext();
@@ -240,7 +257,8 @@ localTargets = Optional.of(local.build());
     private void endInherited(ScrapeLoop loop, ScrapeTarget target, long millis, boolean local) {
         try {
             Set<Labels> inherited = lastScrape.series(target.labels(), millis, !local && !presence.isAlone());
-            context.scheduler().after(thread, Duration.ZERO, "Ending vanished series", () -> loop.endInherited(inherited, millis));
+            context.scheduler()
+                    .after(thread, Duration.ZERO, "Ending vanished series", () -> loop.endInherited(inherited, millis));
         } catch (QueryException | CallFailure failed) {
             // They end with the lookback.
         }
@@ -256,7 +274,8 @@ localTargets = Optional.of(local.build());
     @Override
     public synchronized void close() {
         thread.shutdownNow();
-lookups.close(Duration.ZERO);
+        lookups.close(Duration.ZERO);
+        nameLookups.close(Duration.ZERO);
         discoveries.retain(Set.of());
         if (http != null) {
             http.close();

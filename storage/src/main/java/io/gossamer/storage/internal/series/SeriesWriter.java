@@ -240,6 +240,7 @@ final class SeriesWriter {
             flushHeads(handle);
             flushedNanos = clock.monotonicNanos();
             if (position > progress().logStart()) {
+                LogFollowers.saveBacklog(handle, position);
                 SampleLog.dropBefore(handle, position);
                 synchronized (this) {
                     log.flushedBefore(position);
@@ -314,7 +315,7 @@ final class SeriesWriter {
             byte[] key = Tier.key(bucket, id, bucket == previousBucket ? nextWrite++ : write);
             batch.put(handle.family(tier.family), key, codec.encode(points, from, to));
             bucketWrites.put(slot(tier, bucket), nextWrite);
-previousBucket = bucket;
+            previousBucket = bucket;
             from = to;
         }
     }

@@ -1,4 +1,4 @@
-package io.gossamer.metrics.scrape;
+package io.gossamer.metrics.client;
 
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
@@ -10,7 +10,9 @@ import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * @param scheme of the {@code Authorization} header, or empty for none
  * @param serverName expected in the certificate, or empty for the target's host
  */
-record ScrapeAccess(
+public record ScrapeAccess(
         String scheme,
         String username,
         String credentials,
@@ -76,16 +78,23 @@ record ScrapeAccess(
     private static final ConfigKey<Boolean> INSECURE =
             ConfigKey.field("insecure_skip_verify", Scalars.toggle(), "false");
 
-    static final ConfigKey<ConfigValues> BASIC_AUTH =
+    public static final ConfigKey<ConfigValues> BASIC_AUTH =
             ConfigKey.field("basic_auth", ConfigValues.mapping(USERNAME, PASSWORD, PASSWORD_FILE));
-    static final ConfigKey<ConfigValues> AUTHORIZATION =
+    public static final ConfigKey<ConfigValues> AUTHORIZATION =
             ConfigKey.field("authorization", ConfigValues.mapping(TYPE, CREDENTIALS, CREDENTIALS_FILE));
-    static final ConfigKey<String> BEARER_TOKEN = ConfigKey.field("bearer_token", SECRET);
-    static final ConfigKey<String> BEARER_TOKEN_FILE = ConfigKey.field("bearer_token_file", Scalars.line());
-    static final ConfigKey<ConfigValues> TLS = ConfigKey.field(
+    public static final ConfigKey<String> BEARER_TOKEN = ConfigKey.field("bearer_token", SECRET);
+    public static final ConfigKey<String> BEARER_TOKEN_FILE = ConfigKey.field("bearer_token_file", Scalars.line());
+    public static final ConfigKey<ConfigValues> TLS = ConfigKey.field(
             "tls_config", ConfigValues.mapping(CA_FILE, CERT_FILE, KEY_FILE, SERVER_NAME, INSECURE), "{}");
 
-    static ScrapeAccess read(ConfigValues job) throws ValueType.WrongValueException {
+    /** The type of a mapping with these fields and those of authentication. */
+    public static ValueType<ConfigValues> mappingWith(ConfigKey<?>... fields) {
+        List<ConfigKey<?>> all = new ArrayList<>(List.of(fields));
+        all.addAll(List.of(BASIC_AUTH, AUTHORIZATION, BEARER_TOKEN, BEARER_TOKEN_FILE, TLS));
+        return ConfigValues.mapping(() -> all);
+    }
+
+    public static ScrapeAccess read(ConfigValues job) throws ValueType.WrongValueException {
         ConfigValues basic = job.find(BASIC_AUTH).orElse(null);
         ConfigValues token = job.find(AUTHORIZATION).orElse(null);
         ConfigValues tls = job.get(TLS);
@@ -117,7 +126,7 @@ record ScrapeAccess(
                 !tls.get(INSECURE));
     }
 
-    Optional<String> authorization(SharedFilesConfig files) throws IOException {
+    public Optional<String> authorization(SharedFilesConfig files) throws IOException {
         if (scheme.isEmpty()) {
             return Optional.empty();
         }
@@ -133,7 +142,7 @@ record ScrapeAccess(
         return Optional.of(scheme + " " + secret);
     }
 
-    ClientTls tls(SharedFilesConfig files) throws IOException {
+    public ClientTls tls(SharedFilesConfig files) throws IOException {
         return ClientTls.of(read(caFile, files), read(certificateFile, files), read(keyFile, files), verify);
     }
 

@@ -1,0 +1,85 @@
+package io.gossamer.metrics.export;
+
+import com.google.protobuf.ByteString;
+import io.gossamer.metrics.model.Buckets;
+import io.gossamer.metrics.model.Histogram;
+import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.Samples;
+import io.gossamer.metrics.scrape.RelabelRule;
+import io.gossamer.mirror.Pages;
+import io.gossamer.proto.RemoteWriteRequest;
+import io.gossamer.proto.RemoteWriteSeries;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
+
+/** Writes requests of Prometheus' remote write 1.0. */
+final class RemoteWriteEncoder {
+    private RemoteWriteEncoder() {}
+
+    /** Empty if the destination gets nothing of the series. */
+    static Optional<RemoteWriteSeries> series(
+            Labels stored,
+            Samples samples,
+            RemoteWriteConfig.Destination destination,
+            Map<String, String> externalLabels) {
+        Map<String, String> labels = new TreeMap<>(externalLabels);
+        labels.putAll(stored.toMap());
+        labels.values().removeIf(String::isEmpty);
+        if (!RelabelRule.applyAll(destination.rules(), labels) || labels.isEmpty()) {
+            return Optional.empty();
+        }
+        RemoteWriteSeries.Builder series = RemoteWriteSeries.newBuilder();
+        labels.forEach((name, value) -> series.addLabels(
+                RemoteWriteSeries.Label.newBuilder().setName(name).setValue(value)));
+        for (int i = 0; i < samples.size(); i++) {
+            Histogram histogram = samples.histogram(i);
+            if (histogram == null) {
+                series.addSamples(RemoteWriteSeries.Sample.newBuilder()
+                        .setTimestamp(samples.time(i))
+                        .setValue(samples.value(i)));
+            } else if (destination.histograms()) {
+                series.addHistograms(histogram(histogram).setTimestamp(samples.time(i)));
+            }
+        }
+        return series.getSamplesCount() + series.getHistogramsCount() == 0
+                ? Optional.empty()
+                : Optional.of(series.build());
+    }
+
+    private static RemoteWriteSeries.Histogram.Builder histogram(Histogram in) {
+        RemoteWriteSeries.Histogram.Builder out = RemoteWriteSeries.Histogram.newBuilder()
+                .setSchema(in.schema())
+                .setCountFloat(in.count())
+                .setSum(in.sum())
+                .setZeroThreshold(in.zeroThreshold())
+                .setZeroCountFloat(in.zeroCount())
+                .addAllCustomValues(in.bounds())
+                .setResetHint(in.isGauge() ? 3 : in.hint() == Histogram.Hint.RESET ? 1 : 0);
+        addBuckets(in.positive(), out::addPositiveSpansBuilder, out::addPositiveCounts);
+        addBuckets(in.negative(), out::addNegativeSpansBuilder, out::addNegativeCounts);
+        return out;
+    }
+
+    private static void addBuckets(
+            Buckets buckets, Supplier<RemoteWriteSeries.Span.Builder> spans, DoubleConsumer counts) {
+        RemoteWriteSeries.Span.Builder span = null;
+        int end = 0;
+        for (int i = 0; i < buckets.size(); i++) {
+            if (span == null || buckets.index(i) != end) {
+                span = spans.get().setOffset(buckets.index(i) - end);
+            }
+            span.setLength(span.getLength() + 1);
+            counts.accept(buckets.count(i));
+            end = buckets.index(i) + 1;
+        }
+    }
+
+    static ByteString request(List<RemoteWriteSeries> series) {
+        return Pages.pack(
+                RemoteWriteRequest.newBuilder().addAllSeries(series).build().toByteString());
+    }
+}
