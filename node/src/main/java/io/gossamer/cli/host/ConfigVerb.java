@@ -8,6 +8,7 @@ import io.gossamer.alerting.config.InhibitRuleCheck;
 import io.gossamer.cli.command.OutputOptions;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
+import io.gossamer.cli.convert.ImportConfigCommand;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Csv;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
             MeshConfigCommands.History.class,
             MeshConfigCommands.Rollback.class,
             MeshConfigCommands.Unset.class,
+            ImportConfigCommand.class,
             ConfigVerb.Check.class,
             ConfigVerb.Dump.class
         })
