@@ -11,6 +11,7 @@ import io.gossamer.cli.command.Terminal;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.proto.RemoteWriteMetadata;
 import io.gossamer.proto.RemoteWriteSeries;
+import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.TraceStore;
@@ -31,6 +32,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -194,6 +197,15 @@ class MetricsModuleTest {
         assertThat(node.registry().problems())
                 .anyMatch(problem -> problem.startsWith("Dropped 1 metric sample of job \"api\""));
 
+        await().untilAsserted(() -> assertThat(run(node, "alerts", "-o", "json"))
+                .contains("telemetry_dropped", "label instance has 3 values in jobs_total"));
+        String hosts = IntStream.range(0, 300)
+                .mapToObj(i -> "web-" + i + ".eu.example.org")
+                .collect(Collectors.joining("|"));
+        assertThat(api.get("query", "query", "jobs_total{instance=~'(" + hosts + "|a)(:.*)?'}")
+                        .body())
+                .contains("10000");
+
         assertThat(run(node, "query", "jobs_total{instance='a'}"))
                 .containsPattern("jobs_total\\{instance=\"a\", job=\"api\"} +10000");
         assertThat(run(node, "query", "count(jobs_total)", "--since", "5m", "--step", "1m"))
@@ -211,7 +223,10 @@ class MetricsModuleTest {
     void anyNodeAnswersForAllAndSeriesOutliveTheirNode() throws Exception {
         EmbeddedNode first = track(EmbeddedNode.start(directory, "n1", Map.of()));
         EmbeddedNode leaves = track(first.add(directory, "n2"));
-        EmbeddedNode dies = track(first.add(directory, "n3"));
+        EmbeddedNode dies = track(EmbeddedNode.start(
+                directory,
+                "n3",
+                Map.of("network.join", "127.0.0.1:" + first.ports().gossip(), "mirror.enabled", "false")));
         api(first).write(counter("a", 600, -1), counter("moved", 600, 100));
         api(leaves).write(counter("b", 600, -1), counter("moved", 100, -1));
         api(dies).write(counter("c", 600, -1));
@@ -277,6 +292,23 @@ class MetricsModuleTest {
         }
         assertThat(api(node).values("mail_sent_bytes_total"))
                 .isEqualTo(Map.of("{__name__:mail_sent_bytes_total,instance:n1,job:mailer}", 7.0));
+
+        assertThat(api(node).values("increase(mail_sent_bytes_total[5m] anchored)"))
+                .containsValue(7.0);
+        for (String pod : List.of("web-a", "web-b")) {
+            ExportMetricsServiceRequest.Builder fromPod = ExportMetricsServiceRequest.parseFrom(request).toBuilder();
+            fromPod.getResourceMetricsBuilder(0).getResourceBuilder().addAttributes(Attributes.of("k8s.pod.name", pod));
+            fromPod.getResourceMetricsBuilder(0)
+                    .getScopeMetricsBuilder(0)
+                    .getMetricsBuilder(0)
+                    .setName("hits");
+            api(node)
+                    .post(
+                            "/v1/metrics",
+                            "application/x-protobuf",
+                            fromPod.build().toByteArray());
+        }
+        assertThat(run(node, "metrics", "hits", "-o", "json")).contains("web-a", "web-b");
 
         // Written as an earlier release did: to the trace store alone.
         TraceStore traces = node.module(TracingModule.class).store().orElseThrow();

@@ -320,7 +320,7 @@ public final class MetricsBench {
     }
 
     /** The word after the first one, in the line that starts with it. */
-    private static double number(String text, String word) {
+    static double number(String text, String word) {
         return text.lines()
                 .filter(line -> line.startsWith(word))
                 .mapToDouble(line -> Double.parseDouble(line.split("\\s+", -1)[1]))

@@ -11,8 +11,4 @@ import java.util.Optional;
  * @param live the same without the copies of nodes that may return, if any such copy is read
  * @param copies those that were up to date at some time
  */
-public record SeriesView(SeriesSource all, Optional<SeriesSource> live, List<CopyCoverage> copies) {
-    public static SeriesView of(SeriesSource own) {
-        return new SeriesView(own, Optional.empty(), List.of());
-    }
-}
+public record SeriesView(SeriesSource all, Optional<SeriesSource> live, List<CopyCoverage> copies) {}

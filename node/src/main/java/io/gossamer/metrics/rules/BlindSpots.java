@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** Which series of one evaluation's result the data of missing nodes could change. Immutable once it is built. */
 final class BlindSpots {
     /** One stage of TraceQL that more spans can only raise. */
-    private static final Pattern COUNTS_SPANS = Pattern.compile("(?s)\\s*\\{[^{}]*}\\s*\\|\\s*(rate|count_over_time)\\s*\\(\\s*\\)\\s*(by\\s*\\([^()]*\\)\\s*)?");
+    private static final Pattern COUNTS_SPANS = Pattern.compile(
+            "(?s)\\s*\\{[^{}]*}\\s*\\|\\s*(rate|count_over_time)\\s*\\(\\s*\\)\\s*(by\\s*\\([^()]*\\)\\s*)?");
 
     private final Rule rule;
     private final String scope;
@@ -53,8 +54,12 @@ final class BlindSpots {
 
     private void addSeriesGaps(Holdings holdings, Evaluation evaluation) {
         long start = rule.query().start(evaluation.time);
-        for (NodeRef node : evaluation.unanswered().filter(each -> !evaluation.isCopied(each, start)).toList()) {
-            Optional<List<Long>> held = holdings.of(node).filter(known -> !known.isEmpty() || !evaluation.results.containsKey(node));
+        for (NodeRef node : evaluation
+                .unanswered()
+                .filter(each -> !evaluation.isCopied(each, start))
+                .toList()) {
+            Optional<List<Long>> held =
+                    holdings.of(node).filter(known -> !known.isEmpty() || !evaluation.results.containsKey(node));
             if (rule.partition().isEmpty()) {
                 everywhere |= held.isEmpty();
                 add(node, held.orElse(List.of(0L)));
@@ -66,7 +71,8 @@ final class BlindSpots {
     }
 
     /** Copies do not answer for spans and logs here. A missing node receives none, so the gap ends with the rule's window. */
-    private void addTelemetryGaps(Rule.TelemetryQuery source, Holdings holdings, Evaluation evaluation, Telemetry telemetry) {
+    private void addTelemetryGaps(
+            Rule.TelemetryQuery source, Holdings holdings, Evaluation evaluation, Telemetry telemetry) {
         long start = evaluation.time - source.window().toMillis();
         if (!source.logQl().isEmpty()) {
             RuleQuery outline = new RuleQuery(telemetry.promQlLike(source.logQl()));
@@ -76,7 +82,9 @@ final class BlindSpots {
             selected = COUNTS_SPANS.matcher(source.traceQl()).matches() ? Certainty.AT_LEAST : Certainty.NONE;
         }
         for (NodeRef node : evaluation.unanswered().toList()) {
-            boolean hadNone = source.countsLogs() && !evaluation.results.containsKey(node) && holdings.of(node).filter(List::isEmpty).isPresent();
+            boolean hadNone = source.countsLogs()
+                    && !evaluation.results.containsKey(node)
+                    && holdings.of(node).filter(List::isEmpty).isPresent();
             if (!hadNone && !evaluation.wasMissingAt(node, start)) {
                 everywhere |= scope.isEmpty();
                 add(node, List.of(Labels.fingerprint(node.getName())));
@@ -111,12 +119,21 @@ final class BlindSpots {
     }
 
     private boolean isExact() {
-        return !inherited && Certainty.of(rule.query().root(), selected, rule.telemetry().isPresent()) == Certainty.EXACT;
+        return !inherited
+                && Certainty.of(rule.query().root(), selected, rule.telemetry().isPresent()) == Certainty.EXACT;
     }
 
     /** Whether a result must be looked at before it is recorded. */
     boolean exist() {
         return isBlind() || !frozen.isEmpty();
+    }
+
+    /** Whether being blind is worth an alert. It is not for a rule that still fires, or whose gap ends with its window. */
+    boolean withholdResults() {
+        return rule.telemetry().isEmpty()
+                && (rule.records()
+                        || inherited
+                        || !Certainty.provesPresence(rule.query().root(), selected, false));
     }
 
     List<String> nodes() {
@@ -126,12 +143,17 @@ final class BlindSpots {
     /** Whether the missing data could change this series, or is why the result lacks it. */
     boolean hide(Labels series) {
         long value = value(series);
-        return frozen.contains(value) || ((everywhere || values.contains(value)) && !(live.contains(value) && isExact()));
+        return frozen.contains(value)
+                || ((everywhere || values.contains(value)) && !(live.contains(value) && isExact()));
     }
 
     /** Whether an alert may start from this series of the result. */
     boolean allowAlert(Labels series) {
-        return !hide(series) || (!inherited && !frozen.contains(value(series)) && Certainty.provesPresence(rule.query().root(), selected, rule.telemetry().isPresent()));
+        return !hide(series)
+                || (!inherited
+                        && !frozen.contains(value(series))
+                        && Certainty.provesPresence(
+                                rule.query().root(), selected, rule.telemetry().isPresent()));
     }
 
     /** Whether any missing node could change a series whose labels are not known. */

@@ -121,7 +121,8 @@ final class GroupRunner {
         List<RuleState> batch = batch(first);
         // A node must not record before it is known whether it has all the series that the rule needs.
         boolean moving = !tried && !environment.nodes().isSettled();
-boolean trial = batch.stream().anyMatch(state -> state.rule.records() && state.isPerNode() && (state.shared == null || moving));
+        boolean trial = batch.stream()
+                .anyMatch(state -> state.rule.records() && state.isPerNode() && (state.shared == null || moving));
         RuleBatch.Builder request = RuleBatch.newBuilder()
                 .setTimeMillis(time)
                 .setTimeoutMillis((int) timeout.toMillis())
@@ -189,7 +190,9 @@ boolean trial = batch.stream().anyMatch(state -> state.rule.records() && state.i
         Optional<Labels> series = alert.match().map(match -> match.sample().labels());
         BlindSpots spots = state.blindSpots;
         boolean hidden = spots != null && series.map(spots::hide).orElse(spots.hideAll());
-        Optional<Set<Long>> sources = series.filter(labels -> !hidden && evaluation.isTakenOver(labels)).map(evaluation::sourcesOf).or(alert::sources);
+        Optional<Set<Long>> sources = series.filter(labels -> !hidden && evaluation.isTakenOver(labels))
+                .map(evaluation::sourcesOf)
+                .or(alert::sources);
         String doubt = evaluation.doubt(sources, warmUp());
         return doubt.isEmpty() && hidden ? "part of its data is missing" : doubt;
     }
@@ -203,16 +206,32 @@ boolean trial = batch.stream().anyMatch(state -> state.rule.records() && state.i
             return;
         }
         endedInherited = true;
-        String names = states.stream().filter(state -> !state.rule.records() || !state.isSplittable())
-                .map(state -> state.rule.output().replaceAll("[\\\\.+*?()|\\[\\]^$]", "\\\\$0")).distinct().collect(Collectors.joining("|"));
+        String names = states.stream()
+                .filter(state -> !state.rule.records() || !state.isSplittable())
+                .map(state -> state.rule.output().replaceAll("[\\\\.+*?()|\\[\\]^$]", "\\\\$0"))
+                .distinct()
+                .collect(Collectors.joining("|"));
         try {
             String query = "{" + new Matcher(Labels.NAME, Matcher.Type.REGEX, names) + "}[5m]";
-            List<QueryResult.Series> recent = names.isEmpty() ? List.of() : environment.nodes().query(query, Steps.instant(time), timeout, node -> true).series();
-            environment.recorder().endInherited(recent.stream().filter(series -> {
-                long last = series.samples().time(series.samples().size() - 1);
-                long due = last + group.offset().toMillis();
-                return last < time && group.slot(due) == due;
-            }).map(QueryResult.Series::labels).toList(), time);
+            List<QueryResult.Series> recent = names.isEmpty()
+                    ? List.of()
+                    : environment
+                            .nodes()
+                            .query(query, Steps.instant(time), timeout, node -> true)
+                            .series();
+            environment
+                    .recorder()
+                    .endInherited(
+                            recent.stream()
+                                    .filter(series -> {
+                                        long last = series.samples()
+                                                .time(series.samples().size() - 1);
+                                        long due = last + group.offset().toMillis();
+                                        return last < time && group.slot(due) == due;
+                                    })
+                                    .map(QueryResult.Series::labels)
+                                    .toList(),
+                            time);
         } catch (QueryException | CallFailure failed) {
             LOG.debug("The series of an earlier leader end with the lookback", failed);
         }
@@ -230,13 +249,19 @@ boolean trial = batch.stream().anyMatch(state -> state.rule.records() && state.i
                     ? evaluation.fromNodes()
                     : evaluation.fromMesh(environment.nodes(), environment.telemetry(), timeLeft.get());
             BlindSpots spots = survey(state, evaluation);
-if (spots.isBlind()) {
-    evaluation.errors.add("it is blind without the data of " + Evaluation.some(spots.nodes()));
-}
-RuleShard.checkLimit(group.limit(), result.size());
+            if (spots.isBlind()) {
+                (spots.withholdResults() ? evaluation.errors : evaluation.warnings)
+                        .add(0, "it is blind without the data of " + Evaluation.some(spots.nodes()));
+            }
+            RuleShard.checkLimit(group.limit(), result.size());
             if (!rule.records()) {
                 found = matches(
-                        state, evaluation, result.stream().filter(series -> spots.allowAlert(series.labels())).toList(), upstream,
+                        state,
+                        evaluation,
+                        result.stream()
+                                .filter(series -> spots.allowAlert(series.labels()))
+                                .toList(),
+                        upstream,
                         environment.nodes().templateQueries(time, timeLeft, evaluation::answered));
             } else if (!onNodes) {
                 environment.recorder().record(owner, rule.id(), result, rule.recordedLabels(), time, spots::hide);
@@ -310,10 +335,7 @@ RuleShard.checkLimit(group.limit(), result.size());
     }
 
     private void update(
-            RuleState state,
-            Collection<ActiveAlert.Match> found,
-            long time,
-            Function<ActiveAlert, String> doubts) {
+            RuleState state, Collection<ActiveAlert.Match> found, long time, Function<ActiveAlert, String> doubts) {
         Map<String, ActiveAlert> before =
                 state.alerts == null ? environment.inherited().apply(state.rule.id()) : state.alerts();
         state.alerts = ActiveAlert.next(state.rule, before, found, time, doubts);

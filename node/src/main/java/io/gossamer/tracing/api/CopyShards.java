@@ -62,8 +62,11 @@ final class CopyShards {
         for (String name : replies.failures().keySet()) {
             Member member = members.get(name);
             // A running node that failed, as on a scan that took too long, has more than its copy.
-            if (member != null && member.profile().supports(Capability.MIRROR) && mirror.presence().isMissing(member.id())
-                    && !(needsSpans(request) && withoutSpansNanos.containsKey(member.id().toString()))) {
+            if (member != null
+                    && member.profile().supports(Capability.MIRROR)
+                    && mirror.presence().isMissing(member.id())
+                    && !(needsSpans(request)
+                            && withoutSpansNanos.containsKey(member.id().toString()))) {
                 asked.put(member, query.ask(member.id().toString(), request));
             }
         }
@@ -89,15 +92,27 @@ final class CopyShards {
         }
         String name = copy.origin().getName();
         // Positions in a copy are not those of its origin, so following waits for that to return.
-        boolean follows = !request.getLogs().getFollow().isEmpty() && !request.getLogs().getFollow().equals("start");
-        Optional<TraceStore> store = request.hasMetrics() || follows ? Optional.empty() : CopiedTelemetry.store(copy, mirror.config(), clock);
+        boolean follows = !request.getLogs().getFollow().isEmpty()
+                && !request.getLogs().getFollow().equals("start");
+        Optional<TraceStore> store = request.hasMetrics() || follows
+                ? Optional.empty()
+                : CopiedTelemetry.store(copy, mirror.config(), clock);
         Optional<SeriesCopy> series = request.hasMetrics() ? SeriesFeed.stored(copy) : Optional.empty();
-        Optional<SeriesStore> readable = series.isPresent() ? Optional.of(series.get().readable()) : Optional.empty();
-        LocalShard shard = new LocalShard(() -> store, since -> readable.map(each -> tracing.metrics(each, since)), minute -> List.of(), () -> name);
+        Optional<SeriesStore> readable =
+                series.isPresent() ? Optional.of(series.get().readable()) : Optional.empty();
+        LocalShard shard = new LocalShard(
+                () -> store,
+                since -> readable.map(each -> tracing.metrics(each, since)),
+                minute -> List.of(),
+                () -> name);
         logReaders.ifPresent(byNode -> shard.readLogsWith(byNode.apply(name)));
-        return shard.read(request).toBuilder()
-                .setCopyNote(name + " does not answer. Its copy has " + (hasSpans || request.hasMetrics() ? "its data" : "its last 15 minutes of logs")
-                        + " until " + Instant.ofEpochSecond(copy.receivedMillis() / 1000) + ".")
-                .build();
+        ShardReply reply = shard.read(request);
+        return needsSpans(request)
+                ? reply
+                : reply.toBuilder()
+                        .setCopyNote(name + " does not answer. Its copy has "
+                                + (hasSpans || request.hasMetrics() ? "its data" : "its last 15 minutes of logs")
+                                + " until " + Instant.ofEpochSecond(copy.receivedMillis() / 1000) + ".")
+                        .build();
     }
 }

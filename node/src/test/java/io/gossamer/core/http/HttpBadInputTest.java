@@ -106,7 +106,7 @@ final class HttpBadInputTest {
 
     @Test
     void oversizedPartsAre414And431And413() throws Exception {
-        assertError(RawHttp.get(port, "/" + "a".repeat(5000)), 414, "first line");
+        assertError(RawHttp.get(port, "/" + "a".repeat(HttpServer.LINE_BYTES_MAX)), 414, "first line");
         assertError(
                 RawHttp.ask(port, "GET / HTTP/1.1\r\nHost: localhost\r\nX: " + "a".repeat(20_000) + "\r\n\r\n"),
                 431,

@@ -97,4 +97,13 @@ class KeptSectionsTest {
             assertThat(kept.dueForRewrite(history.build())).isEmpty();
         }
     }
+
+    @Test
+    void aNodeOfTheLastReleaseLeavesRemoteWriteInPlace() throws Exception {
+        String write = "metrics: {remote_write: [{url: 'https://store.example/write'}]}\n";
+        add(KeptSections.FORMAT, write);
+        add(1, TIMERS, "timers");
+
+        assertThat(inForce()).isEqualTo(parse(TIMERS + write).yaml());
+    }
 }

@@ -177,4 +177,19 @@ class OtlpTranslatorTest {
                         "h{} {count:3, sum:8, (1,2]:1, (2,4]:2} @1",
                         "h{} stale @2");
     }
+
+    @Test
+    void aDeltaAfterAPauseFollowsTheTotalBeforeIt() throws StorageException {
+        assertThat(translate(
+                        counter(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA),
+                        point(40_000, 100_000, 3),
+                        point(1_240_000, 1_300_000, 50),
+                        point(1_300_000, 1_360_000, 1)))
+                .containsExactly(
+                        "c_total{} 0 @99999",
+                        "c_total{} 3 @100000",
+                        "c_total{} 3 @1299999",
+                        "c_total{} 53 @1300000",
+                        "c_total{} 54 @1360000");
+    }
 }

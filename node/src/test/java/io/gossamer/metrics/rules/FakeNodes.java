@@ -5,11 +5,14 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.metrics.copy.SeriesView;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.MemorySource;
+import io.gossamer.metrics.model.MergedSource;
+import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.promql.Engine;
 import io.gossamer.metrics.promql.QueryLimits;
 import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RuleBatch;
 import io.gossamer.proto.RuleBatchReply;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +44,12 @@ final class FakeNodes implements Nodes, Telemetry {
     final Map<String, Recorder> recorders = new HashMap<>();
     final Map<String, Recorder> asLeader = new HashMap<>();
     String leader;
-Duration absence = Duration.ZERO;
-final Set<String> takenOver = new HashSet<>();
+
+    /** The nodes whose copy the leader holds. */
+    final Set<String> copied = new HashSet<>();
+
+    Duration absence = Duration.ZERO;
+    final Set<String> takenOver = new HashSet<>();
 
     /** The first one leads. */
     FakeNodes(String... names) {
@@ -91,7 +99,9 @@ final Set<String> takenOver = new HashSet<>();
         series.forEach((name, source) -> {
             if (!down.contains(name) && !gone.contains(name)) {
                 RuleShard shard = new RuleShard(
-                        name, missing -> SeriesView.of(source), this,
+                        name,
+                        missing -> view(name),
+                        this,
                         recorders.computeIfAbsent(name, this::recorder),
                         asLeader.computeIfAbsent(name, this::recorder),
                         () -> 1_000_000,
@@ -99,7 +109,10 @@ final Set<String> takenOver = new HashSet<>();
                 replies.put(
                         ref(name),
                         shard.answer(batch, 1_000)
-                                .addAllTakenOver(takenOver.stream().map(Labels::fingerprint).toList()).setUpMillis(restarted.contains(name) ? 0 : 3_600_000)
+                                .addAllTakenOver(takenOver.stream()
+                                        .map(Labels::fingerprint)
+                                        .toList())
+                                .setUpMillis(restarted.contains(name) ? 0 : 3_600_000)
                                 .build());
             }
         });
@@ -108,7 +121,8 @@ final Set<String> takenOver = new HashSet<>();
                 List.of(),
                 down.stream().map(FakeNodes::ref).toList(),
                 List.of(),
-                gone.stream().map(FakeNodes::ref).toList(), down.stream().collect(Collectors.toMap(FakeNodes::ref, name -> absence))));
+                gone.stream().map(FakeNodes::ref).toList(),
+                down.stream().collect(Collectors.toMap(FakeNodes::ref, name -> absence))));
     }
 
     @Override
@@ -118,7 +132,7 @@ final Set<String> takenOver = new HashSet<>();
             MemorySource merged = new MemorySource();
             series.forEach((name, source) -> {
                 if (names.test(name) && !down.contains(name) && !gone.contains(name)) {
-                    source.select(matchers, from, to, merged::add);
+                    view(name).all().select(matchers, from, to, merged::add);
                 }
             });
             merged.select(matchers, from, to, visitor);
@@ -154,5 +168,19 @@ final Set<String> takenOver = new HashSet<>();
     @Override
     public String promQlLike(String logQl) {
         throw new UnsupportedOperationException();
+    }
+
+    private SeriesView view(String name) {
+        List<String> read = copied.stream()
+                .filter(node -> name.equals(leader) && down.contains(node))
+                .toList();
+        return new SeriesView(
+                read.stream().<SeriesSource>map(series::get).reduce(series.get(name), MergedSource::new),
+                Optional.of(series.get(name)),
+                read.stream()
+                        .map(node -> CopyCoverage.newBuilder()
+                                .setId(ref(node).getId())
+                                .build())
+                        .toList());
     }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupRunnerTest {
@@ -292,9 +293,109 @@ class GroupRunnerTest {
         for (long now = 1_000_000; now <= 1_180_000; now += 500) {
             scheduler.tick(true, now);
         }
-        assertThat(nodes.meshQueries).hasSize(4);
+        assertThat(nodes.meshQueries).filteredOn("vector(1)"::equals).hasSize(4);
         assertThat(last().alerts()).hasSize(1);
         scheduler.tick(false, 1_200_000);
         assertThat(last().alerts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "sum(depth) < 10; false",
+                "avg(depth) > 8; false",
+                "absent(depth{instance=\"a\"}); false",
+                "count(depth) == 1; false",
+                "depth unless on() depth{instance=\"a\"}; false",
+                "depth > scalar(avg(depth)) - 1; false",
+                "depth > 8; true",
+                "max(depth) > 8; true",
+                "count(depth > 8) >= 1; true",
+                "min(depth) < 10; true",
+                "sum(count_over_time(depth[5m])) * 2 > 1; true",
+                "avg_over_time(depth[5m]) > 8; true",
+                "vector(1); true"
+            })
+    void withoutANodeOrItsCopyOnlyWhatCannotDependOnItFires(String query, boolean fires) throws Exception {
+        load("{alert: A, expr: '" + query + "'}");
+        depth("n1", "b", 0, 9);
+        depth("n2", "a", 0, 2);
+        nodes.down.add("n2");
+
+        assertThat(evaluate(0)).hasSize(fires ? 1 : 0);
+        assertThat(last().error).isEqualTo(fires ? "" : "it is blind without the data of n2");
+    }
+
+    @Test
+    void aMovedTargetIsBlindUntilItsRangeIsCompleteAgain() throws Exception {
+        load("{record: moves, expr: 'changes(depth[10m])'}", "{alert: Stuck, expr: 'changes(depth[10m]) == 0'}");
+        depth("n2", "a", 0, 1);
+        depth("n3", "a", 60, 2);
+        depth("n3", "b", 60, 2);
+        nodes.down.add("n2");
+        nodes.takenOver.add("a");
+
+        assertThat(evaluate(60)).containsExactly("firing b");
+        assertThat(current("moves", 60)).containsExactly("[moves, b]");
+        depth("n3", "a", 1_000, 2);
+        nodes.absence = Duration.ofSeconds(960);
+        assertThat(evaluate(1_000)).containsExactly("firing a");
+        assertThat(last().isBlind()).isFalse();
+    }
+
+    @Test
+    void aSumIsRecordedOnlyForTheGroupsThatTheMissingNodeHadNoPartIn() throws Exception {
+        load("{record: total, expr: sum by (job) (depth)}", "{alert: Gone, expr: 'absent(total{job=\"x\"})'}");
+        for (long seconds : new long[] {0, 600}) {
+            nodes.add("n1", seconds, 1, "__name__", "depth", "instance", "a", "job", "x");
+            nodes.add("n2", seconds, 1, "__name__", "depth", "instance", "b", "job", "x");
+            nodes.add("n3", seconds, 1, "__name__", "depth", "instance", "c", "job", "y");
+        }
+        evaluate(0);
+        nodes.down.add("n2");
+
+        assertThat(evaluate(600)).isEmpty();
+        assertThat(current("total", 600)).containsExactly("[total, y]");
+        nodes.copied.add("n2");
+        evaluate(660);
+        assertThat(nodes.values("total", 660, node -> true)).containsEntry("[total, x]", 2.0);
+    }
+
+    @Test
+    void anInstanceThatOnlyACopyHasKeepsItsStateUntilItIsTakenOver() throws Exception {
+        load("{alert: Deep, expr: depth > 5, for: 1m}");
+        depth("n2", "a", 0, 9);
+        depth("n2", "b", 60, 9);
+        evaluate(0);
+        evaluate(60);
+        nodes.down.add("n2");
+        nodes.copied.add("n2");
+
+        for (long seconds : new long[] {180, 900}) {
+            assertThat(evaluate(seconds))
+                    .containsExactly(
+                            "firing a there is no fresh data from n2", "pending b there is no fresh data from n2");
+        }
+        nodes.takenOver.add("a");
+        depth("n3", "a", 960, 1);
+        assertThat(evaluate(960)).singleElement().asString().startsWith("pending b");
+    }
+
+    @Test
+    void aNewLeaderEndsTheSeriesThatTheLostOneLeftBehind() throws Exception {
+        load("{record: deepest, expr: max(depth) > 5}", "{alert: Deep, expr: depth > 5}");
+        depth("n3", "a", 0, 9);
+        group().evaluate(group().group.slot(60_000), false).join();
+        depth("n3", "a", 70, 1);
+        nodes.down.add("n1");
+        nodes.copied.add("n1");
+        nodes.leader = "n2";
+        load("{record: deepest, expr: max(depth) > 5}", "{alert: Deep, expr: depth > 5}");
+        assertThat(current("{__name__=~'deepest|ALERTS'}", 70)).hasSize(2);
+
+        scheduler.tick(true, 80_000);
+        nodes.down.clear();
+        assertThat(current("{__name__=~'deepest|ALERTS'}", 81)).isEmpty();
     }
 }

@@ -123,8 +123,8 @@ class RulesConfigTest {
     }
 
     private static SharedConfig apply(SharedConfig before, String document) throws ConfigException {
-        return before.with(
-                RuleFiles.merged(document, SharedConfig.parse(document, "f", Map.of(), new ArrayList<>()), before));
+        return before.with(RuleFiles.merged(
+                document, SharedConfig.parse(document, "f", Map.of(), new ArrayList<>()), before, new ArrayList<>()));
     }
 
     @Test
@@ -162,5 +162,20 @@ class RulesConfigTest {
     void knowsWhichResultsArePerNode(String query, String partition) {
         assertThat(new RuleQuery(query).partitions().stream().findFirst().orElse(""))
                 .isEqualTo(partition);
+    }
+
+    @Test
+    void aGroupThatReplacesAnotherNamesTheRulesThatAreLost() throws Exception {
+        List<String> warnings = new ArrayList<>();
+        String first = "groups: [{name: example, rules: [{alert: DiskFull, expr: a}, {alert: Down, expr: b}]}]";
+        String second = "groups: [{name: example, rules: [{alert: Down, expr: c}]}]";
+
+        RuleFiles.merged(
+                second,
+                SharedConfig.parse(second, "b", Map.of(), warnings),
+                SharedConfig.parse(first, "a", Map.of(), warnings),
+                warnings);
+
+        assertThat(warnings).singleElement().asString().contains("'example'", "removes DiskFull.");
     }
 }

@@ -7,6 +7,7 @@ import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.metrics.RecordingSink;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.text.Regexes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ScrapeRecorderTest {
@@ -183,5 +185,29 @@ class ScrapeRecorderTest {
             }
         }
         assertThat(refused).isBetween(2_000, 18_000);
+    }
+
+    @Test
+    void anHonouredEmptyLabelStaysEmpty() throws Exception {
+        assertThat(scrape(
+                        new ScrapeRecorder(target("db:9187", "honor_labels: true")),
+                        1,
+                        "pushed{instance=\"\",job=\"cron\"} 1\n"))
+                .contains("pushed{job=\"cron\"} 1 @1");
+    }
+
+    @Test
+    void aJobMayListAndMatchHundredsOfTargets() throws Exception {
+        List<String> hosts = IntStream.range(0, 900)
+                .mapToObj(i -> "web-" + i + ".eu.example.org")
+                .toList();
+
+        assertThat(job("static_configs: [{targets: " + hosts + "}]")
+                        .groups()
+                        .get(0)
+                        .targets())
+                .hasSize(900);
+        assertThat(Regexes.compile("(" + String.join("|", hosts) + "):\\d+").matches(hosts.get(899) + ":9100"))
+                .isTrue();
     }
 }

@@ -1,0 +1,100 @@
+package io.gossamer.cluster.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.gossamer.bench.history.LocalHttp;
+import io.gossamer.bench.metrics.CounterLoad;
+import io.gossamer.bench.metrics.NodeClient;
+import io.gossamer.cluster.Await;
+import io.gossamer.cluster.Children;
+import io.gossamer.cluster.Cli;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.FreePorts;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("extended")
+class RemoteWriteIT extends ClusterTest {
+    private final LocalHttp victoria = new LocalHttp(FreePorts.block());
+    private Process store;
+
+    @TempDir
+    Path directory;
+
+    private void startStore() throws IOException {
+        store = Children.ofOurs(new ProcessBuilder(
+                        "victoria-metrics",
+                        "-storageDataPath=" + directory.resolve("data"),
+                        "-httpListenAddr=127.0.0.1:" + victoria.port(),
+                        "-http.maxGracefulShutdownDuration=2s")
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start());
+        Await.until("VictoriaMetrics is ready", 60, () -> victoria.answers("/health"));
+    }
+
+    @AfterEach
+    void stopStore() {
+        if (store != null) {
+            store.destroy();
+            store.onExit().join();
+        }
+    }
+
+    private List<Double> stored() throws Exception {
+        victoria.get("/internal/force_flush");
+        return victoria.get("/api/v1/export?match=" + URLEncoder.encode("x_total{site=\"eu\"}", StandardCharsets.UTF_8))
+                .lines()
+                .flatMap(line ->
+                        JsonParser.parseString(line).getAsJsonObject().getAsJsonArray("values").asList().stream())
+                .map(JsonElement::getAsDouble)
+                .toList();
+    }
+
+    @Test
+    void victoriaMetricsGetsEverySampleAcrossARestartOfEachSide() throws Exception {
+        Cli.need("victoria-metrics");
+        startStore();
+        NodeClient node = new NodeClient(mesh.add("n1", List.of(), Map.of()).start()).awaitReady();
+        Cli.awaitWrite(node.node());
+        Cli.ok(
+                node.node(),
+                "config apply " + Files.writeString(directory.resolve("mesh.yaml"), """
+                metrics:
+                  global: {external_labels: {site: eu}}
+                  remote_write:
+                    - url: http://127.0.0.1:%d/api/v1/write
+                      write_relabel_configs: [{source_labels: [path], regex: /item/0, action: drop}]
+                """.formatted(victoria.port())));
+        CounterLoad load = node.counters(0, 101, System.currentTimeMillis() - 3_600_000);
+        load.send(40);
+        Await.until("the first samples", 60, () -> stored().size() == 4_000);
+
+        stopStore();
+        load.send(40);
+        Cli.awaitOutput(node.node(), "status", "samples wait on disk");
+        node.node().terminate();
+        node.node().start();
+        node.awaitReady();
+        load.send(40);
+        node.node().kill();
+        startStore();
+        node.node().start();
+
+        Await.until("all samples", 60, () -> stored().size() == 12_000);
+        assertThat(stored().stream().mapToDouble(value -> value).sum())
+                .isCloseTo(node.awaitReady().sum("sum(sum_over_time(x_total[2h]))"), within(0.01));
+    }
+}

@@ -1,0 +1,162 @@
+package io.gossamer.metrics.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.gossamer.config.ConfigKey;
+import io.gossamer.config.ConfigValues;
+import io.gossamer.config.SharedFilesConfig;
+import io.gossamer.config.YamlDocument;
+import io.gossamer.core.outbound.HttpSender;
+import io.gossamer.metrics.client.AuthenticatedClient;
+import io.gossamer.time.ManualClock;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
+
+class DiscoveryTest {
+    private final ManualClock clock = new ManualClock();
+    private final List<String> problems = new ArrayList<>();
+    private volatile String answer = "";
+
+    @TempDir
+    Path directory;
+
+    private ConfigValues entry(ConfigKey<List<ConfigValues>> key, String yaml) throws Exception {
+        return YamlDocument.read(
+                        Files.writeString(directory.resolve("entry"), "a: [" + yaml + "]"),
+                        Map.of(),
+                        false,
+                        new ArrayList<>(),
+                        (root, errors) -> key.type().read(root.fields().get("a")))
+                .get(0);
+    }
+
+    private List<String> targets(Discovery discovery) {
+        clock.advance(Duration.ofMinutes(1).toNanos());
+        problems.clear();
+        return discovery.groups(problems::add).stream()
+                .flatMap(group -> group.targets().stream())
+                .toList();
+    }
+
+    @Test
+    void aBrokenFileKeepsItsTargetsAndADeletedOneLosesThem() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("a.yml"), "- targets: [db:9187]\n  labels: {version: 1.10, rack: 007, none: }");
+        Discovery files = new FileDiscovery(
+                entry(FileDiscovery.KEY, "{files: [a.yml]}"), () -> new SharedFilesConfig(Optional.of(directory)));
+
+        assertThat(files.groups(problems::add).get(0).labels())
+                .containsAllEntriesOf(Map.of("version", "1.10", "rack", "007", "none", ""));
+        Files.writeString(file, "[{");
+        assertThat(targets(files)).containsExactly("db:9187");
+        Files.delete(file);
+        assertThat(targets(files)).isEmpty();
+    }
+
+    @Test
+    void aServerThatFailsLeavesTheLastTargets() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(
+                    "Bearer t".equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 200 : 401, 0);
+            exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try (HttpSender http = new HttpSender("discovery")) {
+            Discovery discovery = HttpDiscovery.open(
+                    entry(
+                            HttpDiscovery.KEY,
+                            "{bearer_token: t, url: 'http://127.0.0.1:"
+                                    + server.getAddress().getPort() + "'}"),
+                    new AuthenticatedClient(http, () -> new SharedFilesConfig(Optional.empty())),
+                    Runnable::run,
+                    clock);
+            answer = "[{\"targets\":[\"a:1\",\"b:2\"],\"labels\":{\"__metrics_path__\":\"\\/m\"}}]";
+            await().until(() -> targets(discovery).equals(List.of("a:1", "b:2")));
+            answer = "<html>";
+            await().until(() -> targets(discovery).size() == 2 && !problems.isEmpty());
+            answer = "[]";
+            await().until(() -> targets(discovery).isEmpty() && problems.isEmpty());
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SRV, 0 0 9187 db.example., db.example:9187",
+        "A, 192.0.2.7, 192.0.2.7:80",
+        "AAAA, 2001:db8::7, [2001:db8::7]:80",
+        "MX, 5 mail.example., mail.example:80"
+    })
+    void recordsAreTargetsUntilTheNameIsGone(String type, String data, String target) throws Exception {
+        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0))) {
+            new Thread(() -> serveNames(socket)).start();
+            Discovery discovery = DnsDiscovery.open(
+                    entry(DnsDiscovery.KEY, "{names: [all.example.], port: 80, type: " + type + "}"),
+                    () -> new SimpleResolver((InetSocketAddress) socket.getLocalSocketAddress()),
+                    Runnable::run,
+                    clock);
+            answer = data;
+            assertThat(targets(discovery)).containsExactly(target);
+            answer = "SERVFAIL";
+            assertThat(targets(discovery)).containsExactly(target);
+            assertThat(problems).singleElement().asString().contains("all.example", "SERVFAIL");
+            answer = "NXDOMAIN";
+            assertThat(targets(discovery)).isEmpty();
+        }
+    }
+
+    private void serveNames(DatagramSocket socket) {
+        try {
+            while (true) {
+                DatagramPacket packet = new DatagramPacket(new byte[512], 512);
+                socket.receive(packet);
+                Message message = new Message(packet.getData());
+                Record question = message.getQuestion();
+                message.getHeader().setFlag(Flags.QR);
+                if (answer.matches("[A-Z]+")) {
+                    message.getHeader().setRcode(Rcode.value(answer));
+                } else {
+                    message.addRecord(
+                            Record.fromString(
+                                    question.getName(),
+                                    question.getType(),
+                                    question.getDClass(),
+                                    60,
+                                    answer,
+                                    Name.root),
+                            Section.ANSWER);
+                }
+                packet.setData(message.toWire());
+                socket.send(packet);
+            }
+        } catch (IOException closed) {
+            // The test is over.
+        }
+    }
+}
