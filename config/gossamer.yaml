@@ -367,13 +367,29 @@ metrics:
   # query_timeout: 30s                  # a duration from 1s to 10m
   # Most samples that a query may hold in this node's memory. Samples that are only aggregated do not count.
   # query_samples_max: 4000000          # a whole number from 1000 to 1000000000
+  # Stores that get every sample too, in the form of Prometheus' remote_write.
+  # remote_write: []                    # a list, each a mapping of {name, url, remote_timeout, headers, send_native_histograms, write_relabel_configs, basic_auth, authorization, bearer_token, bearer_token_file, tls_config}
   # How often this node records its own /metrics for PromQL, from its first span, sample or query on; 0s for never.
   # own_interval: 15s                   # a duration from 0s to 2m
   # Defaults of the scrape jobs, as in Prometheus' global section.
   # global:                             # a mapping of {scrape_interval, scrape_timeout, sample_limit, evaluation_interval, external_labels}
   # Programs to scrape, in the form of Prometheus' scrape_configs.
-  # scrape_configs: []                  # a list, each a mapping of {job_name, nodes, scrape_interval, scrape_timeout, scheme, metrics_path, params, honor_labels, honor_timestamps, follow_redirects, sample_limit, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, static_configs, file_sd_configs, relabel_configs, metric_relabel_configs}
+  # scrape_configs: []                  # a list, each a mapping of {job_name, nodes, scrape_interval, scrape_timeout, scheme, metrics_path, params, honor_labels, honor_timestamps, follow_redirects, sample_limit, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, static_configs, relabel_configs, metric_relabel_configs, dns_sd_configs, http_sd_configs, file_sd_configs}
   # The groups of Prometheus rule files, which `gossamer config apply` also takes as they are.
   # rule_groups: []                     # a list, each a mapping of {name, interval, query_offset, limit, labels, rules}
   # Service objectives, such as {service: checkout, target: 99.9%}.
   # objectives: []                      # a list, each a mapping of {service, target, latency, period, labels, annotations}
+
+mirror:
+  # Copy this node's series, host samples, changes, programs and last 15 minutes of logs to a partner.
+  # enabled: true                       # true or false
+  # Copy all logs and spans too.
+  # everything: false                   # true or false
+  # Disk budget of the copies that this node holds for others; 0B to hold none.
+  # disk_max: 4GiB                      # a size from 0B to 1024GiB
+  # Most traffic to the partner.
+  # bytes_per_second_max: 4MiB          # a size from 16KiB to 1GiB
+  # How long the partner may be away before another is chosen.
+  # replace_after: 1m                   # a duration from 1s to 1d
+  # How long a node may be away before its copy becomes this node's own data.
+  # adopt_after: 1h                     # a duration from 5s to 30d
