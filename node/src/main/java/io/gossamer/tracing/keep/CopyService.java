@@ -7,6 +7,7 @@ import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
+import io.gossamer.model.NodeId;
 import io.gossamer.proto.TraceCopies;
 import io.gossamer.proto.TraceExchangeAck;
 import io.gossamer.proto.TraceExchangeGrpc;
@@ -30,18 +31,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives this node's kept records a second copy on the node that {@link MirrorModule} names, and stores the copies of others. While
- * the partner is away, new records go to a substitute. After an hour it is replaced and everything is copied again. Likewise, the
+ * the partner is away, new records go to a substitute. After an hour, or once it is gone for good, it is replaced and everything is copied again. Likewise, the
  * copies of a node that stays away are passed on to the partner.
  */
 public final class CopyService {
@@ -56,6 +59,10 @@ public final class CopyService {
     private final MirrorModule mirror;
     private final Queue<String> newlyAdopted = new ConcurrentLinkedQueue<>();
     private final CopySources sources = new CopySources();
+
+    /** The nodes that have sent copies since this one started. A forgotten node's name is known nowhere else. */
+    private final Map<NodeId, String> senders = new ConcurrentHashMap<>();
+
     private long partnerSeenNanos;
     private int failedRuns;
     private volatile @Nullable String problem;
@@ -90,6 +97,12 @@ public final class CopyService {
         for (String origin = newlyAdopted.peek(); origin != null; origin = newlyAdopted.peek()) {
             sources.adoptNow(store, origin);
             newlyAdopted.remove();
+        }
+        for (Map.Entry<NodeId, String> sender : Map.copyOf(senders).entrySet()) {
+            if (mirror.presence().isGone(sender.getKey(), sender.getValue())) {
+                sources.adoptFrom(store, sender.getValue());
+                senders.remove(sender.getKey());
+            }
         }
         List<String> targets = targets(store);
         if (targets.isEmpty()) {
@@ -143,7 +156,9 @@ public final class CopyService {
         if (targets.contains(partner)) {
             partnerSeenNanos = clock.monotonicNanos();
         } else if (!targets.isEmpty()
-                && (partner.isEmpty() || clock.monotonicNanos() - partnerSeenNanos > absenceNanosMax())) {
+                && (partner.isEmpty()
+                        || mirror.presence().isGone(NodeId.parse(partner), "")
+                        || clock.monotonicNanos() - partnerSeenNanos > absenceNanosMax())) {
             Positions.save(store, POSITION, 0);
             sources.copyAgain(store);
             store.putState(PARTNER, targets.get(0));
@@ -216,9 +231,11 @@ public final class CopyService {
         if (!gate.config().get().enabled()) {
             throw new CallFailure(CallFailure.Kind.CONFLICT, "tracing.enabled is false", "");
         }
-        if (peers.others().stream().noneMatch(member -> member.name().equals(copies.getNode()))) {
-            throw CallFailure.noMember(copies.getNode());
-        }
+        Member sender = peers.others().stream()
+                .filter(member -> member.name().equals(copies.getNode()))
+                .max(Comparator.comparing(member -> member.state().isCounted()))
+                .orElseThrow(() -> CallFailure.noMember(copies.getNode()));
+        senders.put(sender.id(), sender.name());
         return gate.queue()
                 .admitAndSubmit("copies from " + copies.getNode(), copies.getSerializedSize(), () -> store(copies))
                 .exceptionally(failure -> {

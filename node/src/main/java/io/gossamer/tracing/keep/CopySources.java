@@ -59,6 +59,15 @@ final class CopySources {
         store.putState(PREFIX + origin, PENDING);
     }
 
+    /** Adopts without waiting, because the holder will not return. */
+    synchronized void adoptFrom(TraceStore store, String holder) throws StorageException {
+        for (Map.Entry<String, String> source : store.state(PREFIX).entrySet()) {
+            if (source.getValue().equals(HELD_BY + holder)) {
+                adoptNow(store, source.getKey());
+            }
+        }
+    }
+
     synchronized void markCopied(TraceStore store) throws StorageException {
         replace(store, PENDING, COPIED);
     }
