@@ -10,7 +10,6 @@ import io.gossamer.proto.JobReport;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.text.Escape;
 import java.io.IOException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -127,7 +126,7 @@ public final class RunCommand extends Verb {
                 .setGrace(grace)
                 .setTimezone(
                         timezone.isEmpty() && !cron.isEmpty()
-                                ? ZoneId.systemDefault().getId()
+                                ? CronZone.ofCaller(terminal().environment())
                                 : timezone);
         try (MeshClient mesh = connection.connect(terminal())) {
             mesh.call(JobWatchGrpc.getReportJobMethod(), report.build());

@@ -3,6 +3,7 @@ package io.gossamer.host.jobs;
 import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.List;
@@ -43,6 +44,9 @@ final class Cron {
     /** If both day fields are restricted, either may match. */
     private final boolean eitherDay;
 
+    /** Cron makes up for a run that a clock change skips only if neither its minute nor its hour is a wildcard. */
+    private final boolean fixedTime;
+
     /** Throws IllegalArgumentException with a sentence for the user. */
     Cron(String text) {
         String lower = text.strip().toLowerCase(Locale.ROOT);
@@ -57,6 +61,7 @@ final class Cron {
         weekdays = field(fields[4], 0, 7, DAYS);
         weekdays.set(7, weekdays.get(0) || weekdays.get(7));
         eitherDay = !fields[2].startsWith("*") && !fields[4].startsWith("*");
+        fixedTime = !fields[0].startsWith("*") && !fields[1].startsWith("*");
     }
 
     private static BitSet field(String text, int min, int max, List<String> names) {
@@ -87,7 +92,7 @@ final class Cron {
         return word.matches("\\d+") ? Integer.parseInt(word) : names.indexOf(word);
     }
 
-    /** The first scheduled time after a moment. A time that a clock change skips is moved on, and a repeated one counts once. */
+    /** The first scheduled time after a moment. A fixed time that a clock change skips is due at the change, and a repeated one counts once. */
     long next(long afterMillis, ZoneId zone) {
         LocalDate day = Instant.ofEpochMilli(afterMillis).atZone(zone).toLocalDate();
         for (int i = 0; i < DAYS_MAX; i++, day = day.plusDays(1)) {
@@ -98,9 +103,13 @@ final class Cron {
             }
             for (int hour = hours.nextSetBit(0); hour >= 0; hour = hours.nextSetBit(hour + 1)) {
                 for (int minute = minutes.nextSetBit(0); minute >= 0; minute = minutes.nextSetBit(minute + 1)) {
-                    long millis =
-                            day.atTime(hour, minute).atZone(zone).toInstant().toEpochMilli();
-                    if (millis > afterMillis) {
+                    LocalDateTime time = day.atTime(hour, minute);
+                    boolean skipped = zone.getRules().getValidOffsets(time).isEmpty();
+                    long millis = (skipped
+                                    ? zone.getRules().getTransition(time).getInstant()
+                                    : time.atZone(zone).toInstant())
+                            .toEpochMilli();
+                    if (millis > afterMillis && (fixedTime || !skipped)) {
                         return millis;
                     }
                 }

@@ -85,7 +85,9 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
             case "success", "failure" -> record.setFinished(run);
             default -> throw new IllegalArgumentException("a job reports start, success, failure or an exit code");
         }
-        if (!(report.getEvery() + report.getCron() + report.getGrace() + report.getTimezone()).isEmpty()) {
+        boolean atBoot = report.getCron().strip().equalsIgnoreCase("@reboot")
+                && report.getEvery().isEmpty();
+        if (!atBoot && !(report.getEvery() + report.getCron() + report.getGrace() + report.getTimezone()).isEmpty()) {
             record.setSchedule(schedule(report).setAtMillis(nowMillis));
         }
         return of(record.build()).record();

@@ -114,10 +114,29 @@ public final class JobsModule implements NodeModule {
         String node = caller.isLocal() && !caller.isForwarded()
                 ? context.config().node().name()
                 : "";
-        return replica.exchange(JobRecords.newBuilder()
-                        .addRecords(
-                                JobState.recordOf(report, node, context.clock().wallMillis()))
-                        .build())
+        long now = context.clock().wallMillis();
+        JobRecord run = JobState.recordOf(
+                report.toBuilder()
+                        .clearEvery()
+                        .clearCron()
+                        .clearGrace()
+                        .clearTimezone()
+                        .build(),
+                node,
+                now);
+        try {
+            return store(JobState.recordOf(report, node, now));
+        } catch (IllegalArgumentException wrongSchedule) {
+            // A mistake in the schedule must not hide a failed run.
+            return store(run).thenApply(stored -> {
+                throw CallFailure.invalid(
+                        String.valueOf(wrongSchedule.getMessage()), "the run was recorded without this schedule");
+            });
+        }
+    }
+
+    private CompletableFuture<ChangeReply> store(JobRecord record) {
+        return replica.exchange(JobRecords.newBuilder().addRecords(record).build())
                 .thenApply(all -> ChangeReply.newBuilder().setText("Recorded.").build());
     }
 

@@ -53,7 +53,9 @@ class JobStateTest {
             0 0 * * 7         | UTC           | 2026-03-02T00:00:00Z | 2026-03-08T00:00:00Z
             @weekly           | UTC           | 2026-03-02T00:00:00Z | 2026-03-08T00:00:00Z
             0 0 29 feb *      | UTC           | 2026-03-01T00:00:00Z | 2028-02-29T00:00:00Z
-            30 2 * * *        | Europe/Berlin | 2026-03-28T12:00:00Z | 2026-03-29T01:30:00Z
+            30 2 * * *        | Europe/Berlin | 2026-03-28T12:00:00Z | 2026-03-29T01:00:00Z
+            30 2 * * *        | Europe/Berlin | 2026-03-29T01:00:20Z | 2026-03-30T00:30:00Z
+            30 */2 * * *      | Europe/Berlin | 2026-03-28T23:30:00Z | 2026-03-29T02:30:00Z
             30 2 * * *        | Europe/Berlin | 2026-10-25T00:30:00Z | 2026-10-26T01:30:00Z
             """)
     void cronFindsTheNextRun(String cron, String zone, Instant after, Instant next) {
@@ -70,7 +72,7 @@ class JobStateTest {
                 "0 0 31 2 *",
                 "0 0 * * moo",
                 "1,,2 * * * *",
-                "@reboot",
+                "@sometimes",
                 " "
             })
     void aWrongScheduleIsRefused(String cron) {
@@ -119,5 +121,12 @@ class JobStateTest {
                             .setStarted(Timestamps.fromMillis(3_000))
                             .build());
         }
+    }
+
+    @Test
+    void aJobThatRunsAtBootCanFailButIsNeverMissed() {
+        report(NIGHTLY.toBuilder().setCron("@reboot").setTimezone("UTC").build(), "failure", "01T02:00:00");
+        assertThat(table.job("backup").orElseThrow().failure(at("01T02:00:01"))).isPresent();
+        assertThat(miss("30T00:00:00")).isEmpty();
     }
 }
