@@ -9,6 +9,8 @@ import io.gossamer.config.LoadedConfig;
 import io.gossamer.core.outbound.Resolver;
 import io.gossamer.daemon.Daemon;
 import io.gossamer.daemon.ground.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
@@ -37,20 +39,38 @@ public final class AgentVerb extends Verb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
+        // Before the start, which takes seconds: an unheard hang-up ends the process.
+        CompletableFuture<Daemon> started = new CompletableFuture<>();
+        if (HangUp.onEach(() -> started.thenAccept(Daemon::reload))) {
+            markReloadable();
+        }
         Resolver.disableJvmCache(); // loading the configuration may look up this host
         GossamerConfig config = load();
         Path ofUser = Path.of(terminal().environment().getOrDefault("HOME", "/"), ".config/gossamer/gossamer.yaml");
         new SecuredMarker(settings.source(terminal()).orElse(ofUser)).check(config);
 
-        // Before the start, which takes seconds: an unheard hang-up ends the process.
-        CompletableFuture<Daemon> started = new CompletableFuture<>();
-        HangUp.onEach(() -> started.thenAccept(Daemon::reload));
         Daemon daemon = start(config);
         Thread stop = new Thread(daemon::stop, "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         started.complete(daemon);
         daemon.awaitStopped();
         return ExitCode.OK;
+    }
+
+    /** The systemd unit sends SIGHUP only once this file exists. */
+    private void markReloadable() {
+        String directory = terminal().environment().getOrDefault("RUNTIME_DIRECTORY", "");
+        try {
+            if (!directory.isEmpty()) {
+                Files.writeString(Path.of(directory, "reloadable"), "");
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(AgentVerb.class)
+                    .warn(
+                            "Failed to write to {}, so `systemctl reload` has no effect; use `gossamer reload`",
+                            directory,
+                            e);
+        }
     }
 
     /** At startup and on every reload. */

@@ -46,6 +46,9 @@ final class SystemService {
         Path link = Path.of("/opt/gossamer");
         Path stable = Files.exists(link) && Files.isSameFile(link, home) ? link : home;
         String unit = Files.readString(home.resolve("config").resolve(UNIT));
+        if (new ProcessBuilder("getent", "group", "adm").start().onExit().join().exitValue() != 0) {
+            unit = unit.replace("systemd-journal adm", "systemd-journal");
+        }
         Path file = Files.createDirectories(LOCAL_UNITS).resolve(UNIT);
         Files.writeString(file, unit.substring(unit.indexOf("[Unit]")).replace(link + "/bin", stable + "/bin"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

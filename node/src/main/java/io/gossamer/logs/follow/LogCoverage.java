@@ -97,6 +97,9 @@ final class LogCoverage {
                 blindSpot(program, of).ifPresent(program::addBlindSpots);
             }
         }
+        if (!followsJournal && Journal.obstacle().equals(Optional.of(Journal.DENIED))) {
+            reply.addNotes(Journal.DENIED);
+        }
         if (!discover) {
             reply.addNotes(
                     "The log files of these programs are not followed unless they are listed. Set host.logs.discover: true and reload.");
