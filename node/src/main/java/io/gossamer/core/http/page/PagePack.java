@@ -31,11 +31,11 @@ final class PagePack {
             "txt", "text/plain; charset=utf-8",
             "json", "application/json; charset=utf-8");
 
-    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^ *+/\\*\\* (?:(?!\\*/).)*+\\*/$");
+    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^ *+(?:/\\*\\* (?:(?!\\*/).)*+\\*/|// .*)$");
 
     private PagePack() {}
 
-    /** A file as browsers get it. Our own scripts lose their one-line JSDoc comments, and keep their line numbers. */
+    /** A file as browsers get it. Our own scripts lose the comments that fill one line, and keep their line numbers. */
     static byte[] shipped(Path file) throws IOException {
         String name = file.toString().replace('\\', '/');
         return name.endsWith(".js") && !name.contains("/vendor/")

@@ -110,7 +110,7 @@ final class PageTest {
         collectStaticImports(SOURCES.resolve("js/main.js"), eager);
         long bytes = 0;
         for (Path file : eager) {
-            bytes += Gzip.pack(Files.readAllBytes(file), Gzip.BEST).length;
+            bytes += Gzip.pack(PagePack.shipped(file), Gzip.BEST).length;
         }
         assertThat(bytes).isLessThan(FIRST_VIEW_GZIP_BYTES_MAX);
         for (Path file : files(".js", ".mjs")) {
