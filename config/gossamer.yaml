@@ -315,6 +315,8 @@ host:
   # cgroup: machine                     # machine, or a path such as /lxc/web
   # Discover this host's programs, changes and journal, and alert on its trouble. Turn it off on a second daemon.
   # watch: true                         # true or false
+  # Where the host's root directory is mounted, with the file systems below it.
+  # root: /                             # a path
   # Mount points that raise no alert: [/scratch, /mnt/*].
   # ignored_mounts: []                  # a list, each a name, where * stands for any text
   programs:
@@ -333,6 +335,18 @@ host:
     # files: []                         # a list, each a mapping of {path, service, first_line, format, timezone, encoding}
     # Accept syslog over UDP and TCP here, from this host and tracing.allow_from.
     # syslog:                           # HOST or HOST:PORT (IPv6: [ADDRESS]:PORT)
+
+kubernetes:
+  # The Kubernetes node that this daemon runs on. Unset: no cluster is watched. The Helm chart sets it.
+  # node:                               # a node's name
+  # Follow the containers' logs in this directory, usually /var/log/pods.
+  # logs:                               # a path
+  # Read the containers' metrics and the use of volumes from this node's kubelet.
+  # kubelet: true                       # true or false
+  # Scrape the pods and services that have the annotation prometheus.io/scrape.
+  # annotations: true                   # true or false
+  # Workloads that raise no alert: [ci/*, shop/load-test].
+  # ignored: []                         # a list, each NAMESPACE/NAME, where * stands for any text
 
 reports:
   # Availability objective for all links and targets.
@@ -374,7 +388,7 @@ metrics:
   # Defaults of the scrape jobs, as in Prometheus' global section.
   # global:                             # a mapping of {scrape_interval, scrape_timeout, sample_limit, evaluation_interval, external_labels}
   # Programs to scrape, in the form of Prometheus' scrape_configs.
-  # scrape_configs: []                  # a list, each a mapping of {job_name, nodes, scrape_interval, scrape_timeout, scheme, metrics_path, params, honor_labels, honor_timestamps, follow_redirects, sample_limit, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, static_configs, relabel_configs, metric_relabel_configs, dns_sd_configs, http_sd_configs, file_sd_configs}
+  # scrape_configs: []                  # a list, each a mapping of {job_name, nodes, scrape_interval, scrape_timeout, scheme, metrics_path, params, honor_labels, honor_timestamps, follow_redirects, sample_limit, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, static_configs, relabel_configs, metric_relabel_configs, dns_sd_configs, http_sd_configs, file_sd_configs, kubernetes_sd_configs}
   # The groups of Prometheus rule files, which `gossamer config apply` also takes as they are.
   # rule_groups: []                     # a list, each a mapping of {name, interval, query_offset, limit, labels, rules}
   # Service objectives, such as {service: checkout, target: 99.9%}.

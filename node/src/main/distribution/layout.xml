@@ -14,6 +14,8 @@
   <property name="sbom" location="${project.build.directory}/sbom.cdx.json"/>
   <!-- Only `gossamer mcp` uses these. Every jar on a class path costs time and memory, so no other process has them. -->
   <property name="mcp.jars" value="mcp-*.jar reactor-core-*.jar reactive-streams-*.jar jackson-databind-*.jar jackson-annotations-*.jar"/>
+  <!-- Likewise for a daemon in Kubernetes. -->
+  <property name="kubernetes.jars" value="kubernetes-*.jar jackson-data*.jar jackson-annotations-*.jar snakeyaml-?.*.jar"/>
 
   <!-- A jar of this build without the umask of whoever built it, which Maven writes into each entry. -->
   <macrodef name="settle">
@@ -76,7 +78,7 @@
           <fileset dir="${new}/lib" includes="gossamer-*.jar"/>
         </sort>
         <sort>
-          <fileset dir="${new}/lib" includes="*.jar" excludes="gossamer-*.jar ${mcp.jars}"/>
+          <fileset dir="${new}/lib" includes="*.jar" excludes="gossamer-*.jar ${mcp.jars} ${kubernetes.jars}"/>
         </sort>
       </path>
       <flattenmapper/>
@@ -89,6 +91,13 @@
       <flattenmapper/>
     </pathconvert>
     <echo file="${new}/lib/mcp.path" message="${mcp.path}${line.separator}"/>
+    <pathconvert property="kubernetes.path" pathsep="${line.separator}">
+      <sort>
+        <fileset dir="${new}/lib" includes="${kubernetes.jars}"/>
+      </sort>
+      <flattenmapper/>
+    </pathconvert>
+    <echo file="${new}/lib/kubernetes.path" message="${kubernetes.path}${line.separator}"/>
 
     <copy todir="${new}/bin">
       <fileset dir="${module}/src/main/distribution/bin"/>

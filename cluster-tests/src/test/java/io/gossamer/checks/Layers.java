@@ -12,7 +12,7 @@ final class Layers {
 
     /** The top-level packages of {@code node}, from the bottom up. Each may use the libraries and those before it. */
     static final List<String> NODE = names(
-            "text config core control aggregate detect network notify alerting mirror history topology host metrics tracing logs diagnosis daemon cli");
+            "text config core control aggregate detect network notify alerting mirror history topology host metrics tracing logs kubernetes diagnosis daemon cli");
 
     /** The top-level packages of {@code cluster-tests}, which may use everything. */
     static final List<String> TOOLING = names("cluster replay swarm sim lab bench");
@@ -41,15 +41,26 @@ final class Layers {
 
     /** Libraries that are hidden behind an adapter, with the only packages that may use them. */
     static final Map<String, List<String>> CONFINED_LIBRARIES = Map.of(
-            "org.apache.ratis", names("control.raft"),
-            "org.rocksdb", names("storage"),
-            "com.nimbusds", names("control.security.oidc"),
-            "picocli", names("cli"),
-            "io.modelcontextprotocol", names("cli.mcp"),
-            "reactor", names("cli.mcp"),
-            "com.fasterxml.jackson.databind", names("cli.mcp"),
-            "com.ibm.icu", names("text"),
-            "ch.qos.logback", names("core.logging daemon cli"));
+            "org.apache.ratis",
+            names("control.raft"),
+            "org.rocksdb",
+            names("storage"),
+            "com.nimbusds",
+            names("control.security.oidc"),
+            "io.fabric8",
+            names("kubernetes.api"),
+            "picocli",
+            names("cli"),
+            "io.modelcontextprotocol",
+            names("cli.mcp"),
+            "reactor",
+            names("cli.mcp"),
+            "com.fasterxml.jackson.databind",
+            names("cli.mcp"),
+            "com.ibm.icu",
+            names("text"),
+            "ch.qos.logback",
+            names("core.logging daemon cli"));
 
     private Layers() {}
 

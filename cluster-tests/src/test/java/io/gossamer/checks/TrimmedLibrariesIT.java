@@ -102,9 +102,10 @@ class TrimmedLibrariesIT {
     void eachJarIsOnOneClassPath() throws IOException {
         List<String> listed = new ArrayList<>(jars("agent.path"));
         listed.addAll(jars("mcp.path"));
+        jars("kubernetes.path").stream().filter(jar -> !listed.contains(jar)).forEach(listed::add);
         assertThat(LIB.toFile().list((directory, name) -> name.endsWith(".jar")))
                 .containsExactlyInAnyOrderElementsOf(listed);
-        assertThat(jars("agent.path")).noneMatch(jar -> jar.matches("(mcp|reactor|jackson-databind)-.*"));
+        assertThat(jars("agent.path")).noneMatch(jar -> jar.matches("(kubernetes|mcp|reactor|jackson-databind)-.*"));
     }
 
     private static List<String> jars(String list) throws IOException {

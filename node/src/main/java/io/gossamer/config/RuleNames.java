@@ -75,6 +75,15 @@ public final class RuleNames {
             .rule("program_crash_loop")
             .rule("program_stuck")
             .rule("program_descriptors")
+            .rule("unit_failed")
+            .rule("workload_crash_loop", Map.of("sustain_seconds", SECONDS))
+            .rule("workload_unavailable", Map.of("sustain_seconds", SECONDS, "starting_seconds", SECONDS))
+            .rule("workload_volume_full")
+            .rule("workload_oom_kill", Map.of("sustain_seconds", new Parameter(0, 240)))
+            .rule("workload_image_pull", Map.of("sustain_seconds", SECONDS))
+            .rule("workload_unschedulable", Map.of("sustain_seconds", SECONDS, "draining_seconds", SECONDS))
+            .rule("workload_rollout_stuck", Map.of("sustain_seconds", SECONDS))
+            .rule("workload_job_failed")
             .rule("job_missed")
             .rule("job_failed");
 

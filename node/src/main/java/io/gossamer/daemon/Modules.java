@@ -45,6 +45,7 @@ import io.gossamer.host.alerts.HostAlertsModule;
 import io.gossamer.host.changes.ChangesModule;
 import io.gossamer.host.jobs.JobsModule;
 import io.gossamer.host.watch.HostWatchModule;
+import io.gossamer.kubernetes.KubernetesModule;
 import io.gossamer.logs.api.LogQueryModule;
 import io.gossamer.logs.api.RuleTelemetry;
 import io.gossamer.logs.follow.HostLogsModule;
@@ -166,7 +167,18 @@ final class Modules implements AutoCloseable {
         HostWatchModule hostWatch =
                 add(new HostWatchModule(context, membership, links, hosts, hostAlerts, changes.log()));
         add(new HostLogsModule(context, hostWatch, tracing::storeHostLogs, tracing::acceptsFrom, tracing::isEnabled));
+        tracing.hostLogs().subscribe(hostWatch.journal()::add);
         traceQuery.showPrograms(hostWatch.directory());
+        KubernetesModule kubernetes = add(new KubernetesModule(
+                context,
+                membership,
+                replication,
+                alerting.detectors(),
+                hosts,
+                hostWatch,
+                tracing,
+                metrics,
+                changes.log()));
         add(new JobsModule(context, membership, replication, alerting.detectors(), tracing::requireSender));
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
@@ -198,7 +210,15 @@ final class Modules implements AutoCloseable {
         AnalysisModule analysis =
                 add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
         TopologyModule topology = add(new TopologyModule(
-                context, membership, alerting, hostWatch, tracing, traceQuery, metrics.stored(), changes.log()));
+                context,
+                membership,
+                alerting,
+                hostWatch,
+                tracing,
+                traceQuery,
+                kubernetes,
+                metrics.stored(),
+                changes.log()));
         DiagnosisModule diagnosis = add(new DiagnosisModule(
                 context,
                 membership,

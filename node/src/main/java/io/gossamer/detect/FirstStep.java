@@ -75,7 +75,8 @@ public final class FirstStep {
             case "link_down", "shared_down", "partition" -> "Check the firewalls and routes between these hosts.";
             case "link_loss", "shared_loss", "link_rtt", "shared_rtt" ->
                 "Check the interfaces and queues on this path for errors and congestion.";
-            case "program_down", "program_crash_loop" -> "Read the log of " + subject + " to see why it ended.";
+            case "program_down", "program_crash_loop", "unit_failed" ->
+                "Read the log of " + subject + " to see why it ended.";
             case "program_stuck" -> "Resume or restart " + subject + ".";
             case "program_descriptors" -> "Restart " + subject + ", or raise its limit of open files.";
             case "host_disk_full", "host_disk_filling" -> "Free space on " + subject + ".";
@@ -83,7 +84,13 @@ public final class FirstStep {
             case "target_unreachable_from" ->
                 "Check the firewalls, routes and DNS of the hosts that cannot reach " + subject + ".";
             case "certificate_expiring" -> "Renew the certificate of " + subject + ".";
-            case "job_failed" -> "Read the output of " + subject + ", and run it again.";
+            case "workload_crash_loop", "workload_unavailable", "workload_rollout_stuck" ->
+                "Read the events and logs of " + subject + ", and undo its latest rollout if there was one.";
+            case "workload_oom_kill" -> "Raise the memory limit of " + subject + ", or find what uses the memory.";
+            case "workload_image_pull" -> "Check the image's name and the registry credentials of " + subject + ".";
+            case "workload_unschedulable" -> "Add a node, or lower what " + subject + " requests.";
+            case "workload_volume_full" -> "Free space on the volume of " + subject + ", or enlarge its claim.";
+            case "job_failed", "workload_job_failed" -> "Read the output of " + subject + ", and run it again.";
             case "job_missed" -> "Check the scheduler and the host that run " + subject + ".";
             default -> "";
         };

@@ -13,9 +13,11 @@ import io.gossamer.diagnosis.source.LogSource;
 import io.gossamer.diagnosis.source.RequestSource;
 import io.gossamer.diagnosis.source.SocketSource;
 import io.gossamer.diagnosis.source.TargetSource;
+import io.gossamer.diagnosis.source.UnitSource;
 import io.gossamer.host.HostQuery;
 import io.gossamer.host.changes.ChangeLog;
 import io.gossamer.host.watch.HostWatchModule;
+import io.gossamer.kubernetes.KubernetesModule;
 import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
@@ -57,6 +59,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     private final MembershipModule membership;
     private final TraceQueryModule traces;
     private final ChangeLog changes;
+    private final KubernetesModule kubernetes;
     private final WorkerPool reader;
     private final HostQuery<TopologyRequest, TopologyPart> query;
 
@@ -74,8 +77,10 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
             HostWatchModule host,
             TracingModule tracing,
             TraceQueryModule traces,
+            KubernetesModule kubernetes,
             SeriesSource series,
             ChangeLog changes) {
+        this.kubernetes = kubernetes;
         this.context = context;
         this.membership = membership;
         this.traces = traces;
@@ -88,6 +93,8 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         tracing.hostLogs().subscribe(logs::add);
         tracing.sentLogs().subscribe(logs::add);
         sources.add(new ExporterSource(node, series));
+        sources.add(new UnitSource(node, host::failedUnits));
+        sources.add(kubernetes.source());
 
         alerting.evaluations().subscribe(picture -> {
             probes = picture.targets();
@@ -109,9 +116,12 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     /** Only the name of a target is looked up in DNS. Any other comes from a log or a span, where a stranger may have put it. */
     @Override
     public Optional<String> nodeAt(String address) {
-        return traces.queries().nodeAt(address).or(() -> lookUp(address).stream()
-                .flatMap(each -> traces.queries().nodeAt(each).stream())
-                .findFirst());
+        return kubernetes
+                .nodeAt(address)
+                .or(() -> traces.queries().nodeAt(address))
+                .or(() -> lookUp(address).stream()
+                        .flatMap(each -> traces.queries().nodeAt(each).stream())
+                        .findFirst());
     }
 
     private synchronized List<String> lookUp(String name) {

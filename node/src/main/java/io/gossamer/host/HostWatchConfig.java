@@ -6,6 +6,7 @@ import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,13 +16,15 @@ import java.util.Locale;
  *
  * @param expected patterns of programs that must run
  * @param ignored patterns of programs that never alert
+ * @param root where the host's root directory is mounted
  */
 public record HostWatchConfig(
         boolean enabled,
         Duration establishedAfter,
         List<String> expected,
         List<String> ignored,
-        List<String> ignoredMounts) {
+        List<String> ignoredMounts,
+        Path root) {
     private static final ValueType<List<String>> PATTERNS =
             Plurals.list(Scalars.text("a name, where * stands for any text", "[^\\p{Cntrl}]{1,200}"));
 
@@ -30,6 +33,11 @@ public record HostWatchConfig(
             Scalars.toggle(),
             "true",
             "Discover this host's programs, changes and journal, and alert on its trouble. Turn it off on a second daemon.");
+    private static final ConfigKey<Path> ROOT = ConfigKey.of(
+            "host.root",
+            Scalars.path(),
+            "/",
+            "Where the host's root directory is mounted, with the file systems below it.");
     private static final ConfigKey<List<String>> IGNORED_MOUNTS = ConfigKey.of(
                     "host.ignored_mounts", PATTERNS, "[]", "Mount points that raise no alert: [/scratch, /mnt/*].")
             .reloadable();
@@ -50,13 +58,14 @@ public record HostWatchConfig(
             .reloadable();
 
     public static final ConfigSection<HostWatchConfig> SECTION = ConfigSection.of(
-            List.of(WATCH, IGNORED_MOUNTS, ESTABLISHED_AFTER, EXPECTED, IGNORED),
+            List.of(WATCH, ROOT, IGNORED_MOUNTS, ESTABLISHED_AFTER, EXPECTED, IGNORED),
             (values, context) -> new HostWatchConfig(
                     values.get(WATCH),
                     values.get(ESTABLISHED_AFTER),
                     values.get(EXPECTED),
                     values.get(IGNORED),
-                    values.get(IGNORED_MOUNTS)));
+                    values.get(IGNORED_MOUNTS),
+                    values.get(ROOT)));
 
     /** Whether text matches a pattern in which {@code *} stands for any text. Ignores case. */
     public static boolean matches(String pattern, String text) {

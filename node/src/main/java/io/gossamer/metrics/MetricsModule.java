@@ -31,6 +31,7 @@ import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.metrics.query.PrometheusApi;
 import io.gossamer.metrics.query.QueryService;
+import io.gossamer.metrics.scrape.BuiltInJob;
 import io.gossamer.metrics.scrape.LastScrape;
 import io.gossamer.metrics.scrape.Scraper;
 import io.gossamer.metrics.scrape.SelfScraper;
@@ -153,6 +154,11 @@ public final class MetricsModule implements NodeModule {
     /** Says how the entries under a {@code DiscoveryType}'s key are opened. Must be called before {@link #start}. */
     public void addDiscovery(ConfigKey<?> key, Discovery.Factory factory) {
         scraper.addDiscovery(key, factory);
+    }
+
+    /** Must be called before {@link #start}. */
+    public void addJob(BuiltInJob job) {
+        scraper.addJob(job);
     }
 
     /** Where application metrics go. */

@@ -28,7 +28,7 @@ public record Observation(
         SAMPLED,
         /** A service's single requests can be followed. */
         TRACED,
-        /** An instance no longer listens anywhere. */
+        /** An instance no longer listens anywhere. A quotation says how it ended. */
         STOPPED,
         /** An instance no longer listens on the endpoint. */
         CLOSED,

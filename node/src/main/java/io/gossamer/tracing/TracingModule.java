@@ -31,6 +31,7 @@ import io.gossamer.tracing.ingest.IngestCounters;
 import io.gossamer.tracing.ingest.IngestGate;
 import io.gossamer.tracing.ingest.IngestPipeline;
 import io.gossamer.tracing.ingest.IngestQueue;
+import io.gossamer.tracing.ingest.OriginEnricher;
 import io.gossamer.tracing.ingest.SkewedLogs;
 import io.gossamer.tracing.ingest.StorageReport;
 import io.gossamer.tracing.ingest.StoreHolder;
@@ -252,6 +253,11 @@ public final class TracingModule implements NodeModule {
         } catch (ExecutionException e) {
             throw new IOException(CallFailure.of(e).getMessage(), e);
         }
+    }
+
+    /** For modules that are registered after this one. */
+    public void enrichWith(OriginEnricher enricher) {
+        registeredPipeline.join().enrichWith(enricher);
     }
 
     public SkewedLogs skewedLogs() {

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.gossamer.proto.InstrumentsGrpc;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.WorkloadWatchGrpc;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -33,6 +34,7 @@ final class InMemoryMeshServer implements AutoCloseable {
                     .addService(service(MeshGrpc.getServiceDescriptor()))
                     .addService(service(InstrumentsGrpc.getServiceDescriptor()))
                     .addService(service(JobWatchGrpc.getServiceDescriptor()))
+                    .addService(service(WorkloadWatchGrpc.getServiceDescriptor()))
                     .maxInboundMessageSize(1 << 20)
                     .build()
                     .start();

@@ -46,9 +46,13 @@ public final class DetectorRegistry {
         String inhibitedBy(MeshPicture picture, String rule, String key);
     }
 
-    /** Sets what is asked when no built-in rule speaks for a trouble. It runs on the alert thread and must not block. */
-    public void inhibitWith(Inhibitor function) {
-        inhibitor = function;
+    /** Adds to what is asked when no built-in rule speaks for a trouble. It runs on the alert thread and must not block. */
+    public synchronized void inhibitWith(Inhibitor function) {
+        Inhibitor earlier = inhibitor;
+        inhibitor = (picture, rule, key) -> {
+            String speaker = earlier.inhibitedBy(picture, rule, key);
+            return speaker.isEmpty() ? function.inhibitedBy(picture, rule, key) : speaker;
+        };
     }
 
     Inhibitor inhibitor() {

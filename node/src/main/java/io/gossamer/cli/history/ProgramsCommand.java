@@ -93,11 +93,17 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
         for (Program program : programs(reply)) {
             boolean listens = program.hasStarted()
                     ? program.getListenersCount() > 0
-                    : program.getCommand().isEmpty();
+                    : program.getCommand().isEmpty() && program.getListenersCount() > 0;
             table.row(Stream.of(
                             program.getNode(),
                             program.getName()
-                                    + (program.getContainer().isEmpty() ? "" : " (" + program.getContainer() + ")"),
+                                    + (program.getContainer().isEmpty()
+                                            ? ""
+                                            : " ("
+                                                    + (program.getPod().isEmpty()
+                                                            ? program.getContainer()
+                                                            : program.getNamespace() + "/" + program.getPod())
+                                                    + ")"),
                             program.getState().replace('_', ' ')
                                     + (program.getWatch().isEmpty() ? "" : ", " + program.getWatch()),
                             program.getListenersCount() == 0

@@ -9,6 +9,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeTrait;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class EphemeralNodes {
     }
 
     /** Call on the leader only. */
-    void sweep(MembershipView view) {
+    void sweep(MembershipView view, Predicate<Member> kept) {
         if (view.isolatedSinceNanos().isPresent()) {
             return; // this node may be the one that is cut off
         }
@@ -52,7 +53,9 @@ final class EphemeralNodes {
                 absence = new Absence(member.incarnation(), member.stateSinceNanos());
             }
             current.put(member.id(), absence);
-            if (nowNanos - absence.sinceNanos() >= graceNanos && forgotten++ < FORGOTTEN_PER_SWEEP_MAX) {
+            if (nowNanos - absence.sinceNanos() >= graceNanos
+                    && !kept.test(member)
+                    && forgotten++ < FORGOTTEN_PER_SWEEP_MAX) {
                 forget(member);
             }
         }

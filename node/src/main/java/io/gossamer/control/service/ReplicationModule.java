@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** This node's part in the Raft group, and the replicated state that other modules read and change. */
@@ -59,6 +60,8 @@ public final class ReplicationModule implements NodeModule {
     private final RaftService raftService;
     private final MemberService memberService;
     private volatile Optional<String> reportedVoterProblem = Optional.empty();
+
+    private volatile Predicate<Member> keptEphemeral = member -> false;
 
     public ReplicationModule(
             NodeContext context,
@@ -113,7 +116,7 @@ public final class ReplicationModule implements NodeModule {
         EphemeralNodes ephemeral = new EphemeralNodes(context, memberService);
         context.scheduler().every(Duration.ofSeconds(5), "ephemeral node sweep", () -> {
             if (consensus.view().isLeader()) {
-                ephemeral.sweep(membership.view());
+                ephemeral.sweep(membership.view(), keptEphemeral);
             }
         });
         context.scheduler().every(Duration.ofSeconds(5), "voter check", this::reportVoterProblem);
@@ -229,6 +232,11 @@ public final class ReplicationModule implements NodeModule {
     /** Published on the thread that applies the log. */
     public Topic<ControlView> stateChanges() {
         return stateChanges;
+    }
+
+    /** Sets which absent ephemeral nodes the leader does not forget. */
+    public void keepEphemeral(Predicate<Member> expected) {
+        keptEphemeral = expected;
     }
 
     public Decisions decisions() {

@@ -18,6 +18,7 @@ import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
+import io.gossamer.model.Zone;
 import io.gossamer.proto.DepartureRecord;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.swim.MembershipEvent;
@@ -147,6 +148,18 @@ public final class MembershipModule implements NodeModule {
             throw new IllegalStateException("this node is still starting");
         }
         return own;
+    }
+
+    /** Advertises a zone and tags that were discovered, unless the configuration has its own. Returns whether they fit. */
+    public boolean describeHost(String zone, Map<String, String> tags) {
+        try {
+            if (ownProfile().setDefaults(new Zone(zone), tags)) {
+                publish(ownProfile().described(context.config().node()));
+            }
+            return profile().tags().keySet().containsAll(tags.keySet());
+        } catch (IllegalArgumentException overlongZone) {
+            return false;
+        }
     }
 
     public void advertiseRaftRole(Optional<NodeProfile.RaftSeat> role) {

@@ -4,11 +4,16 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.model.Capability;
 import io.gossamer.model.NodePorts;
 import io.gossamer.model.NodeProfile;
+import io.gossamer.model.Zone;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What this node says of itself, kept in one place because several parts change it. Any thread. */
 final class OwnProfile {
     private volatile NodeProfile current;
+    private Zone defaultZone = Zone.NONE;
+    private Map<String, String> defaultTags = Map.of();
 
     OwnProfile(NodeProfile first) {
         this.current = first;
@@ -45,14 +50,27 @@ final class OwnProfile {
         return set(current.host(), seat, current);
     }
 
-    /** Zone and tags of a reloaded configuration. */
+    /** Sets the zone and tags that apply where the configuration names none. Returns whether they changed. */
+    synchronized boolean setDefaults(Zone zone, Map<String, String> tags) {
+        boolean changed = !zone.equals(defaultZone) || !tags.equals(defaultTags);
+        defaultZone = zone;
+        defaultTags = tags;
+        return changed;
+    }
+
+    /** Zone and tags of a reloaded configuration, with the defaults if the record has room for them. */
     synchronized NodeProfile described(GossamerConfig.Node node) {
+        Zone zone = node.zone().equals(Zone.NONE) ? defaultZone : node.zone();
+        Map<String, String> tags = new TreeMap<>(defaultTags);
+        tags.putAll(node.tags());
+        boolean fits = tags.size() <= NodeProfile.TAGS_MAX
+                && NodeProfile.writtenBytes(current.name(), zone, tags) <= NodeProfile.WRITTEN_BYTES_MAX;
         current = new NodeProfile(
                 current.name(),
-                node.zone(),
+                fits ? zone : node.zone(),
                 current.host(),
                 current.ports(),
-                node.tags(),
+                fits ? tags : node.tags(),
                 current.version(),
                 current.startedUnixMillis(),
                 current.raftSeat(),

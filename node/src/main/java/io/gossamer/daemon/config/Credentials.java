@@ -50,6 +50,7 @@ final class Credentials {
             "static_configs",
             "file_sd_configs",
             "dns_sd_configs",
+            "kubernetes_sd_configs",
             "http_sd_configs",
             "relabel_configs",
             "tls_config");

@@ -8,6 +8,7 @@ import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.LostNodes;
 import io.gossamer.detect.Rules;
+import io.gossamer.detect.SharedHosts;
 import io.gossamer.detect.Side;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
@@ -165,7 +166,9 @@ public final class PartitionDetector implements Detector {
         TreeMap<Long, SortedSet<NodeId>> byDeafness = new TreeMap<>();
         TreeSet<NodeId> undated = new TreeSet<>();
         for (Member member : picture.members()) {
-            if (isGone(member.state()) && !CheckWords.isDaemonGone(picture, member.id())) {
+            if (isGone(member.state())
+                    && !CheckWords.isDaemonGone(picture, member.id())
+                    && SharedHosts.silentAgent(picture, member).isEmpty()) {
                 Optional<Long> since = silentSince.getOrDefault(member.id(), Optional.empty());
                 boolean deaf = Deafness.of(picture, member.id()) == Deafness.YES;
                 since.map(at -> (deaf ? byDeafness : bySilence).computeIfAbsent(at, unseen -> new TreeSet<>()))

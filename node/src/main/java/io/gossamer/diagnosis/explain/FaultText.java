@@ -69,8 +69,13 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
         return switch (fault.mechanism()) {
             case LOST -> subject + " is unreachable";
             case STOPPED ->
-                subject + " has stopped"
-                        + words().map(last -> " after saying " + quote(last)).orElse("");
+                search.all(fault.culprit(), Kind.STOPPED)
+                        .map(Observation::quotation)
+                        .filter(how -> !how.isEmpty())
+                        .findFirst()
+                        .orElseGet(() -> subject + " has stopped"
+                                + words().map(last -> " after saying " + quote(last))
+                                        .orElse(""));
             case BLOCKED ->
                 subject + " is blocked: it listens, but connections from " + name(proof.entity())
                         + (proof.is(Kind.REFUSED) ? " are refused" : " get no reply");

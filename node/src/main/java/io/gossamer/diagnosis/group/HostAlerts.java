@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.host.alerts.HostRule;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
@@ -34,6 +35,9 @@ final class HostAlerts {
         if (List.of(Cause.LOAD, Cause.NETWORK).contains(suspect.getKind())) {
             return false;
         }
+        if (alert.containsLabels("workload_kind")) {
+            return WorkloadAlerts.reports(alert, cause);
+        }
         boolean there = suspect.getNodesList().contains(alert.getLabelsOrDefault("node", ""));
         long apartMillis = Math.abs(alert.getPendingAt().getWallUnixMillis() - Timestamps.toMillis(suspect.getOnset()));
         String program = alert.getLabelsOrDefault("program", "");
@@ -51,6 +55,12 @@ final class HostAlerts {
         }
         if (!alert.getRule().startsWith("program_")) {
             return false;
+        }
+        if (there
+                && alert.containsLabels(HostRule.PROGRAMS_LABEL)
+                && List.of(alert.getLabelsOrThrow(HostRule.PROGRAMS_LABEL).split(", "))
+                        .contains(cause.locus().entity().name())) {
+            return true; // it was stopped with the unit that failed
         }
         List<String> ports = List.of(alert.getLabelsOrDefault("ports", "").split(","));
         boolean called = cause.ports().stream().map(String::valueOf).anyMatch(ports::contains);

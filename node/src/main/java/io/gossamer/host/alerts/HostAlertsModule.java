@@ -17,6 +17,7 @@ import io.gossamer.detect.Detector;
 import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostConditions;
 import io.gossamer.proto.HostWatchGrpc;
@@ -90,7 +91,7 @@ public final class HostAlertsModule implements NodeModule {
     @Override
     public Runnable prepareReload(GossamerConfig config) {
         List<Detector> detectors = Stream.of(HostRule.values())
-                .filter(rule -> !rule.label().startsWith("job_") && rule.isEnabled(config))
+                .filter(rule -> !rule.label().startsWith("job_") && !rule.isOfWorkloads() && rule.isEnabled(config))
                 .map(rule -> reports.detector(rule, rule.definition(config)))
                 .toList();
         Runnable apply = rules.prepare(SOURCE, detectors);
@@ -142,6 +143,9 @@ public final class HostAlertsModule implements NodeModule {
                         .setSubject(alert.getSubject())
                         .setSummary(alert.getSummary())
                         .putAllLabels(alert.getLabelsMap())
+                        .addAllEvidence(alert.getEvidenceList().stream()
+                                .map(EvidenceRecord::getStatement)
+                                .toList())
                         .setCauseRule(HostReports.causeOf(view, alert)
                                 .map(AlertRecord::getRule)
                                 .orElse(""))

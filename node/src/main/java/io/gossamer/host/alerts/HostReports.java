@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The leader's view of what each host reported, as detectors. Reports arrive on any thread; detectors run on the alert thread. */
 public final class HostReports {
@@ -133,7 +134,11 @@ public final class HostReports {
                 condition.getSubject(),
                 clients.addTo(condition.getSummary()),
                 labels,
-                List.of(new Finding.Evidence(node, "observed this on its own host", false)));
+                (condition.getEvidenceCount() == 0
+                                ? Stream.of("observed this on its own host")
+                                : condition.getEvidenceList().stream())
+                        .map(statement -> new Finding.Evidence(node, statement, false))
+                        .toList());
         return new Detection(finding, true);
     }
 

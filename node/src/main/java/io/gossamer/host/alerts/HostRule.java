@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The rules about hosts, programs and jobs, with their defaults. {@code alerting.rules} overrides them. */
+/** The rules about hosts, programs, workloads and jobs, with their defaults. {@code alerting.rules} overrides them. */
 public enum HostRule {
     HOST_DISK_FULL(
             "critical",
@@ -48,10 +48,32 @@ public enum HostRule {
             120,
             "a clock is not synchronised, or differs from most peers by more than offset_seconds",
             Map.of("offset_seconds", 2.0, "sustain_seconds", 1800.0)),
-    PROGRAM_DOWN("critical", 10, "an established server crashed, or an expected program is not running", Map.of()),
-    PROGRAM_CRASH_LOOP("critical", 10, "an established server crashed three times in five minutes", Map.of()),
+    PROGRAM_DOWN(
+            "critical",
+            10,
+            "an established server or a systemd service crashed, or an expected program is not running",
+            Map.of()),
+    PROGRAM_CRASH_LOOP(
+            "critical", 10, "an established server or a systemd service crashed three times in five minutes", Map.of()),
     PROGRAM_STUCK("critical", 10, "an established server does not accept connections", Map.of()),
     PROGRAM_DESCRIPTORS("critical", 10, "an established server has run out of file descriptors", Map.of()),
+    UNIT_FAILED(
+            "warning", 10, "a timer's service, a one-shot service, a mount or another systemd unit failed", Map.of()),
+    WORKLOAD_CRASH_LOOP(
+            "critical", 30, "a container crashed twice within ten minutes", Map.of("sustain_seconds", 20.0)),
+    WORKLOAD_UNAVAILABLE(
+            "critical",
+            30,
+            "a workload's service has no ready endpoint",
+            Map.of("sustain_seconds", 30.0, "starting_seconds", 300.0)),
+    WORKLOAD_VOLUME_FULL("critical", 90, "a workload's persistent volume has run out of space or inodes", Map.of()),
+    WORKLOAD_OOM_KILL("warning", 30, "a container was killed for lack of memory", Map.of("sustain_seconds", 60.0)),
+    WORKLOAD_IMAGE_PULL("warning", 30, "a container's image cannot be pulled", Map.of("sustain_seconds", 120.0)),
+    WORKLOAD_UNSCHEDULABLE(
+            "warning", 30, "no node can take a pod", Map.of("sustain_seconds", 300.0, "draining_seconds", 3600.0)),
+    WORKLOAD_ROLLOUT_STUCK(
+            "warning", 30, "a rollout makes no progress, or a pod cannot start", Map.of("sustain_seconds", 600.0)),
+    WORKLOAD_JOB_FAILED("warning", 0, "a Job, or a CronJob's latest run, failed", Map.of()),
     JOB_MISSED("warning", 0, "a job did not run on schedule, or did not finish", Map.of()),
     JOB_FAILED("warning", 0, "a job's latest run failed", Map.of());
 
@@ -78,6 +100,10 @@ public enum HostRule {
     /** The name that users see. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isOfWorkloads() {
+        return name().startsWith("WORKLOAD_");
     }
 
     public static Optional<HostRule> labelled(String label) {

@@ -1,9 +1,7 @@
 package io.gossamer.host.programs;
 
 import io.gossamer.text.Escape;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -35,6 +33,11 @@ record Exit(Kind kind, String detail) {
         Exit of(ProcessEntry process);
 
         void release(ProcessEntry process);
+
+        /** Whether its pod has been deleted, or the alerts about workloads speak for it. */
+        default boolean isLeftToKubernetes(Scope scope) {
+            return false;
+        }
     }
 
     /** From a status as wait(2) returns it. Runtimes and shells pass on a signal as 128 plus its number. */
@@ -47,22 +50,14 @@ record Exit(Kind kind, String detail) {
         return code == 0 || STOP_SIGNALS.contains(code - 128) ? PLANNED : new Exit(Kind.CRASH, "status " + code);
     }
 
-    /** From the output of {@code systemctl show}. A unit that is active says nothing about an earlier process. */
-    static Exit ofUnit(String properties) {
-        Map<String, String> values = new HashMap<>();
-        properties
-                .lines()
-                .map(line -> line.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .forEach(pair -> values.put(pair[0], pair[1]));
-        String result = values.getOrDefault("Result", "");
-        String status = values.getOrDefault("ExecMainStatus", "");
+    /** A unit that is active says nothing about an earlier process. */
+    static Exit ofUnit(UnitState unit) {
+        String result = unit.get("Result");
+        String status = unit.get("ExecMainStatus");
         return switch (result) {
             case "" -> UNKNOWN;
             case "success" ->
-                List.of("inactive", "deactivating", "activating").contains(values.getOrDefault("ActiveState", ""))
-                        ? PLANNED
-                        : UNKNOWN;
+                List.of("inactive", "deactivating", "activating").contains(unit.get("ActiveState")) ? PLANNED : UNKNOWN;
             case "oom-kill" -> OUT_OF_MEMORY;
             case "signal", "core-dump" -> new Exit(Kind.CRASH, "signal " + status);
             case "exit-code" ->

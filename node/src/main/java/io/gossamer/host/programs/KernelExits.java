@@ -1,21 +1,17 @@
 package io.gossamer.host.programs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import io.gossamer.host.Pods;
 import io.gossamer.network.probe.kernel.libc.LibC;
 import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +20,7 @@ import java.util.regex.Pattern;
  * kernel, systemd tells whether a unit failed or was stopped. For one thread.
  */
 final class KernelExits implements Exit.Source, AutoCloseable {
+    private static final UnitState NO_UNIT = new UnitState(Map.of());
     private static final int WATCHED_MAX = 512;
     private static final long SYS_PIDFD_OPEN = 434;
     /** {@code _IOWR(0xFF, 11, struct pidfd_info)} for the structure's first 64 bytes. */
@@ -45,17 +42,21 @@ final class KernelExits implements Exit.Source, AutoCloseable {
         static native int ioctl(int fd, long request, byte[] argument);
     }
 
-    private record Answer(Exit exit, long atNanos) {}
+    private record Answer(UnitState unit, long atNanos) {}
 
     private final ProcessTable table;
     private final Clock clock;
-    private final boolean hasSystemd = Files.isDirectory(Path.of("/run/systemd/system"));
+    private final UnitJournal journal;
+    private final Pods pods;
+    private final boolean hasSystemd = Systemd.isRunning();
     private final Map<ProcessEntry, Integer> pidfds = new HashMap<>();
     private final Map<ProcessEntry, Answer> unitAnswers = new HashMap<>();
     private boolean usePidfds;
 
     /** @param ownPids whether the pids of the process table are those of this process's namespace */
-    KernelExits(ProcessTable table, Clock clock, boolean ownPids) {
+    KernelExits(ProcessTable table, Clock clock, UnitJournal journal, Pods pods, boolean ownPids) {
+        this.pods = pods;
+        this.journal = journal;
         this.table = table;
         this.clock = clock;
         usePidfds = ownPids && keepsExitStatus(System.getProperty("os.version", ""));
@@ -89,20 +90,29 @@ final class KernelExits implements Exit.Source, AutoCloseable {
 
     @Override
     public Exit of(ProcessEntry process) {
-        // Kubernetes removes a pod's group with the pod, and keeps it when a container crashes.
-        String path = process.scope.path();
-        if (path.contains("kubepods")
-                && process.scope.id() != 0
-                && !table.groupExists(path.substring(0, path.lastIndexOf('/')))) {
+        if (isDeleted(process.scope) || journal.wasStopped(process.scope.unit())) {
             return Exit.PLANNED;
         }
+        UnitState state = unitOf(process);
         Exit own = fromPidfd(process);
-        if (own.kind() == Exit.Kind.CRASH) {
+        if (own.kind() == Exit.Kind.CRASH && !state.accepts(own)) {
             return own;
         }
         // After a clean exit, the unit may still have failed to start again.
-        Exit unit = fromUnit(process);
-        return unit.kind() == Exit.Kind.UNKNOWN ? own : unit;
+        Exit unit = Exit.ofUnit(state);
+        return unit.kind() != Exit.Kind.UNKNOWN || own.kind() == Exit.Kind.UNKNOWN ? unit : Exit.PLANNED;
+    }
+
+    @Override
+    public boolean isLeftToKubernetes(Scope scope) {
+        return (pods.areWatched() && !scope.pod().isEmpty()) || isDeleted(scope);
+    }
+
+    /** Kubernetes removes a pod's group with the pod, and keeps it when a container crashes. */
+    private boolean isDeleted(Scope scope) {
+        return !scope.pod().isEmpty()
+                && scope.id() != 0
+                && !table.groupExists(scope.path().substring(0, scope.path().lastIndexOf('/')));
     }
 
     private Exit fromPidfd(ProcessEntry process) {
@@ -114,36 +124,23 @@ final class KernelExits implements Exit.Source, AutoCloseable {
                 : Exit.UNKNOWN;
     }
 
-    private Exit fromUnit(ProcessEntry process) {
+    private UnitState unitOf(ProcessEntry process) {
         if (!hasSystemd || process.scope.unit().isEmpty() || process.scope.isSession()) {
-            return Exit.UNKNOWN;
+            return NO_UNIT;
         }
         Answer last = unitAnswers.get(process);
         if (last == null || clock.monotonicNanos() - last.atNanos() > UNIT_RECHECK_NANOS) {
             last = new Answer(askSystemd(process.scope.unit()), clock.monotonicNanos());
             unitAnswers.put(process, last);
         }
-        return last.exit();
+        return last.unit();
     }
 
-    private static Exit askSystemd(String unit) {
-        Process show = null;
+    private static UnitState askSystemd(String unit) {
         try {
-            show = new ProcessBuilder("systemctl", "show", "--property=ActiveState,Result,ExecMainStatus", "--", unit)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return show.waitFor(1, TimeUnit.SECONDS)
-                    ? Exit.ofUnit(new String(show.getInputStream().readNBytes(4096), UTF_8))
-                    : Exit.UNKNOWN;
+            return new Systemd().show(List.of(unit)).stream().findFirst().orElse(NO_UNIT);
         } catch (IOException unavailable) {
-            return Exit.UNKNOWN;
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return Exit.UNKNOWN;
-        } finally {
-            if (show != null) {
-                show.destroyForcibly();
-            }
+            return NO_UNIT;
         }
     }
 

@@ -72,6 +72,14 @@ public final class KnownPrograms {
                 .map(Known::name);
     }
 
+    static List<Integer> usualPorts(String name) {
+        return SERVERS.values().stream()
+                .filter(known -> known.name().equals(name))
+                .findFirst()
+                .map(Known::ports)
+                .orElse(List.of());
+    }
+
     static boolean isWrapper(String command) {
         return WRAPPERS.contains(command) || command.endsWith(".sh");
     }

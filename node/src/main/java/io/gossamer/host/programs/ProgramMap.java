@@ -29,9 +29,15 @@ public final class ProgramMap {
     /** One program's connections to another. */
     public record Edge(Program caller, Program callee, int connections, long lastSeenMillis) {}
 
+    private static final int PODS_PER_SERVICE_MAX = 8;
+
     private final List<HostPrograms> hosts;
     private final Map<Entity, Program> programs = new HashMap<>();
     private final Topology topology;
+
+    /** By the address and port of a Kubernetes service. */
+    private final Map<Entity, List<Program>> behindServices = new HashMap<>();
+
     private @Nullable Map<String, List<Edge>> byCalleeNode;
 
     public ProgramMap(List<HostPrograms> hosts) {
@@ -49,6 +55,9 @@ public final class ProgramMap {
     private void add(String node, Program program, Facts facts) {
         Entity instance = new Entity(Entity.Kind.INSTANCE, node, program.getName(), programs.size());
         programs.put(instance, program);
+        program.getServiceAddressesList().forEach(service -> behindServices
+                .computeIfAbsent(endpoint("", service.getAddress(), service.getPort()), first -> new ArrayList<>())
+                .add(program));
         program.getAddressesList()
                 .forEach(address -> facts.add(endpoint(node, address, 0), Kind.RESOLVES_TO, instance, 0));
         // A running program has listened later than one that has ended.
@@ -77,7 +86,15 @@ public final class ProgramMap {
      * @param address an IP address, {@code localhost} or a node's name, with or without a domain; it is never looked up in DNS
      */
     public Optional<Program> resolve(String fromNode, String address, int port) {
-        return topology.listener(endpoint(fromNode, address, port)).map(programs::get);
+        return resolveAll(fromNode, address, port).findFirst();
+    }
+
+    /** A socket does not tell which of a service's pods it reached. */
+    private Stream<Program> resolveAll(String fromNode, String address, int port) {
+        List<Program> pods = behindServices.get(endpoint("", address, port));
+        return pods != null
+                ? pods.stream().limit(PODS_PER_SERVICE_MAX)
+                : topology.listener(endpoint(fromNode, address, port)).map(programs::get).stream();
     }
 
     /** The connections whose two ends are both known programs. */
@@ -91,9 +108,9 @@ public final class ProgramMap {
                     if (address != null
                             && !(address.isLoopbackAddress()
                                     && !caller.getContainer().isEmpty())) {
-                        resolve(host.getNode(), call.getAddress(), call.getPort())
+                        resolveAll(host.getNode(), call.getAddress(), call.getPort())
                                 .filter(callee -> !callee.equals(caller))
-                                .ifPresent(callee -> edges.add(new Edge(
+                                .forEach(callee -> edges.add(new Edge(
                                         caller,
                                         callee,
                                         call.getConnections(),

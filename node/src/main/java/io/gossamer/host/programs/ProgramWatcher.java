@@ -5,6 +5,7 @@ import io.gossamer.core.os.Cgroups;
 import io.gossamer.history.hosts.HostsConfig;
 import io.gossamer.host.HostWatchConfig;
 import io.gossamer.host.Phrases;
+import io.gossamer.host.Pods;
 import io.gossamer.host.ProcFiles;
 import io.gossamer.network.bandwidth.passive.HostAddress;
 import io.gossamer.proto.Change;
@@ -17,6 +18,7 @@ import io.gossamer.proto.SocketSample;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,12 +64,16 @@ public final class ProgramWatcher implements AutoCloseable {
     private final Clock clock;
     private final ProcFiles proc;
     private final Services services;
+    private final Pods pods;
     private final Consumer<Change> changes;
     private final ProcessTable table;
     private final DiagSockets diag = new DiagSockets();
     private final KernelExits exits;
     private final Discovery discovery;
     private final ServerTracker tracker;
+    private final Optional<UnitTracker> units;
+    private List<ProgramProblem> problems = List.of();
+    private volatile List<FailedUnit> failedUnits = List.of();
     private final CallHistory calls = new CallHistory();
     private final long ownPid;
     private final SocketSampler sampler;
@@ -91,8 +97,12 @@ public final class ProgramWatcher implements AutoCloseable {
             Clock clock,
             HostsConfig host,
             HostWatchConfig config,
+            Path dataDirectory,
+            UnitJournal journal,
+            Pods pods,
             Services services,
             Consumer<Change> changes) {
+        this.pods = pods;
         this.node = node;
         this.clock = clock;
         this.config = config;
@@ -101,7 +111,14 @@ public final class ProgramWatcher implements AutoCloseable {
         proc = new ProcFiles(host.procfs());
         ownPid = ProcFiles.numberAfter(proc.text("self/stat"), "").orElse(0);
         table = new ProcessTable(proc, new Cgroups(host.procfs(), host.sysfs()), host.cgroup());
-        exits = new KernelExits(table, clock, ownPid == ProcessHandle.current().pid());
+        exits = new KernelExits(
+                table, clock, journal, pods, ownPid == ProcessHandle.current().pid());
+        // Hosts that are control groups of one machine share its units.
+        units = Systemd.isRunning()
+                        && host.cgroup().isEmpty()
+                        && proc.text("1/comm").matches("(systemd\n)?")
+                ? Optional.of(new UnitTracker(node, new Systemd(), journal, new OldFailures(dataDirectory)))
+                : Optional.empty();
         discovery = new Discovery(proc, table, this::listSockets);
         sampler = new SocketSampler(
                 table,
@@ -148,6 +165,7 @@ public final class ProgramWatcher implements AutoCloseable {
         String known = KnownPrograms.name(family.command(), family.scope());
         String application = family.root().application;
         return service(family)
+                .or(() -> pods.find(family.scope().pod()).map(Pods.Identity::service))
                 .orElseGet(() ->
                         Escape.line(known.equals(family.command()) && !application.isEmpty() ? application : known));
     }
@@ -175,10 +193,14 @@ public final class ProgramWatcher implements AutoCloseable {
             return;
         }
         scannedMillis = clock.wallMillis();
-        tracker.update(
-                listening,
-                discovery.families(),
-                new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now)));
+        ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
+        tracker.update(listening, discovery.families(), scan);
+        problems = units.map(all -> all.update(tracker.servers(), tracker.problems(), scan))
+                .orElseGet(tracker::problems);
+        failedUnits = units.map(UnitTracker::failedDaemons).orElse(List.of()).stream()
+                .filter(unit -> tracker.servers().stream()
+                        .noneMatch(server -> server.listening != null && server.name.equals(unit.program())))
+                .toList();
         if (full) {
             fullScanNanos = now;
             bootMillis = scannedMillis
@@ -282,17 +304,28 @@ public final class ProgramWatcher implements AutoCloseable {
     }
 
     public List<ProgramProblem> problems() {
-        return tracker.problems();
+        return problems;
+    }
+
+    /** The failed services of which no namesake is listening. Any thread. */
+    public List<FailedUnit> failedUnits() {
+        return failedUnits;
     }
 
     /** See {@link ServerTracker#resume}. */
     public void resume(HostCondition alert) {
-        tracker.resume(alert, clock.monotonicNanos());
+        units.ifPresent(all -> all.resume(alert, clock.monotonicNanos()));
+        if (!alert.getId().startsWith(UnitTracker.ID_PREFIX)) {
+            tracker.resume(alert, clock.monotonicNanos());
+        }
     }
 
     /** Drops the matching servers that are gone, and returns how many there were. */
     public int forget(String pattern) {
-        return tracker.forget(pattern);
+        tracker.servers().stream()
+                .filter(server -> server.listening == null && server.matches(pattern))
+                .forEach(server -> units.ifPresent(all -> all.forget(server.scope.unit())));
+        return tracker.forget(pattern) + units.map(all -> all.forget(pattern)).orElse(0);
     }
 
     /** The program that uses the most CPU, in cores. */
@@ -366,6 +399,11 @@ public final class ProgramWatcher implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Whether a workload's alert speaks for the latest OOM kill. */
+    public boolean isOomKillOfPod() {
+        return pods.sawOomKill();
+    }
+
     /** The largest process that ended lately, with its resident bytes. */
     public Optional<Usage> largestEnded() {
         return table.largestGone()
@@ -394,6 +432,13 @@ public final class ProgramWatcher implements AutoCloseable {
             listed.add(describe(server)
                     .addAllCalls(request.getConnections() ? calls.of(server.id) : List.of())
                     .build());
+        }
+        for (Program unit : units.map(UnitTracker::list).orElse(List.of())) {
+            listed.removeIf(server ->
+                    server.getUnit().equals(unit.getUnit()) && server.getState().equals("stopped"));
+            if (listed.stream().noneMatch(server -> server.getUnit().equals(unit.getUnit()))) {
+                listed.add(unit);
+            }
         }
         listed.sort(
                 Comparator.comparing((Program program) -> program.getProblem().isEmpty())
@@ -475,8 +520,11 @@ public final class ProgramWatcher implements AutoCloseable {
     }
 
     private Program.Builder identify(String name, String command, Scope scope) {
-        return Program.newBuilder()
-                .setNode(node)
+        Program.Builder program = Program.newBuilder();
+        pods.find(scope.pod()).ifPresent(pod -> program.setNamespace(pod.namespace())
+                .setWorkload(pod.workload())
+                .setPod(pod.name()));
+        return program.setNode(node)
                 .setName(name)
                 .setCommand(command)
                 .setUnit(scope.unit())
@@ -520,7 +568,12 @@ public final class ProgramWatcher implements AutoCloseable {
                         listener.setBacklog(socket.backlog());
                     }
                 });
-        if (listening.ownNetwork()) {
+        pods.find(server.scope.pod()).ifPresent(pod -> {
+            program.addAllAddresses(pod.addresses());
+            server.ports.forEach(port ->
+                    program.addAllServiceAddresses(pod.serviceAddresses().getOrDefault(port, List.of())));
+        });
+        if (listening.ownNetwork() && program.getAddressesCount() == 0) {
             listening.network().addresses().stream()
                     .filter(address -> !address.toInetAddress().isLoopbackAddress())
                     .map(ProgramWatcher::text)
@@ -562,7 +615,7 @@ public final class ProgramWatcher implements AutoCloseable {
 
     /** Why the latest scan failed, if it did. Any thread. */
     public Optional<String> failure() {
-        return Optional.of(failure).filter(text -> !text.isEmpty());
+        return Optional.of(failure).filter(text -> !text.isEmpty()).or(() -> units.flatMap(UnitTracker::failure));
     }
 
     /** How often a process or server was left out because of a limit. Any thread. */

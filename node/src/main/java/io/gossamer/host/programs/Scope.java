@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 public record Scope(String path, long id, String unit, String container) {
     private static final Pattern CONTAINER = Pattern.compile("(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])");
 
+    private static final Pattern POD = Pattern.compile("[/-]pod([0-9a-f_-]{32,36})[/.]");
+
     public static Scope of(String path, long id) {
         String unit = "";
         String container = "";
@@ -30,6 +32,19 @@ public record Scope(String path, long id, String unit, String container) {
 
     public String shortContainer() {
         return container.isEmpty() ? "" : container.substring(0, 12);
+    }
+
+    /** The uid of its Kubernetes pod, or empty. The systemd driver writes it with underscores. */
+    public String pod() {
+        Matcher matcher = POD.matcher(path);
+        return !container.isEmpty() && matcher.find() ? matcher.group(1).replace('_', '-') : "";
+    }
+
+    /** Whether the two are known to belong to different units or pods. */
+    boolean isUnrelatedTo(Scope other) {
+        String own = unit + pod();
+        String others = other.unit + other.pod();
+        return !own.isEmpty() && !others.isEmpty() && !own.equals(others);
     }
 
     /** Whether a logged-in user started it. */

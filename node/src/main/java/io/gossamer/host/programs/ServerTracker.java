@@ -150,6 +150,9 @@ final class ServerTracker {
 
     private boolean isSuccessor(Server server, Discovery.Listening listening) {
         Family family = listening.family();
+        if (isStranger(server, listening)) {
+            return false;
+        }
         boolean samePort = !Collections.disjoint(server.ports, listening.ports());
         if (server.network == null) { // known only from its alert
             return samePort
@@ -166,6 +169,22 @@ final class ServerTracker {
         return server.command.equals(family.command())
                 && server.ownNetwork == listening.ownNetwork()
                 && (samePort || sameUnit);
+    }
+
+    /** A command and a port identify nothing. After a crash, only the same unit, pod or containerised application ends the alert. */
+    private boolean isStranger(Server server, Discovery.Listening listening) {
+        Family family = listening.family();
+        ProcessEntry process = server.process;
+        if (family == null || process == null) {
+            return family != null && server.scope.isUnrelatedTo(family.scope());
+        }
+        boolean unrelated = server.scope.isUnrelatedTo(family.scope())
+                || (server.ownNetwork && !process.application.equals(family.root().application));
+        return unrelated
+                && (server.ownNetwork
+                        || Objects.requireNonNullElseGet(server.exit, () -> exits.of(process))
+                                        .kind()
+                                == Exit.Kind.CRASH);
     }
 
     private static boolean isInNetwork(Server server, Discovery.Listening listening) {
@@ -330,7 +349,7 @@ final class ServerTracker {
         server.masterCrash = null;
         server.exhaustedReadings = 0;
         server.runnableNanos = scan.nanos();
-        if (exit.kind() != Exit.Kind.PLANNED) {
+        if (exit.kind() != Exit.Kind.PLANNED && !exits.isLeftToKubernetes(server.scope)) {
             server.crashNanos.add(server.lostNanos);
             server.lastCrash = exit;
         }
@@ -349,14 +368,15 @@ final class ServerTracker {
         }
         Optional<Server> heir = matched.entrySet().stream()
                 .filter(other -> isInNetwork(server, other.getValue())
-                        && other.getValue().ports().containsAll(server.ports))
+                        && other.getValue().ports().containsAll(server.ports)
+                        && !isStranger(server, other.getValue()))
                 .filter(other -> server.process == null
                         || other.getValue().family() == null
                         || !serves(other.getKey(), server, scan))
                 .map(Map.Entry::getKey)
                 .findFirst();
         heir.ifPresent(other -> other.established |= server.established);
-        if (heir.isPresent() || !server.established) {
+        if (heir.isPresent() || !server.established || exits.isLeftToKubernetes(server.scope)) {
             remove(server);
             return;
         }
@@ -538,6 +558,7 @@ final class ServerTracker {
         HostCondition condition = rule.condition(server.id, subject, subject + " " + text)
                 .putLabels("program", server.name)
                 .putLabels("ports", server.portList())
+                .putAllLabels(unitLabel(server.scope))
                 .build();
         return new ProgramProblem(
                 condition,
@@ -545,6 +566,10 @@ final class ServerTracker {
                 exit.equals(Exit.OUT_OF_MEMORY),
                 exit.equals(Exit.KILLED) || exit.equals(Exit.OUT_OF_MEMORY),
                 server.uid);
+    }
+
+    private static Map<String, String> unitLabel(Scope scope) {
+        return scope.unit().isEmpty() || scope.isSession() ? Map.of() : Map.of(UnitTracker.LABEL, scope.unit());
     }
 
     /** Expected programs that match no process at all. They need not listen. */
@@ -581,7 +606,9 @@ final class ServerTracker {
         String name = alert.getLabelsOrDefault("program", "");
         String ports = alert.getLabelsOrDefault("ports", "");
         Server server = servers.computeIfAbsent(alert.getId(), id -> new Server(id, name));
+        Scope labelled = Scope.of("/" + alert.getLabelsOrDefault(UnitTracker.LABEL, ""), 0);
         if (server.listening == null) {
+            server.scope = labelled;
             Stream.of(ports.split(","))
                     .filter(port -> port.matches("\\d{1,5}"))
                     .map(Integer::valueOf)
@@ -597,6 +624,7 @@ final class ServerTracker {
                         .clearLabels()
                         .putLabels("program", name)
                         .putLabels("ports", ports)
+                        .putAllLabels(unitLabel(labelled))
                         .build(),
                 nowNanos,
                 false,

@@ -1,5 +1,6 @@
 package io.gossamer.host.resources;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +30,8 @@ record Mount(String path, String device, String type, boolean readOnly, boolean 
                     .split(" "));
 
     private static final Pattern SYSTEM = Pattern.compile(
-            "/(proc|sys|snap|var/snap|var/lib/snapd|run/(user|credentials|snapd|netns|docker|containerd|systemd|secrets))(/.*)?|/dev(?!/shm$)(/.*)?");
+            "/(proc|sys|snap|var/snap|var/lib/snapd|run/(user|credentials|snapd|netns|docker|containerd|systemd|secrets))(/.*)?|/dev(?!/shm$)(/.*)?"
+                    + "|/etc/(hosts|hostname|resolv\\.conf)");
     private static final Pattern OF_CONTAINERS = Pattern.compile("/var/lib/(docker|containers|containerd|kubelet)/.*");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
 
@@ -52,6 +54,22 @@ record Mount(String path, String device, String type, boolean readOnly, boolean 
                 .map(Line::mount)
                 .filter(mount -> devices.add(mount.device()))
                 .toList();
+    }
+
+    /** The lines of the mounts at and below {@code root}, with the paths that they have on the host. The kubelet measures pods' volumes. */
+    static String below(Path root, String mountinfo) {
+        if (root.getNameCount() == 0) {
+            return mountinfo;
+        }
+        Pattern prefix = Pattern.compile(
+                "^((?:\\S+ ){4})" + Pattern.quote(root.toString().replace(" ", "\\040")) + "(?:/|(?= ))");
+        return mountinfo
+                .lines()
+                .filter(line -> !line.contains("/kubelet/pods/") && !line.contains("/kubelet/plugins/"))
+                .map(prefix::matcher)
+                .filter(Matcher::lookingAt)
+                .map(line -> line.replaceFirst("$1/"))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Every mount point in a mountinfo file, whatever is mounted there. */

@@ -7,6 +7,7 @@ import com.sun.jna.NativeLibrary;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -34,7 +35,7 @@ record MountUsage(
         boolean holdsDataDirectory) {
     private static final int ENTRIES_MAX = 256;
     /** Where packages keep servers' data, in a directory of each server's user. */
-    private static final List<Path> DATA_PARENTS = List.of(Path.of("/var/lib"), Path.of("/srv"));
+    private static final List<String> DATA_PARENTS = List.of("var/lib", "srv");
 
     private static final class Calls {
         static {
@@ -59,23 +60,25 @@ record MountUsage(
         return inodes == 0 ? 0 : 1 - (double) freeInodes / inodes;
     }
 
-    static MountUsage read(Mount mount, Path dataDirectory, Supplier<String> mountinfo) throws IOException {
-        MountUsage usage = statvfs(mount.path());
+    static MountUsage read(Mount mount, Path root, Path dataDirectory, Supplier<String> mountinfo) throws IOException {
+        MountUsage usage = statvfs(root + mount.path());
         if (usage.usedBytes + usage.availableBytes == 0) {
-            throw new IOException(mount.path() + " has no size");
+            throw new File(root + mount.path()).exists()
+                    ? new IOException(mount.path() + " has no size")
+                    : new AccessDeniedException(mount.path());
         }
         if (!mount.readOnly() && Math.max(usage.spaceUsed(), usage.inodesUsed()) < DiskRules.FORECAST_FROM) {
             return usage;
         }
         try {
-            Path path = Path.of(mount.path());
+            Path path = Path.of(root + mount.path());
             boolean ours = Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(dataDirectory, "unix:dev"));
             return new MountUsage(
                     usage.usedBytes,
                     usage.availableBytes,
                     usage.inodes,
                     usage.freeInodes,
-                    owners(path, DATA_PARENTS, Mount.points(mountinfo.get())),
+                    owners(path, DATA_PARENTS.stream().map(root::resolve).toList(), Mount.points(mountinfo.get())),
                     ours);
         } catch (IOException | InvalidPathException unreadable) {
             // The locale may be unable to express the name. The file system is full all the same.

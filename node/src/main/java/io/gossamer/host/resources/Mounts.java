@@ -1,6 +1,7 @@
 package io.gossamer.host.resources;
 
 import io.gossamer.text.Escape;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the usage of every real mount. Each is read on another thread, one call at a time, so a hung one stalls nothing. For one thread. */
@@ -30,6 +32,10 @@ final class Mounts {
 
         boolean wasWritable;
         boolean hung;
+
+        /** Whether this user cannot reach its mount point. */
+        boolean hidden;
+
         final Growth space = new Growth();
         final Growth inodes = new Growth();
         private @Nullable Future<MountUsage> pending;
@@ -85,6 +91,7 @@ final class Mounts {
         try {
             MountUsage usage = pending.get(asked ? Math.max(0, deadline - System.nanoTime()) : 0, TimeUnit.NANOSECONDS);
             state.usage = usage;
+            state.hidden = false;
             state.space.add(nowNanos, usage.availableBytes());
             state.inodes.add(nowNanos, usage.freeInodes());
         } catch (TimeoutException waiting) {
@@ -92,12 +99,22 @@ final class Mounts {
             state.hung = nowNanos - state.askedNanos > HUNG_NANOS;
             state.usage = state.hung ? null : state.usage;
         } catch (ExecutionException unreadable) {
+            // A FUSE mount is usually private to its user.
+            state.hidden = unreadable.getCause() instanceof AccessDeniedException
+                    && !mount.type().startsWith("fuse");
             state.usage = null;
         }
     }
 
-    List<String> problems() {
+    List<String> problems(Predicate<Mount> watched) {
         List<String> problems = new ArrayList<>();
+        states.values().stream()
+                .filter(state -> state.hidden && watched.test(state.mount))
+                .limit(5)
+                .forEach(
+                        state -> problems.add(
+                                "Cannot reach the file system " + Escape.line(state.mount.path())
+                                        + ", so its space is unknown. Let the daemon's user enter the directories above it, or add it to host.ignored_mounts."));
         states.values().stream()
                 .filter(state -> state.hung)
                 .limit(5)

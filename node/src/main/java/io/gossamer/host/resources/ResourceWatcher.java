@@ -28,6 +28,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Predicate;
 
 /** Judges this host's resources, and joins the result with the problems of its programs. For one thread, except where noted. */
 public final class ResourceWatcher {
@@ -41,6 +42,7 @@ public final class ResourceWatcher {
     private final String node;
     private final Clock clock;
     private final ProcFiles proc;
+    private final Path root;
     private final ProgramWatcher programs;
     private final Conditions conditions = new Conditions();
     private final Mounts mounts;
@@ -59,16 +61,19 @@ public final class ResourceWatcher {
             String node,
             Clock clock,
             Path procfs,
+            Path root,
             Path dataDirectory,
             ExecutorService threads,
             ProgramWatcher programs) {
         this.node = node;
         this.clock = clock;
         this.programs = programs;
+        this.root = root;
         proc = new ProcFiles(procfs);
         mounts = new Mounts(
                 threads,
-                mount -> MountUsage.read(mount, dataDirectory, () -> new ProcFiles(procfs).text("self/mountinfo")));
+                mount -> MountUsage.read(
+                        mount, root, dataDirectory, () -> new ProcFiles(procfs).text("self/mountinfo")));
         disks = new DiskRules(node, conditions, programs::serversOfUsers);
         load = new LoadRules(node, conditions, new ProgramCulprits());
         clockCheck = new ClockCheck(
@@ -141,7 +146,7 @@ public final class ResourceWatcher {
             load.judge(
                     config,
                     files.length == 3 ? (double) files[0] / files[2] : 0,
-                    failing.stream().anyMatch(problem -> isRecentOomKill(problem, now)),
+                    programs.isOomKillOfPod() || failing.stream().anyMatch(problem -> isRecentOomKill(problem, now)),
                     now,
                     clock.wallMillis());
             judgeClock(config);
@@ -163,8 +168,11 @@ public final class ResourceWatcher {
     private void judgeMounts(GossamerConfig config, long now) throws InterruptedException {
         List<String> ignored = config.section(HostWatchConfig.SECTION).ignoredMounts();
         List<MountSample> sampled = new ArrayList<>();
-        for (Mounts.State state : mounts.check(proc.text("self/mountinfo"), now)) {
-            if (ignored.stream().noneMatch(pattern -> HostWatchConfig.matches(pattern, state.mount.path()))) {
+        Predicate<Mount> watched =
+                mount -> ignored.stream().noneMatch(pattern -> HostWatchConfig.matches(pattern, mount.path()));
+        String mountinfo = Mount.below(root, proc.text("self/mountinfo"));
+        for (Mounts.State state : mounts.check(mountinfo, now)) {
+            if (watched.test(state.mount)) {
                 disks.judge(state, config);
             }
             MountUsage usage = state.usage;
@@ -187,7 +195,9 @@ public final class ResourceWatcher {
         mountSamples = sampled.stream()
                 .sorted(Comparator.comparingDouble(sample -> -Math.max(sample.getSpaceUsed(), sample.getInodesUsed())))
                 .toList();
-        problems = mounts.problems();
+        problems = mountinfo.isEmpty() && root.getNameCount() > 0
+                ? List.of("Nothing is mounted at " + root + ", so no file system is watched. Check host.root.")
+                : mounts.problems(watched);
     }
 
     private void judgeClock(GossamerConfig config) {

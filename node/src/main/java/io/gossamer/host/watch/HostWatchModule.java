@@ -17,15 +17,18 @@ import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.host.HostQuery;
 import io.gossamer.host.HostWatchConfig;
 import io.gossamer.host.Phrases;
+import io.gossamer.host.Pods;
 import io.gossamer.host.ProcFiles;
 import io.gossamer.host.alerts.HostAlertsModule;
 import io.gossamer.host.alerts.HostRule;
 import io.gossamer.host.changes.ChangeLog;
 import io.gossamer.host.changes.ConfigChanges;
 import io.gossamer.host.changes.HostChanges;
+import io.gossamer.host.programs.FailedUnit;
 import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramDirectory;
 import io.gossamer.host.programs.ProgramWatcher;
+import io.gossamer.host.programs.UnitJournal;
 import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.network.bandwidth.passive.HostAddress;
@@ -90,8 +93,10 @@ public final class HostWatchModule implements NodeModule {
     private final Semaphore waitingQueries = new Semaphore(WorkerPool.QUEUE_MAX);
     private volatile @Nullable Watchers watchers;
     private volatile boolean failing;
+    private volatile Pods pods = Pods.NONE;
     private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
     private volatile long urgentUntilNanos;
+    private final UnitJournal journal = new UnitJournal();
     private final Topic<SocketSample> sockets = new Topic<>("socket samples");
     // The rest is confined to the thread.
     private OptionalLong leaderKnownNanos = OptionalLong.empty();
@@ -113,7 +118,10 @@ public final class HostWatchModule implements NodeModule {
         this.changes = changes;
         urgentUntilNanos = context.clock().monotonicNanos();
         configFiles = new ConfigChanges(
-                context.config().node().name(), Path.of("/etc"), context.clock().wallMillis(), changes::record);
+                context.config().node().name(),
+                root().resolve("etc"),
+                context.clock().wallMillis(),
+                changes::record);
         enabled = context.config().section(HostWatchConfig.SECTION).enabled()
                 && context.config().section(HostsConfig.SECTION).enabled()
                 && System.getProperty("os.name", "").equals("Linux");
@@ -169,6 +177,10 @@ public final class HostWatchModule implements NodeModule {
         return watcher;
     }
 
+    private Path root() {
+        return context.config().section(HostWatchConfig.SECTION).root();
+    }
+
     private Optional<Watchers> running() {
         return Optional.ofNullable(watchers);
     }
@@ -187,6 +199,9 @@ public final class HostWatchModule implements NodeModule {
                     context.clock(),
                     host,
                     context.config().section(HostWatchConfig.SECTION),
+                    context.dataDirectory(),
+                    journal,
+                    pods,
                     hosts::serviceOf,
                     changes::record);
             watchers = new Watchers(
@@ -195,12 +210,13 @@ public final class HostWatchModule implements NodeModule {
                             node,
                             context.clock(),
                             host.procfs(),
+                            root(),
                             context.dataDirectory(),
                             context.scheduler().lookups(),
                             programs));
             scan();
             HostChanges own = new HostChanges(
-                    node, Path.of("/var/log"), ZoneId.systemDefault(), KnownPrograms::ofPackage, changes::record);
+                    node, root().resolve("var/log"), ZoneId.systemDefault(), KnownPrograms::ofPackage, changes::record);
             own.recordBoot(new ProcFiles(host.procfs()), context.clock().wallMillis());
             // Hosts that are control groups of one machine share its packages.
             if (host.cgroup().isEmpty()) {
@@ -252,7 +268,7 @@ public final class HostWatchModule implements NodeModule {
         leaderKnownNanos = open.isEmpty() ? OptionalLong.empty() : OptionalLong.of(leaderKnownNanos.orElse(now));
         if (open.isPresent() && now - leaderKnownNanos.getAsLong() >= CATCH_UP_NANOS) {
             for (HostCondition alert : open.get()) {
-                if (alert.getRule().startsWith("program_")) {
+                if (alert.getRule().startsWith("program_") || alert.getRule().equals(HostRule.UNIT_FAILED.label())) {
                     all.programs().resume(alert);
                 } else if (HostRule.labelled(alert.getRule()).isPresent()) {
                     all.resources().resume(alert);
@@ -274,6 +290,25 @@ public final class HostWatchModule implements NodeModule {
 
     public void copyProgramsTo(MirrorModule mirror) {
         ProgramCopies.connect(mirror, query, this::localPrograms);
+    }
+
+    /** Must be called before {@link #start}. */
+    public void usePods(Pods known) {
+        pods = known;
+    }
+
+    public Pods pods() {
+        return pods;
+    }
+
+    /** Takes the records of this host's journal, once they are redacted. */
+    public UnitJournal journal() {
+        return journal;
+    }
+
+    /** Any thread. */
+    public List<FailedUnit> failedUnits() {
+        return running().map(all -> all.programs().failedUnits()).orElse(List.of());
     }
 
     /** Published on the host thread. */

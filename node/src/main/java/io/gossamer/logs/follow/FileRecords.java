@@ -1,15 +1,18 @@
 package io.gossamer.logs.follow;
 
+import io.gossamer.host.Pods;
 import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.logs.format.ReadTime;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.tracing.ingest.SkewedLogs;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +20,9 @@ import java.util.regex.Pattern;
 final class FileRecords {
     /** {@code POD_NAMESPACE_CONTAINER-ID.log}, as in /var/log/containers. */
     private static final Pattern OF_KUBERNETES = Pattern.compile("[^_]+_[^_]+_(.+)-[0-9a-f]{64}\\.log");
+
+    /** {@code NAMESPACE_POD_UID/CONTAINER/RESTARTS.log}, as in /var/log/pods. */
+    private static final Pattern OF_POD = Pattern.compile("/([^/_]+)_([^/_]+)_([0-9a-f-]{32,36})/([^/]+)/\\d+\\.log$");
 
     final FileSource source;
     final EntrySplitter splitter;
@@ -29,23 +35,48 @@ final class FileRecords {
     private final ProgramLogs programs;
     private final Origin origin;
 
+    /** Empty unless a container writes the file. */
+    private final String podUid;
+
+    private final List<KeyValue> attributes = new ArrayList<>();
+
     FileRecords(FileSource source, String path, String node, ZoneId hostZone, ProgramLogs programs) {
         this.source = source;
         this.path = path;
         this.node = node;
         this.programs = programs;
         splitter = source.splitter(hostZone);
-        service = source.service().isEmpty() ? serviceOf(path) : source.service();
-        program = findProgram();
+        attributes.add(Attributes.of(LogAttributes.FILE, path));
+        Matcher inPod = OF_POD.matcher(path);
+        podUid = programs.pods.logs().isPresent() && inPod.find() ? inPod.group(3) : "";
+        Optional<Pods.Identity> pod = programs.pods.find(podUid);
+        if (!podUid.isEmpty()) {
+            attributes.add(Attributes.of("k8s.container.name", inPod.group(4)));
+            attributes.addAll(pod.map(Pods.Identity::attributes)
+                    .orElseGet(() -> List.of(
+                            Attributes.of("k8s.namespace.name", inPod.group(1)),
+                            Attributes.of("k8s.pod.name", inPod.group(2)))));
+        }
+        service = !source.service().isEmpty()
+                ? source.service()
+                : podUid.isEmpty()
+                        ? serviceOf(path)
+                        : pod.map(Pods.Identity::service).orElse(inPod.group(4));
+        program = podUid.isEmpty()
+                ? findProgram()
+                : pod.map(Pods.Identity::service).orElse("");
         origin = origin(node, program);
     }
 
     private String findProgram() {
+        if (!podUid.isEmpty()) {
+            return programs.pods.find(podUid).map(Pods.Identity::service).orElse("");
+        }
         return source.isDiscovered() ? service : programs.ofFile(path, service);
     }
 
     private Origin origin(String host, String writer) {
-        return Origins.of(service, host, writer, Attributes.of(LogAttributes.FILE, path));
+        return Origins.of(service, host, writer, attributes.toArray(KeyValue[]::new));
     }
 
     static String serviceOf(String path) {

@@ -2,6 +2,7 @@ package io.gossamer.logs.follow;
 
 import io.gossamer.logs.format.LogParser;
 import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Optional;
 
@@ -23,6 +24,11 @@ public record FileSource(
         boolean isDiscovered) {
     static FileSource ofProgram(String pattern, String program) {
         return new FileSource(pattern, program, "", LogParser.AUTO, Optional.empty(), Optional.empty(), true);
+    }
+
+    static FileSource ofPods(Path directory) {
+        return new FileSource(
+                directory + "/*/*/*.log", "", "", LogParser.AUTO, Optional.empty(), Optional.empty(), false);
     }
 
     EntrySplitter splitter(ZoneId hostZone) {

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,6 +126,7 @@ public final class HostLogsModule implements NodeModule {
             }
         }
         started = true;
+        programs.pods = hostWatch.pods();
         apply(context.config());
     }
 
@@ -141,9 +143,13 @@ public final class HostLogsModule implements NodeModule {
                 || (config.journal().equals("auto")
                         && automatic
                         && Journal.obstacle().isEmpty());
-        settings = new LogFollower.Settings(config.files(), config.discover() && automatic, journal);
+        List<FileSource> files = Stream.concat(
+                        config.files().stream(),
+                        programs.pods.logs().filter(directory -> automatic).map(FileSource::ofPods).stream())
+                .toList();
+        settings = new LogFollower.Settings(files, config.discover() && automatic, journal);
         // Syslog needs this thread only to learn the host's programs.
-        boolean needed = journal || settings.discover() || !config.files().isEmpty() || (automatic && syslog != null);
+        boolean needed = journal || settings.discover() || !files.isEmpty() || (automatic && syslog != null);
         if (needed && started && followerThread == null && stop.getCount() > 0) {
             followerThread = run("gossamer-logs", this::follow);
         }
@@ -174,6 +180,12 @@ public final class HostLogsModule implements NodeModule {
     }
 
     private void follow() throws IOException, InterruptedException {
+        // Lines that are read before the pods are known lack their workload.
+        while (programs.pods.isStarting()) {
+            if (stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        }
         try (LogFollower open = new LogFollower(
                 context.config().node().name(),
                 context.clock(),

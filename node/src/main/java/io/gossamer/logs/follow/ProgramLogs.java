@@ -1,5 +1,6 @@
 package io.gossamer.logs.follow;
 
+import io.gossamer.host.Pods;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramLogPaths;
 import io.gossamer.time.Clock;
@@ -28,6 +29,9 @@ final class ProgramLogs {
 
     private volatile List<FileSource> sources = List.of();
     private volatile Map<String, String> byPid = Map.of();
+
+    /** The pods whose containers write logs here. */
+    volatile Pods pods = Pods.NONE;
 
     ProgramLogs(StandardLogs standard, Clock clock) {
         this.standard = standard;

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -65,6 +66,7 @@ public final class Scraper implements AutoCloseable {
 
     private final ScrapeBudget responses = new ScrapeBudget();
     private final ScrapeBudget remembered = new ScrapeBudget();
+    private final List<BuiltInJob> builtIn = new CopyOnWriteArrayList<>();
     private final Discoveries discoveries = new Discoveries();
     private final Map<String, ScrapeLoop> loops = new ConcurrentHashMap<>();
 
@@ -110,10 +112,18 @@ public final class Scraper implements AutoCloseable {
     public synchronized void startIfNeeded() {
         if (!started
                 && !thread.isShutdown()
-                && !context.config().section(ScrapeConfig.SECTION).jobs().isEmpty()) {
+                && (!builtIn.isEmpty()
+                        || !context.config()
+                                .section(ScrapeConfig.SECTION)
+                                .jobs()
+                                .isEmpty())) {
             started = true;
             context.scheduler().every(thread, PLAN_PERIOD, "Scrape planning", this::plan);
         }
+    }
+
+    public void addJob(BuiltInJob job) {
+        builtIn.add(job);
     }
 
     public Set<String> takenOver() {
@@ -163,6 +173,16 @@ public final class Scraper implements AutoCloseable {
                         source, absent -> resolved.containsKey(source) ? resolved.get(source) : resolve(source));
                 targets.problems().forEach(report);
                 assignment.add(job, targets.byKey(), source.perNode());
+            }
+        }
+        for (BuiltInJob own : builtIn) {
+            if (jobs.stream().noneMatch(job -> job.name().equals(own.name))) {
+                Resolved targets = current.computeIfAbsent(
+                        new Source(own.job(), own.targets.groups(found::add), true),
+                        source -> resolved.containsKey(source) ? resolved.get(source) : resolve(source));
+                targets.problems()
+                        .forEach(problem -> found.add("Scrape job " + own.name + ": " + Escape.line(problem)));
+                mine.putAll(targets.byKey());
             }
         }
         mine.putAll(assignment.unattended);

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +51,14 @@ public final class Cleaner {
     }
 
     public List<SpanRecord> spans(List<SpanRecord> spans, long nowNanos, Listener listener) {
+        return spans(spans, nowNanos, listener, UnaryOperator.identity());
+    }
+
+    /** @param enrich is applied once to each origin, before it is redacted */
+    public List<SpanRecord> spans(
+            List<SpanRecord> spans, long nowNanos, Listener listener, UnaryOperator<Origin> enrich) {
         Validator validator = new Validator(nowNanos);
-        Batch batch = new Batch(listener);
+        Batch batch = new Batch(listener, enrich);
         List<SpanRecord> cleaned = new ArrayList<>(spans.size());
         for (SpanRecord received : spans) {
             Origin origin = batch.select(received.origin());
@@ -84,8 +91,12 @@ public final class Cleaner {
     }
 
     public List<LogEntry> logs(List<LogEntry> logs, long nowNanos, Listener listener) {
+        return logs(logs, nowNanos, listener, UnaryOperator.identity());
+    }
+
+    public List<LogEntry> logs(List<LogEntry> logs, long nowNanos, Listener listener, UnaryOperator<Origin> enrich) {
         Validator validator = new Validator(nowNanos);
-        Batch batch = new Batch(listener);
+        Batch batch = new Batch(listener, enrich);
         List<LogEntry> cleaned = new ArrayList<>(logs.size());
         for (LogEntry received : logs) {
             LogEntry entry = new LogEntry(
@@ -99,7 +110,7 @@ public final class Cleaner {
 
     public List<MetricSample> metrics(List<MetricSample> samples, long nowNanos, Listener listener) {
         Validator validator = new Validator(nowNanos);
-        Batch batch = new Batch(listener);
+        Batch batch = new Batch(listener, UnaryOperator.identity());
         List<MetricSample> cleaned = new ArrayList<>(samples.size());
         for (MetricSample sample : samples) {
             Origin origin = batch.select(sample.origin());
@@ -147,12 +158,14 @@ public final class Cleaner {
     private final class Batch implements SpanProcessor.Report {
         private final IdentityHashMap<Origin, Origin> origins = new IdentityHashMap<>();
         private final Listener listener;
+        private final UnaryOperator<Origin> enrich;
         String service = "";
         String rejection = FILTERED;
         boolean originTooLarge;
         private final Set<Origin> tooLarge = Collections.newSetFromMap(new IdentityHashMap<>());
 
-        Batch(Listener listener) {
+        Batch(Listener listener, UnaryOperator<Origin> enrich) {
+            this.enrich = enrich;
             this.listener = listener;
         }
 
@@ -161,7 +174,7 @@ public final class Cleaner {
             Origin origin = origins.get(raw);
             if (origin == null) {
                 List<String> repairs = new ArrayList<>();
-                origin = scrubber.scrub(raw, repairs::add);
+                origin = scrubber.scrub(enrich.apply(raw), repairs::add);
                 origins.put(raw, origin);
                 if (RecordBudget.elements(origin) > ELEMENTS_MAX
                         || origin.resource().getSerializedSize()

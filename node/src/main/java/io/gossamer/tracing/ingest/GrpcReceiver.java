@@ -150,7 +150,7 @@ public final class GrpcReceiver {
                                 .submit(
                                         sender,
                                         body.readableBytes(),
-                                        () -> pipeline.otlp(signal, new ByteBufInputStream(body), false));
+                                        () -> pipeline.otlp(caller, signal, new ByteBufInputStream(body), false));
                     })
                     .whenComplete((response, failure) -> {
                         body.release();

@@ -50,7 +50,8 @@ public final class HttpReceiver {
             add(
                     routes,
                     signal.otlpPath,
-                    (call, body) -> otlpReply(call, 200, pipeline.otlp(signal, body, !isProtobuf(call))));
+                    (call, body) ->
+                            otlpReply(call, 200, pipeline.otlp(call.caller(), signal, body, !isProtobuf(call))));
         }
         add(routes, ZIPKIN_PATH, this::zipkin);
     }
@@ -98,7 +99,7 @@ public final class HttpReceiver {
 
     /** Zipkin's protocol has no partial success: the text names rejected spans, and only a batch that is rejected whole fails. */
     private HttpReply zipkin(HttpCall call, InputStream body) throws IOException, StorageException {
-        BatchOutcome outcome = pipeline.zipkin(body, !isProtobuf(call));
+        BatchOutcome outcome = pipeline.zipkin(call.caller(), body, !isProtobuf(call));
         if (outcome.lost() == 0) {
             return reply(call, 202, TEXT, new byte[0]);
         }

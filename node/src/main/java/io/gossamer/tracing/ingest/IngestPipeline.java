@@ -1,11 +1,13 @@
 package io.gossamer.tracing.ingest;
 
 import com.google.protobuf.Message;
+import io.gossamer.core.rpc.Caller;
 import io.gossamer.metrics.otlp.OtlpStore;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Telemetry;
@@ -60,6 +62,10 @@ public final class IngestPipeline {
     private final OtlpStore metrics;
     private @Nullable RedactionRules rules;
     private @Nullable Cleaner cleaner;
+    private @Nullable OriginEnricher enricher;
+
+    /** Of the request that is being handled. */
+    private Caller sender = Caller.of(null, null);
 
     public IngestPipeline(
             Supplier<TracingConfig> config,
@@ -80,7 +86,17 @@ public final class IngestPipeline {
         this.clock = clock;
     }
 
-    BatchOutcome zipkin(InputStream content, boolean json) throws IOException, StorageException {
+    /** Must be called before the first request. */
+    public void enrichWith(OriginEnricher source) {
+        enricher = source;
+    }
+
+    private Origin enriched(Origin origin) {
+        return enricher == null ? origin : enricher.enrich(origin, sender);
+    }
+
+    BatchOutcome zipkin(Caller caller, InputStream content, boolean json) throws IOException, StorageException {
+        sender = caller;
         ByteBuffer body = buffer.read(content, config.get().bodyBytesMax());
         BatchOutcome outcome = json ? storeSpans(ZipkinJson.read(toArray(body))) : storeSlices(body, ZipkinProto::read);
         syncIfConfigured();
@@ -98,7 +114,8 @@ public final class IngestPipeline {
     }
 
     /** Returns the signal's OTLP response. */
-    Message otlp(Signal signal, InputStream content, boolean json) throws IOException, StorageException {
+    Message otlp(Caller caller, Signal signal, InputStream content, boolean json) throws IOException, StorageException {
+        sender = caller;
         ByteBuffer body = buffer.read(content, config.get().bodyBytesMax());
         Message response =
                 switch (signal) {
@@ -157,7 +174,8 @@ public final class IngestPipeline {
         }
         List<LogEntry> logs = checkCount(Otlp.logs(resources));
         BatchOutcome outcome = new BatchOutcome();
-        onLogs.accept(append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome), outcome));
+        onLogs.accept(
+                append(Signal.LOGS, logs.size(), cleaner().logs(logs, nowNanos(), outcome, this::enriched), outcome));
         ExportLogsServiceResponse.Builder response = ExportLogsServiceResponse.newBuilder();
         if (outcome.lost() > 0) {
             response.getPartialSuccessBuilder()
@@ -224,8 +242,11 @@ public final class IngestPipeline {
 
     private BatchOutcome storeSpans(List<SpanRecord> spans) throws IOException, StorageException {
         BatchOutcome outcome = new BatchOutcome();
-        onStored.accept(
-                append(Signal.SPANS, spans.size(), cleaner().spans(checkCount(spans), nowNanos(), outcome), outcome));
+        onStored.accept(append(
+                Signal.SPANS,
+                spans.size(),
+                cleaner().spans(checkCount(spans), nowNanos(), outcome, this::enriched),
+                outcome));
         return outcome;
     }
 

@@ -77,7 +77,7 @@ public final class AccessLogs {
         long now = clock.monotonicNanos();
         tracedNanos.values().removeIf(nanos -> now - nanos > TRACED_NANOS);
         for (LogEntry entry : entries) {
-            if (SkewedLogs.countedNanos(entry) < oldest || !isRequest(entry)) {
+            if (SkewedLogs.countedNanos(entry) < oldest || !isRequest(entry) || isProbe(entry)) {
                 continue;
             }
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
@@ -90,6 +90,12 @@ public final class AccessLogs {
             }
         }
         return requests;
+    }
+
+    /** The kubelet's probes fail during every start, and are no user's requests. */
+    private static boolean isProbe(LogEntry entry) {
+        return Attributes.find(entry.origin().resource().getAttributesList(), "k8s.pod.name") != null
+                && entry.log().getBody().getStringValue().contains("kube-probe/");
     }
 
     private boolean isTraced(String name) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 final class FakeHost implements Exit.Source {
     final List<ServerTracker.Transition> transitions = new ArrayList<>();
     final ServerTracker tracker;
-    HostWatchConfig config = new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of(), List.of());
+    HostWatchConfig config =
+            new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of(), List.of(), Path.of("/"));
 
     private final Path root;
     private final Discovery discovery;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerTrackerTest {
     private static final Exit SEGFAULT = Exit.ofStatus(11);
@@ -62,7 +63,7 @@ class ServerTrackerTest {
         host.end(105, Exit.ofStatus(15));
         assertThat(host.pass(200)).isEmpty();
         host.config = new HostWatchConfig(
-                true, Duration.ofMinutes(5), List.of("postgresql", "cron.service"), List.of(), List.of());
+                true, Duration.ofMinutes(5), List.of("postgresql", "cron.service"), List.of(), List.of(), Path.of("/"));
         assertThat(host.pass(160))
                 .containsExactly(
                         "program_down: PostgreSQL on db-1 was stopped at 00:24 UTC, but is expected to run",
@@ -101,7 +102,8 @@ class ServerTrackerTest {
         host.pass(320);
         host.server(203, "young", 203, 9003);
         host.pass(200);
-        host.config = new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of("post*"), List.of());
+        host.config =
+                new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of("post*"), List.of(), Path.of("/"));
         for (int pid : List.of(100, 201, 202, 203)) {
             host.end(pid, SEGFAULT);
         }
@@ -260,8 +262,24 @@ class ServerTrackerTest {
         "failed, start-limit-hit, 0, CRASH"
     })
     void systemdTellsAStopFromAFailure(String state, String result, int status, Exit.Kind kind) {
-        assertThat(Exit.ofUnit("Result=%s\nExecMainStatus=%d\nActiveState=%s\n".formatted(result, status, state))
+        assertThat(Exit.ofUnit(new UnitState(Map.of(
+                                "Result", result, "ExecMainStatus", String.valueOf(status), "ActiveState", state)))
                         .kind())
                 .isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/system.slice/%.4s.service", "/kubepods/pod%1$.32s/%1$s"})
+    void anUnrelatedServerWithTheSameCommandAndPortEndsNoAlert(String group) throws IOException {
+        host.process(200, "httpd", 200, group.formatted("a".repeat(64)));
+        host.listen(200, 200, 8080);
+        host.pass(340);
+        host.end(200, SEGFAULT);
+        host.pass(10);
+        host.process(201, "httpd", 200, group.formatted("b".repeat(64)));
+        host.listen(201, 200, 8080);
+        host.pass(200);
+        assertThat(host.pass(2)).singleElement().asString().startsWith("program_down");
+        assertThat(host.transitions).isEmpty();
     }
 }

@@ -195,8 +195,11 @@ class ResourceRulesTest {
         AtomicLong nanos = new AtomicLong();
         await().until(() -> mounts.check(mountinfo, nanos.addAndGet(TimeUnit.SECONDS.toNanos(10))).stream()
                         .anyMatch(state -> state.usage != null)
-                && !mounts.problems().isEmpty());
-        assertThat(mounts.problems()).singleElement().asString().startsWith("The file system /nfs does not respond");
+                && !mounts.problems(mount -> true).isEmpty());
+        assertThat(mounts.problems(mount -> true))
+                .singleElement()
+                .asString()
+                .startsWith("The file system /nfs does not respond");
         assertThat(asked).hasValue(1);
         never.release();
     }
@@ -323,5 +326,20 @@ class ResourceRulesTest {
         config = ConfigLoader.load(
                 Optional.empty(), Map.of(), Map.of("alerting.rules.host_io.parameters.sustain_seconds", "10"));
         assertThat(load(30, "io_pressure: 1")).hasSize(1);
+    }
+
+    @Test
+    void inAContainerTheHostsMountsHaveTheirOwnPaths() {
+        String mountinfo = """
+                20 1 8:1 /pods/x/etc-hosts /etc/hosts rw - ext4 /dev/sda1 rw
+                21 1 8:1 / /host ro - ext4 /dev/sda1 rw
+                22 1 8:2 / /host/srv/data rw - ext4 /dev/sda2 rw
+                23 1 8:3 / /hostile rw - ext4 /dev/sda3 rw
+                24 1 8:4 / /host/var/lib/kubelet/pods/x/volumes/pvc rw - ext4 /dev/sda4 rw
+                """;
+        assertThat(Mount.parse(Mount.below(Path.of("/host"), mountinfo)))
+                .extracting(Mount::path)
+                .containsExactly("/", "/srv/data");
+        assertThat(Mount.parse(mountinfo.lines().findFirst().orElseThrow())).isEmpty();
     }
 }

@@ -157,7 +157,7 @@ class ScrapeRecorderTest {
 
     @Test
     void settingsThatAreNotSupportedAreRefusedByName() {
-        assertThatThrownBy(() -> job("kubernetes_sd_configs: []")).hasMessageContaining("kubernetes_sd_configs");
+        assertThatThrownBy(() -> job("triton_sd_configs: []")).hasMessageContaining("triton_sd_configs");
         assertThatThrownBy(() -> job("basic_auth: {username: u, password: hunter2, password_file: p}"))
                 .hasMessageContaining("password_file")
                 .hasMessageNotContaining("hunter2");

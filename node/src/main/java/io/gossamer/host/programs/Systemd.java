@@ -1,0 +1,95 @@
+package io.gossamer.host.programs;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Asks systemd about its units, without privileges. For one thread. */
+final class Systemd implements UnitTracker.Manager {
+    /** Has a link to the invocation id of each unit that runs. */
+    private static final Path RUNNING = Path.of("/run/systemd/units");
+
+    private static final String LINK_PREFIX = "invocation:";
+    private static final int TIMEOUT_SECONDS = 2;
+
+    private Map<String, Path> invocations = Map.of();
+    private FileTime listed = FileTime.fromMillis(0);
+
+    static boolean isRunning() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
+    /** Starts no process, and reads one time stamp while nothing happens. */
+    @Override
+    public Optional<Set<String>> ended() {
+        Map<String, Path> current = new HashMap<>();
+        try {
+            FileTime modified = Files.getLastModifiedTime(RUNNING);
+            if (modified.equals(listed)) {
+                return Optional.empty();
+            }
+            try (DirectoryStream<Path> links = Files.newDirectoryStream(RUNNING, LINK_PREFIX + "*.service")) {
+                for (Path link : links) {
+                    current.put(
+                            link.getFileName().toString().substring(LINK_PREFIX.length()),
+                            Files.readSymbolicLink(link));
+                }
+            }
+            listed = modified;
+        } catch (IOException changing) {
+            return Optional.empty();
+        }
+        Set<String> ended = new HashSet<>(invocations.keySet());
+        ended.removeIf(unit -> Objects.equals(invocations.get(unit), current.get(unit)));
+        invocations = current;
+        return Optional.of(ended);
+    }
+
+    @Override
+    public List<UnitState> failed() throws IOException {
+        return run(Stream.of("--state=failed,auto-restart", "*"));
+    }
+
+    @Override
+    public List<UnitState> show(Collection<String> units) throws IOException {
+        return units.isEmpty() ? List.of() : run(Stream.concat(Stream.of("--"), units.stream()));
+    }
+
+    private static List<UnitState> run(Stream<String> arguments) throws IOException {
+        Process show = new ProcessBuilder(
+                        Stream.concat(Stream.of("systemctl", "show", "--property=" + UnitState.PROPERTIES), arguments)
+                                .toList())
+                .redirectErrorStream(true)
+                .start();
+        CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(show::destroyForcibly);
+        try {
+            String output = new String(show.getInputStream().readAllBytes(), UTF_8);
+            if (show.waitFor() != 0) {
+                throw new IOException(output.lines()
+                        .filter(line -> line.contains(": "))
+                        .findFirst()
+                        .orElse("systemctl did not answer"));
+            }
+            return UnitState.parse(output);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", stopping);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.gossamer.host.programs;
+
+import io.gossamer.host.LastLines;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What the journal has lately said of each systemd unit. It stays empty where the journal is not followed. Thread-safe. */
+public final class UnitJournal {
+    // The ids of systemd's message catalogue.
+    private static final String STARTING = "7d4958e842da4a758f6c1cdc7b36dcc5";
+    private static final String STARTED = "39f53479d3a045ac8e11786248231fbf";
+    static final String STOPPING = "de5b426a63be47a7b6ac3eaac82e2f6f";
+    static final String FAILED = "d9b373ed55a64feb8242e02dbe79a49c";
+
+    private static final long BURST_MILLIS = 10_000;
+    private static final int REMEMBERED_MAX = 1_024;
+
+    private record Failure(String unit, long atMillis) {}
+
+    private final LastLines lines = new LastLines();
+    private final Set<String> stopped = new LinkedHashSet<>();
+    private final Deque<Failure> failures = new ArrayDeque<>();
+
+    public synchronized void add(List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
+            List<KeyValue> attributes = entry.log().getAttributesList();
+            String unit = Attributes.text(attributes, "systemd.unit");
+            if (unit.isEmpty()) {
+                continue;
+            }
+            if (Attributes.text(attributes, "process.pid").equals("1")) {
+                addEvent(
+                        unit,
+                        Attributes.text(attributes, "journal.message_id"),
+                        entry.log().getTimeUnixNano() / 1_000_000);
+            } else {
+                lines.add(unit, entry);
+            }
+        }
+    }
+
+    synchronized void addEvent(String unit, String messageId, long atMillis) {
+        if (messageId.equals(STARTING) || messageId.equals(STARTED)) {
+            stopped.remove(unit);
+        } else if (messageId.equals(STOPPING)) {
+            stopped.add(unit);
+        } else if (messageId.equals(FAILED) && !stopped.contains(unit)) {
+            failures.add(new Failure(unit, atMillis));
+        }
+        if (stopped.size() > REMEMBERED_MAX) {
+            stopped.remove(stopped.iterator().next());
+        }
+        if (failures.size() > REMEMBERED_MAX) {
+            failures.remove();
+        }
+    }
+
+    /** Whether systemd was told to stop it since it last started. How its processes then ended does not matter. */
+    synchronized boolean wasStopped(String unit) {
+        return stopped.contains(unit);
+    }
+
+    synchronized long failuresSince(String unit, long millis) {
+        return failures.stream()
+                .filter(each -> each.atMillis() >= millis && each.unit().equals(unit))
+                .count();
+    }
+
+    /** Whether its failures since then are more than one burst. */
+    synchronized boolean failedAgainSince(String unit, long millis) {
+        return failures.stream()
+                .filter(each -> each.atMillis() >= millis && each.unit().equals(unit))
+                .findFirst()
+                .filter(first -> failuresSince(unit, first.atMillis() + BURST_MILLIS) > 0)
+                .isPresent();
+    }
+
+    List<String> lastLines(String unit) {
+        return lines.of(unit);
+    }
+}

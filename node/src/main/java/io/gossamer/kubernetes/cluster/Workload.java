@@ -1,0 +1,51 @@
+package io.gossamer.kubernetes.cluster;
+
+import io.gossamer.kubernetes.model.ClusterService;
+import io.gossamer.kubernetes.model.Controller;
+import io.gossamer.kubernetes.model.JobRun;
+import io.gossamer.kubernetes.model.Pod;
+import io.gossamer.kubernetes.model.WarningEvent;
+import io.gossamer.kubernetes.model.WorkloadId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One workload with all that belongs to it. {@link ClusterState} fills it, and nothing changes it afterwards. */
+final class Workload {
+    final WorkloadId id;
+    final List<Pod> pods = new ArrayList<>();
+    final List<WarningEvent> events = new ArrayList<>(0);
+    Optional<Controller> controller = Optional.empty();
+
+    /** The run of a job that ended last. */
+    Optional<JobRun> lastRun = Optional.empty();
+
+    /** One of its services that has no ready pod at all. */
+    Optional<ClusterService> unserved = Optional.empty();
+
+    /** The node of one of its pods, or of the last that it had. */
+    String lastNode = "";
+
+    Workload(WorkloadId id) {
+        this.id = id;
+    }
+
+    Stream<Pod> live() {
+        return pods.stream().filter(Pod::isLive);
+    }
+
+    int ready() {
+        return (int) pods.stream().filter(Pod::serves).count();
+    }
+
+    int desired() {
+        return controller.map(Controller::desired).orElseGet(() -> (int) live().count());
+    }
+
+    /** Newest first. */
+    Stream<WarningEvent> latestEvents() {
+        return events.stream().sorted(Comparator.comparingLong(event -> -event.atMillis()));
+    }
+}

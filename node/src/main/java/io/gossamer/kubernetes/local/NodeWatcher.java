@@ -1,0 +1,147 @@
+package io.gossamer.kubernetes.local;
+
+import io.gossamer.kubernetes.api.ApiServer;
+import io.gossamer.kubernetes.api.Feed;
+import io.gossamer.kubernetes.model.ClusterService;
+import io.gossamer.kubernetes.model.Pod;
+import io.gossamer.kubernetes.model.ServiceIndex;
+import io.gossamer.proto.HostSample;
+import io.gossamer.proto.MountSample;
+import io.gossamer.proto.PodReport;
+import io.gossamer.proto.PodReports;
+import io.gossamer.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Keeps {@link LocalPods} current, and reports their use, full volumes and last lines to the leader. For one thread, except where noted. */
+public final class NodeWatcher implements AutoCloseable {
+    private static final long PERIOD_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** A crash's last lines are read and stored within this time. */
+    private static final long LINES_NANOS = Duration.ofSeconds(6).toNanos();
+
+    /** An election or an upgrade is over sooner. */
+    private static final long UNHEARD_NANOS = Duration.ofMinutes(2).toNanos();
+
+    /** Sends a report, and says whether a leader that watches the cluster took it. */
+    public interface Leader {
+        CompletableFuture<Boolean> send(PodReports reports);
+    }
+
+    private final String node;
+    private final Clock clock;
+    private final LocalPods local;
+    private final Leader leader;
+    private final Feed<Pod> pods;
+    private final Feed<ClusterService> services;
+    private final KubeletStats stats = new KubeletStats();
+    private ServiceIndex index = new ServiceIndex(List.of());
+    private long podChanges;
+    private long serviceChanges;
+    private long changedNanos;
+    private long measuredNanos;
+    private long reportedTerm;
+    private PodReports reported = PodReports.getDefaultInstance();
+    private volatile long heardNanos;
+    private volatile List<MountSample> mounts = List.of();
+
+    public NodeWatcher(ApiServer api, String node, Clock clock, LocalPods local, Leader leader) {
+        this.node = node;
+        this.clock = clock;
+        this.local = local;
+        this.leader = leader;
+        pods = api.watch("api/v1/pods?fieldSelector=spec.nodeName%3D" + node, Pod::of);
+        services = api.watch("api/v1/services", ClusterService::of);
+        heardNanos = clock.monotonicNanos();
+        measuredNanos = heardNanos - PERIOD_NANOS;
+    }
+
+    /** @param term the leader's, because a new one knows nothing */
+    public void check(Optional<String> kubelet, long term) {
+        long now = clock.monotonicNanos();
+        local.setWatched(pods.isCurrent() && now - heardNanos < UNHEARD_NANOS);
+        if (!pods.hasListed()) {
+            return;
+        }
+        boolean servicesChanged = serviceChanges != services.changes();
+        if (servicesChanged) {
+            serviceChanges = services.changes();
+            index = new ServiceIndex(services.values());
+        }
+        if (local.takeRenamed() || servicesChanged || podChanges != pods.changes()) {
+            podChanges = pods.changes();
+            changedNanos = now;
+            local.update(pods.values(), index);
+        }
+        boolean due = now - measuredNanos >= PERIOD_NANOS;
+        if (due) {
+            measuredNanos = now;
+            kubelet.ifPresent(stats::refresh);
+        }
+        if (due || term != reportedTerm || now - changedNanos < LINES_NANOS) {
+            PodReports reports = reports();
+            if (due || term != reportedTerm || !reports.equals(reported)) {
+                reported = reports;
+                reportedTerm = term;
+                var unused = leader.send(reports).thenAccept(taken -> {
+                    if (taken) {
+                        heardNanos = now;
+                    }
+                });
+            }
+        }
+    }
+
+    private PodReports reports() {
+        PodReports.Builder reports = PodReports.newBuilder().setNode(node);
+        for (Pod pod : pods.values()) {
+            PodReport.Builder report = stats.of(pod.uid());
+            List<PodReport.FullVolume> own = report.getVolumesList().stream()
+                    .filter(volume -> !isOfHost(volume))
+                    .toList();
+            if (!pod.phase().equals("Succeeded")) {
+                reports.putPods(
+                        pod.uid(),
+                        report.clearVolumes()
+                                .addAllVolumes(own)
+                                .addAllLastLines(local.lastLines(pod))
+                                .setService(local.serviceOf(pod.workload()))
+                                .build());
+            }
+        }
+        return reports.build();
+    }
+
+    /** A local volume lies on a file system that has an alert of its own. Only their sizes tie the two together. */
+    private boolean isOfHost(PodReport.FullVolume volume) {
+        return mounts.stream()
+                .anyMatch(mount -> Math.max(mount.getSpaceUsed(), mount.getInodesUsed()) > 0.95
+                        && Math.abs(mount.getUsedBytes() + mount.getAvailableBytes() - volume.getSizeBytes())
+                                <= volume.getSizeBytes() / 100);
+    }
+
+    /** Any thread. */
+    public void observe(HostSample sample) {
+        mounts = sample.getMountsList();
+    }
+
+    /** Any thread. */
+    public List<String> problems() {
+        Optional<String> unheard = Optional.of(
+                        "The leader does not watch this cluster, so workloads raise no alerts. Keep all voters in the cluster, and up to date.")
+                .filter(text -> pods.hasListed() && clock.monotonicNanos() - heardNanos >= UNHEARD_NANOS);
+        return Stream.of(pods.problem().or(services::problem), stats.problem(), unheard)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        pods.close();
+        services.close();
+        stats.close();
+    }
+}

@@ -1,0 +1,90 @@
+package io.gossamer.kubernetes.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.core.rpc.Caller;
+import io.gossamer.kubernetes.model.ClusterService;
+import io.gossamer.kubernetes.model.Fields;
+import io.gossamer.kubernetes.model.Pod;
+import io.gossamer.kubernetes.model.ServiceIndex;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.time.ManualClock;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Topology;
+import io.gossamer.tracing.requests.AccessLogs;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LocalPodsTest {
+    private final ManualClock clock = new ManualClock();
+    private final LocalPods pods = new LocalPods(clock, Optional.empty());
+
+    @BeforeEach
+    void listACrashedPod() {
+        pods.update(
+                List.of(Pod.of(Fields.parse("""
+                {metadata: {uid: u1, name: cart, namespace: shop, labels: {app: cart}},
+                 spec: {nodeName: n1, containers: [{name: app, ports: [{name: http, containerPort: 8080, protocol: TCP}]}]},
+                 status: {phase: Running, podIPs: [{ip: 10.1.0.5}], containerStatuses: [{name: app, restartCount: 4, lastState: {terminated: {exitCode: 3}}}]}}
+                """))),
+                new ServiceIndex(List.of(new ClusterService(
+                        "shop", "basket", List.of("10.96.0.9"), Map.of(80, "http"), Map.of("app", "cart"), Map.of()))));
+    }
+
+    private Origin enriched(String address, String agent) {
+        return new PodEnricher(pods)
+                .enrich(
+                        Origin.of("cart"),
+                        new Caller(
+                                new InetSocketAddress(address, 1),
+                                null,
+                                name -> Optional.of(agent).filter(text -> name.equals("user-agent")),
+                                Optional.empty(),
+                                Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.1.0.5, OTel-OTLP-Exporter-Java, shop", "10.1.0.5, OpenTelemetry Collector, ''", "10.1.0.6, curl, ''"
+    })
+    void aSenderIsKnownByItsAddressUnlessItRelays(String address, String agent, String namespace) {
+        assertThat(Attributes.text(enriched(address, agent).resource().getAttributesList(), "k8s.namespace.name"))
+                .isEqualTo(namespace);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.96.0.9, 80", "basket.shop.svc, 80", "10.1.0.5, 8080"})
+    void anAddressLeadsToTheWorkloadAndItsCrash(String address, int port) {
+        Facts facts = new Facts();
+        facts.add(Entity.endpoint("", address, 0), Edge.Kind.RESOLVES_TO, Entity.host("n1"), 0);
+        new WorkloadSource("n1", pods).observe(new Inquiry(600_000, 700_000), facts);
+        Topology topology = new Topology(facts);
+        assertThat(topology.about(
+                        topology.listener(Entity.endpoint("n2", address, port)).orElseThrow()))
+                .extracting(Observation::quotation)
+                .containsExactly("shop/cart crash-loops: exit code 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kube-probe/1.34, 0", "Firefox, 1"})
+    void aProbeIsNoRequest(String agent, int requests) {
+        LogRecord.Builder log = LogRecord.newBuilder()
+                .setTimeUnixNano(clock.wallNanos())
+                .addAttributes(Attributes.of("url.path", "/ready"))
+                .addAttributes(Attributes.of("http.response.status_code", 503));
+        log.getBodyBuilder().setStringValue("\"GET /ready\" 503 " + agent);
+        assertThat(new AccessLogs(clock).requests(List.of(new LogEntry(enriched("10.1.0.5", ""), log.build()))))
+                .hasSize(requests);
+    }
+}
