@@ -1,10 +1,10 @@
-# Generated from the Helm chart by packaging/render-manifest. See docs/install.md for the steps.
+# Generated from the Helm chart by packaging/render-manifest. See docs/kubernetes.md for the steps.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: gossamer
   labels:
-    # Required for hostNetwork and hostPath.
+    # Required for hostNetwork, hostPID and hostPath.
     pod-security.kubernetes.io/enforce: privileged
 ---
 # Source: gossamer/templates/voters.yaml
@@ -18,6 +18,20 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: gossamer-voter
+---
+# Source: gossamer/templates/rbac.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: gossamer
+  namespace: gossamer
+---
+# Source: gossamer/templates/rbac.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: gossamer-voter
+  namespace: gossamer
 ---
 # Source: gossamer/templates/config.yaml
 apiVersion: v1
@@ -50,6 +64,54 @@ data:
       - 192.168.0.0/16
       - 100.64.0.0/10
       - fc00::/7
+---
+# Source: gossamer/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: gossamer:gossamer
+rules:
+  - { apiGroups: [""], resources: [pods, nodes, services], verbs: [list, watch] }
+  # For kubernetes_sd_configs.
+  - { apiGroups: [""], resources: [endpoints], verbs: [list, watch] }
+  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch] }
+  - { apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [list, watch] }
+  # For the kubelet.
+  - { apiGroups: [""], resources: [nodes/stats, nodes/metrics], verbs: [get] }
+---
+# Source: gossamer/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: gossamer:gossamer-voter
+rules:
+  - { apiGroups: [""], resources: [pods, nodes, services], verbs: [list, watch] }
+  # For kubernetes_sd_configs.
+  - { apiGroups: [""], resources: [endpoints], verbs: [list, watch] }
+  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch] }
+  - { apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [list, watch] }
+  # For the leader.
+  - { apiGroups: [""], resources: [events], verbs: [list, watch] }
+  - { apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list, watch] }
+  - { apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list, watch] }
+---
+# Source: gossamer/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: gossamer:gossamer
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "gossamer:gossamer" }
+subjects:
+  - { kind: ServiceAccount, name: gossamer, namespace: gossamer }
+---
+# Source: gossamer/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: gossamer:gossamer-voter
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "gossamer:gossamer-voter" }
+subjects:
+  - { kind: ServiceAccount, name: gossamer-voter, namespace: gossamer }
 ---
 # Source: gossamer/templates/services.yaml
 # Headless: its name resolves to the address of each pod.
@@ -108,7 +170,11 @@ spec:
     spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
-      automountServiceAccountToken: false
+      hostPID: true
+      # Containers' logs belong to the group root.
+      securityContext:
+        supplementalGroups: [0]
+      serviceAccountName: gossamer
       enableServiceLinks: false
       nodeSelector: {"kubernetes.io/os":"linux"}
       tolerations: [{"operator":"Exists"}]
@@ -146,6 +212,8 @@ spec:
             - { name: config, mountPath: /etc/gossamer/config, readOnly: true }
             - { name: secrets, mountPath: /etc/gossamer/secrets, readOnly: true }
             - { name: sys, mountPath: /host/sys, readOnly: true }
+            - { name: root, mountPath: /host/root, readOnly: true, mountPropagation: HostToContainer }
+            - { name: logs, mountPath: /var/log/pods, readOnly: true }
           env:
             - name: GOSSAMER_CONFIG
               value: /etc/gossamer/config/gossamer.yaml
@@ -154,11 +222,18 @@ spec:
             - name: GOSSAMER_NETWORK__ADVERTISE
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
+            - name: GOSSAMER_KUBERNETES__NODE
+              valueFrom:
+                fieldRef: { fieldPath: spec.nodeName }
             - name: GOSSAMER_NODE__EPHEMERAL
               value: "true"
             # A container's own /sys shows no other control groups, and a throttled pod would look like a busy host.
             - name: GOSSAMER_HOST__SYSFS
               value: /host/sys
+            - name: GOSSAMER_HOST__ROOT
+              value: /host/root
+            - name: GOSSAMER_KUBERNETES__LOGS
+              value: /var/log/pods
             - name: GOSSAMER_TRACING__STANDARD_PORTS
               value: "true"
           ports:
@@ -180,6 +255,10 @@ spec:
           hostPath: { path: "/var/lib/gossamer", type: DirectoryOrCreate }
         - name: sys
           hostPath: { path: /sys, type: Directory }
+        - name: root
+          hostPath: { path: /, type: Directory }
+        - name: logs
+          hostPath: { path: /var/log/pods }
 ---
 # Source: gossamer/templates/voters.yaml
 apiVersion: apps/v1
@@ -203,17 +282,27 @@ spec:
       annotations:
         checksum/config: 5376c9b2379d3d4389a2db18a9b0d52e715b030b0d05f83240887cb5261c2cac
     spec:
-      automountServiceAccountToken: false
+      serviceAccountName: gossamer-voter
       enableServiceLinks: false
       nodeSelector: {"kubernetes.io/os":"linux"}
       tolerations: []
       securityContext:
         fsGroup: 7401
         fsGroupChangePolicy: OnRootMismatch
+      # Preferences only: a cluster with fewer usable nodes than voters must still get its mesh.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: gossamer-voter
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
+          whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: gossamer-voter
@@ -254,6 +343,9 @@ spec:
             - name: GOSSAMER_NETWORK__ADVERTISE
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
+            - name: GOSSAMER_KUBERNETES__NODE
+              valueFrom:
+                fieldRef: { fieldPath: spec.nodeName }
             - name: GOSSAMER_NODE__NAME
               valueFrom:
                 fieldRef: { fieldPath: metadata.name }

@@ -30,6 +30,15 @@ config:
         type: webhook
         url_file: /etc/gossamer/secrets/webhook-url
 
+# What the daemons may read. docs/kubernetes.md says what each gives and exposes.
+access:
+  api: true
+  kubelet: true
+  logs: true
+  processes: true
+  fileSystems: true
+  cgroups: true
+
 # One daemon per node, on the host network. They never vote, so nodes may come and go.
 agents:
   hostPath: /var/lib/gossamer

@@ -1,6 +1,15 @@
-{{/* Pod settings that agents and voters share. Takes a dict of root and role, which is .Values.agents or .Values.voters. */}}
+{{/* Not empty if an access is on. Takes a list of the root and a key of .Values.access, which `--reuse-values` may leave unset. */}}
+{{- define "gossamer.may" -}}
+{{ if dig (last .) true ((first .).Values.access | default dict) }}true{{ end }}
+{{- end }}
+
+{{/* Pod settings that agents and voters share. Takes a dict of root, account and role, which is .Values.agents or .Values.voters. */}}
 {{- define "gossamer.pod" -}}
+{{ if include "gossamer.may" (list .root "api") -}}
+serviceAccountName: {{ .account }}
+{{- else -}}
 automountServiceAccountToken: false
+{{- end }}
 enableServiceLinks: false
 {{- with .root.Values.imagePullSecrets }}
 imagePullSecrets: {{ toJson . }}
@@ -58,6 +67,11 @@ seccompProfile: { type: RuntimeDefault }
 - name: GOSSAMER_NETWORK__ADVERTISE
   valueFrom:
     fieldRef: { fieldPath: status.podIP }
+{{- if include "gossamer.may" (list . "api") }}
+- name: GOSSAMER_KUBERNETES__NODE
+  valueFrom:
+    fieldRef: { fieldPath: spec.nodeName }
+{{- end }}
 {{- end }}
 
 {{- define "gossamer.ports" -}}

@@ -1,4 +1,7 @@
-{{- $role := dict "root" . "role" .Values.agents }}
+{{- $role := dict "root" . "role" .Values.agents "account" .Release.Name }}
+{{- $logs := and (include "gossamer.may" (list . "api")) (include "gossamer.may" (list . "logs")) }}
+{{- $fileSystems := include "gossamer.may" (list . "fileSystems") }}
+{{- $cgroups := include "gossamer.may" (list . "cgroups") }}
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -23,6 +26,14 @@ spec:
     spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
+      {{- if include "gossamer.may" (list . "processes") }}
+      hostPID: true
+      {{- end }}
+      {{- if $logs }}
+      # Containers' logs belong to the group root.
+      securityContext:
+        supplementalGroups: [0]
+      {{- end }}
       {{- include "gossamer.pod" $role | nindent 6 }}
       initContainers:
         # The kubelet creates the host directory as root.
@@ -36,14 +47,36 @@ spec:
             - { name: data, mountPath: /var/lib/gossamer }
       containers:
         - {{ include "gossamer.container" $role | indent 10 | trim }}
+            {{- if $cgroups }}
             - { name: sys, mountPath: /host/sys, readOnly: true }
+            {{- end }}
+            {{- if $fileSystems }}
+            - { name: root, mountPath: /host/root, readOnly: true, mountPropagation: HostToContainer }
+            {{- end }}
+            {{- if $logs }}
+            - { name: logs, mountPath: /var/log/pods, readOnly: true }
+            {{- end }}
           env:
             {{- include "gossamer.env" . | nindent 12 }}
             - name: GOSSAMER_NODE__EPHEMERAL
               value: "true"
+            {{- if $cgroups }}
             # A container's own /sys shows no other control groups, and a throttled pod would look like a busy host.
             - name: GOSSAMER_HOST__SYSFS
               value: /host/sys
+            {{- end }}
+            {{- if $fileSystems }}
+            - name: GOSSAMER_HOST__ROOT
+              value: /host/root
+            {{- end }}
+            {{- if $logs }}
+            - name: GOSSAMER_KUBERNETES__LOGS
+              value: /var/log/pods
+            {{- end }}
+            {{- if not (include "gossamer.may" (list . "kubelet")) }}
+            - name: GOSSAMER_KUBERNETES__KUBELET
+              value: "false"
+            {{- end }}
             - name: GOSSAMER_TRACING__STANDARD_PORTS
               value: {{ quote .Values.agents.standardPorts }}
           ports:
@@ -57,5 +90,15 @@ spec:
         {{- include "gossamer.volumes" . | nindent 8 }}
         - name: data
           hostPath: { path: {{ quote .Values.agents.hostPath }}, type: DirectoryOrCreate }
+        {{- if $cgroups }}
         - name: sys
           hostPath: { path: /sys, type: Directory }
+        {{- end }}
+        {{- if $fileSystems }}
+        - name: root
+          hostPath: { path: /, type: Directory }
+        {{- end }}
+        {{- if $logs }}
+        - name: logs
+          hostPath: { path: /var/log/pods }
+        {{- end }}

@@ -1,5 +1,5 @@
-{{- $role := dict "root" . "role" .Values.voters }}
 {{- $name := printf "%s-voter" .Release.Name }}
+{{- $role := dict "root" . "role" .Values.voters "account" $name }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -25,11 +25,21 @@ spec:
       securityContext:
         fsGroup: 7401
         fsGroupChangePolicy: OnRootMismatch
+      # Preferences only: a cluster with fewer usable nodes than voters must still get its mesh.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: {{ $name }}
       topologySpreadConstraints:
         {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
         - topologyKey: {{ . }}
           maxSkew: 1
-          whenUnsatisfiable: {{ if eq . "kubernetes.io/hostname" }}DoNotSchedule{{ else }}ScheduleAnyway{{ end }}
+          whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: {{ $name }}

@@ -69,7 +69,8 @@ class KubernetesIT {
     @NeedsRoot
     void theMeshFormsTakesTracesIgnoresAScaleDownSurvivesReschedulingAndPages() throws Exception {
         for (Object document : new Load(LoadSettings.builder().build())
-                .loadAllFromString(render("--set", "example.enabled=true").text())) {
+                .loadAllFromString(render("--set", "example.enabled=true,access.api=false,access.fileSystems=false")
+                        .text())) {
             JsonObject object = new Gson().toJsonTree(document).getAsJsonObject();
             objects.put(object.get("kind").getAsString(), object);
         }
@@ -115,6 +116,22 @@ class KubernetesIT {
             pods.get("node-a").process().destroyForcibly();
             network.awaitWebhook("node_unreachable");
         }
+    }
+
+    @Test
+    void accessIsReadOnlyAndCanBeTurnedOff() throws IOException {
+        assertThat(render().text())
+                .doesNotContain("nodes/proxy", "privileged: true")
+                .doesNotContainPattern("resources: \\[.*secrets|verbs: \\[(?!list, watch]|get])");
+        assertThat(render("--set", "access=null").text())
+                .as("with the values of 0.4")
+                .isEqualTo(render().text());
+        assertThat(render(
+                                "--set",
+                                "access.api=false,access.processes=false,access.fileSystems=false,access.cgroups=false")
+                        .text())
+                .contains("kind: DaemonSet")
+                .doesNotContain("ClusterRole", "hostPID:", "supplementalGroups", "/host/", "/var/log");
     }
 
     private static Command.Outcome render(String... options) throws IOException {
