@@ -13,6 +13,7 @@ import io.gossamer.bench.daemon.DepartureBench;
 import io.gossamer.bench.daemon.FailoverBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.HostWatchBench;
+import io.gossamer.bench.daemon.KubernetesBench;
 import io.gossamer.bench.daemon.LargeMeshBench;
 import io.gossamer.bench.daemon.LeaderOf500Bench;
 import io.gossamer.bench.daemon.LogSearchBench;
@@ -114,6 +115,7 @@ public final class Bench {
         all.put("signatures", SignatureBench::run);
         all.put("host-watch", HostWatchBench::discovery);
         all.put("host-logs", HostWatchBench::logs);
+        all.put("kubernetes", KubernetesBench::run);
         all.put("log-search", LogSearchBench::run);
         all.put("program-crash", ProgramCrashBench::run);
         all.put("rules", RulesBench::run);

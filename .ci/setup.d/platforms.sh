@@ -1,0 +1,4 @@
+# shellcheck shell=bash
+# Hosts with a real systemd and a real Kubernetes.
+apt_install debootstrap openssl runc
+if [ "$(id -u)" = 0 ] && [ -d /sys/fs/cgroup/unified ]; then cluster-tests/platforms/prepare >/dev/null; fi

@@ -1,0 +1,241 @@
+package io.gossamer.cluster.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Needs;
+import io.gossamer.cluster.environment.NeedsRoot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Helm chart with its defaults, on a real cluster. */
+@Tag("extended")
+@NeedsRoot
+@Timeout(3_000)
+class ChartIT {
+    private static final String CHART = "/share/gossamer";
+
+    private final List<String> expected = new ArrayList<>();
+    private TestCluster cluster;
+
+    @BeforeEach
+    void create(@TempDir Path work) throws IOException {
+        Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
+        Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
+        cluster = new TestCluster(ClusterTest.checkout(), work);
+    }
+
+    @AfterEach
+    void remove() throws IOException {
+        if (cluster != null) {
+            try (TestCluster closing = cluster) {
+                closing.node(1).pages("firing").forEach(page -> System.out.println(page.line()));
+                System.out.println(
+                        closing.sh(
+                                "kubectl get pods -A -o wide; grep -hE 'WARN|ERROR' /var/log/pods/gossamer*/*/*.log | tail -n 30"));
+            }
+        }
+    }
+
+    /** All nodes share the machine's counter of OOM kills, so the second node also sees those on the first. */
+    private void expect(int seconds, String... pages) {
+        expected.addAll(List.of(pages));
+        assertThat(cluster.node(1).awaitPages(seconds, expected))
+                .filteredOn(line -> !line.matches("host_oom_kill: .* on node-2 .*"))
+                .isEmpty();
+    }
+
+    @Test
+    void aClusterOfOneNodeIsWatchedAfterOneInstall() throws IOException {
+        cluster.start(1);
+        cluster.sh("SCRAPE=true deploy web \"$serve\" \"$probe\"");
+        cluster.install(CHART);
+        cluster.await(120, "api workloads", "web");
+        cluster.sh("deploy cart 'echo no such table; exit 3'");
+        cluster.await(60, "api members", "eu/eu-a");
+        cluster.await(60, "api logs attributes=k8s.workload.name=cart", "no such table");
+        cluster.await(120, "promql 'orders_total{workload=\"web\"}'", "kubernetes-pods");
+        assertThat(
+                        cluster.node(1)
+                                .awaitPages(
+                                        120,
+                                        List.of(
+                                                "workload_crash_loop: cart crash-loops: exit code 3; last line: \"no such table\"")))
+                .noneMatch(line -> line.startsWith("workload_") || line.startsWith("program_"));
+    }
+
+    @Test
+    @Tag("soak")
+    void eachFaultPagesOnceAndNoHarmlessEventDoes() throws Exception {
+        cluster.start(2);
+        // A tainted control plane, which takes no voter.
+        cluster.sh("""
+                kubectl create -f - <<<'{"apiVersion": "v1", "kind": "Node", "spec": {"taints": [{"key": "control-plane", "effect": "NoSchedule"}]},
+                  "metadata": {"name": "plane", "labels": {"kubernetes.io/hostname": "plane", "kubernetes.io/os": "linux"}}}'
+                """);
+        cluster.install(CHART);
+        cluster.await(120, "api workloads", "gossamer-voter");
+        cluster.sh("""
+                kubectl delete node plane
+                STRATEGY=Recreate deploy cart "$serve" "$probe, $limit" "$(on 1)"
+                deploy checkout "$checkout" "" "$(on 1)"
+                for name in search mail idle; do deploy $name "$serve" "$probe" "$(on 1)"; done
+                deploy edge "$serve" "$probe" "$(on 1), hostNetwork: true"
+                deploy lonely "$serve" "$probe" "$(on 2)"
+                deploy web "$serve" "$probe"
+                kubectl wait --for condition=Available --timeout 3m deployment --all
+                """);
+        injectFaults();
+        findsTargetsAndPods();
+        expect(
+                700,
+                "workload_unavailable: search has no ready endpoint: Readiness probe failed.*404.*",
+                "workload_rollout_stuck: mail is stuck rolling out revision 2: Readiness probe failed.*",
+                "workload_image_pull: typo cannot pull the image 127.0.0.1:1/typo:1",
+                "workload_unschedulable: huge cannot be scheduled: .*Insufficient cpu.*",
+                "workload_oom_kill: once was OOMKilled at its 128 MiB limit.*",
+                "workload_job_failed: migrate failed .*BackoffLimitExceeded.*exit code 2; last line: \"no such column\"",
+                "workload_volume_full: db has filled its volume db .*",
+                "host_disk_full: /srv/data on node-2 is full.*");
+
+        // By now, the servers are established and checkout has a baseline.
+        cluster.sh("""
+                kubectl scale deployment web --replicas 3
+                kubectl rollout restart deployment web
+                kubectl scale deployment idle --replicas 0
+                kubectl delete deployment edge
+                job report 'echo done'
+                STRATEGY=Recreate deploy cart "$hog" "$probe, $limit" "$(on 1)"
+                """);
+        expect(180, "(workload_crash_loop|root_cause): .*cart.*");
+        cluster.await(
+                120,
+                "gossamer alerts -o json",
+                "cart crash-loops since revision 2: OOMKilled at its 128 MiB limit",
+                "service_errors");
+        cluster.await(30, "api changes", "web was scaled from 1 to 3", "web began rolling out revision 2");
+
+        cluster.sh(
+                "systemd-run -q --unit gate sh -c 'while :; do systemctl kill -s KILL kube-apiserver; sleep 0.5; done'");
+        cluster.await(60, "api workloads", "stay as they were last seen", "crash-loops");
+        // On the first node, a disk that fills just now would join the incident of cart.
+        cluster.node(2).sh("mount --mkdir -t tmpfs -o size=4m tmpfs /srv/spool; fallocate -l 4M /srv/spool/big");
+        expect(
+                120,
+                "host_disk_full: /srv/spool on node-2 is full.*",
+                "program_down: kube-apiserver on node-1 exited.*");
+        // Long enough for the control plane to doubt the nodes afterwards.
+        Thread.sleep(30_000);
+        cluster.sh("systemctl stop gate");
+        cluster.await(120, "api workloads", "\"notes\":[]");
+
+        cluster.cutPower(2);
+        expect(180, "node_unreachable: node-2 .*is unreachable.*");
+        cluster.await(90, "api alerts", "with all pods of lonely");
+        cluster.await(480, "api alerts", "lonely has no ready endpoint");
+        Thread.sleep(15_000);
+        expect(1);
+        assertThat(cluster.node(1).pages("resolved"))
+                .extracting(SystemdHost.Page::line)
+                .allMatch(line -> line.contains("oom_kill") || line.contains("kube-apiserver"));
+        assertThat(cluster.sh("cat /srv/pages/got/*"))
+                .containsPattern("cart crash[^\"]*OOMKilled at its 128 MiB limit")
+                .contains("checkout")
+                .doesNotContain("hunter2secret");
+    }
+
+    private void injectFaults() throws IOException {
+        cluster.node(2).sh("mount --mkdir -t tmpfs -o size=8m tmpfs /srv/data; fallocate -l 8M /srv/data/big");
+        cluster.sh("""
+                deploy huge "$serve" 'resources: {requests: {cpu: 500}}'
+                IMAGE=127.0.0.1:1/typo:1 deploy typo "$serve" "" "$(on 1)"
+                DEADLINE=60 deploy mail 'sleep inf' "$probe" "$(on 1)"
+                deploy once "[ -e /dev/shm/ran ] || { touch /dev/shm/ran; $hog; }; $serve" "$limit" "$(on 1)"
+                job migrate 'echo no such column; exit 2'
+                # Where a storage driver would mount it.
+                mount --mkdir -t tmpfs -o size=16m tmpfs /var/lib/kubelet/plugins/db
+                volume default db node-1 /var/lib/kubelet/plugins/db
+                kubectl create -f - <<<'{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "db"},
+                  "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}'
+                deploy db "head -c 20000000 /dev/zero >/data/big; $serve" 'volumeMounts: [{name: d, mountPath: /data}]' 'volumes: [{name: d, persistentVolumeClaim: {claimName: db}}]'
+                kubectl exec deployment/search -- rm /metrics
+                """);
+    }
+
+    private void findsTargetsAndPods() throws IOException {
+        cluster.sh("""
+                kubectl create ingress web --rule 'web.default.svc/metrics=web:80'
+                sd() { echo "  - {job_name: $1, scrape_interval: 15s, kubernetes_sd_configs: [{role: $1}], relabel_configs: [
+                    {action: keep, source_labels: [__meta_kubernetes_$2], regex: $3}, {action: labelmap, regex: '__meta_kubernetes_(.*_name)'}]}"; }
+                { echo 'metrics:'; echo '  scrape_configs:'; sd pod pod_label_app lonely; sd node node_label_kubernetes_io_hostname node-2
+                  for role in endpoints endpointslice service; do sd $role service_name lonely; done; sd ingress ingress_path /metrics
+                } | gossamer config apply -
+                """);
+        for (String role : List.of("pod", "endpoints", "endpointslice")) {
+            cluster.await(
+                    90,
+                    "promql 'sum(orders_total{job=\"" + role
+                            + "\", pod_node_name=\"node-2\", pod_container_port_name=\"http\"})'",
+                    "\"7\"");
+        }
+        cluster.await(90, "promql up", "lonely.default.svc:80", "\"node_name\":\"node-2\"", "\"ingress_name\":\"web\"");
+        cluster.await(150, "promql 'container_memory_working_set_bytes{container=\"app\"}'", "cart-", "lonely-");
+        cluster.await(90, "api workloads name=cart", "memoryBytes", "memoryLimitBytes");
+        cluster.await(90, "api programs", "\"workload\":\"lonely\"", "\"serviceAddresses\":[{\"address\":\"10.96.");
+        cluster.await(90, "gossamer traces '{resource.k8s.deployment.name = \"checkout\"}'", "POST /pay");
+    }
+
+    @Test
+    @Tag("soak")
+    void anUpgradeFromTheLastReleaseKeepsItsDataAndADrainedNodeIsRemovedQuietly() throws Exception {
+        cluster.start(2);
+        cluster.load(
+                "gossamer:0.4",
+                SystemdHost.lastPath(
+                        SystemdHost.run(ClusterTest.checkout() + "/cluster-tests/previous-release", "0.4.0")));
+        SystemdHost.run(
+                "sh",
+                "-ec",
+                "git -C \"$0\" archive --prefix=old/ 7e6e3354:packaging/helm/gossamer | tar -xC \"$1/share\"",
+                ClusterTest.checkout().toString(),
+                cluster.directory().toString());
+        cluster.install("/share/old --set image=gossamer:0.4");
+        cluster.sh("""
+                deploy cart "$serve" "$probe"
+                kubectl scale deployment cart --replicas 2
+                kubectl wait --for condition=Available --timeout 2m deployment cart
+                deploy checkout "$checkout" "" "$(on 1)"
+                gossamer changes add --service on-voter --to 1
+                kubectl -n gossamer exec daemonset/gossamer -- gossamer changes add --service on-agent --to 1
+                """);
+        cluster.await(120, "gossamer traces", "POST /pay");
+        cluster.sh("""
+                helm upgrade gossamer /share/gossamer -n gossamer --reuse-values --set image=gossamer:local
+                kubectl -n gossamer rollout status --timeout 10m statefulset,daemonset
+                """);
+        // The token, too, is from before the upgrade.
+        cluster.await(120, "api changes", "on-voter", "on-agent");
+        cluster.await(120, "api workloads", "checkout");
+        cluster.await(60, "gossamer traces '{resource.k8s.pod.name = nil}'", "POST /pay");
+
+        cluster.sh("kubectl scale deployment checkout --replicas 0; kubectl drain node-2 --ignore-daemonsets");
+        // Longer than a stopped voter or a pending pod is otherwise given.
+        Thread.sleep(345_000);
+        cluster.cutPower(2);
+        Thread.sleep(20_000);
+        cluster.sh("kubectl delete node node-2");
+        Thread.sleep(90_000);
+        assertThat(cluster.node(1).awaitPages(1, List.of()))
+                .as("pages, except for the machine's other OOM kills")
+                .allMatch(line -> line.startsWith("host_oom_kill"));
+    }
+}

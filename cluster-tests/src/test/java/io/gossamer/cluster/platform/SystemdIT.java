@@ -1,0 +1,148 @@
+package io.gossamer.cluster.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Needs;
+import io.gossamer.cluster.environment.NeedsRoot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Debian package under a real systemd. Servers are established sooner than by default. */
+@Tag("extended")
+@NeedsRoot
+@Timeout(1_200)
+class SystemdIT {
+    private static final String AT = " at \\d\\d:\\d\\d UTC";
+
+    /** {@code unit NAME SCRIPT [LINES]} defines a service, and {@code client PORT} keeps connecting to one. */
+    private static final String FUNCTIONS = """
+            unit() {
+              echo "$2" >/opt/$1.sh
+              printf '[Service]\\nExecStart=sh /opt/%s.sh\\n%b\\n' "$1" "$3" >/etc/systemd/system/$1.service
+            }
+            client() { systemd-run -q sh -c "while sleep 1; do sleep 20 | busybox nc 127.0.0.1 $1; done"; }
+            """;
+
+    private SystemdHost host;
+
+    @BeforeEach
+    void install(@TempDir Path work) throws IOException {
+        Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
+        Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
+        host = SystemdHost.create(ClusterTest.checkout(), work.resolve("db-1"));
+        SystemdHost.run(
+                "env",
+                "DEB_ARCHITECTURE=all",
+                ClusterTest.checkout() + "/packaging/build-deb",
+                host.file("/opt").toString());
+        host.control("up");
+        host.receivePages();
+        host.sh(FUNCTIONS + """
+                unit old 'exit 1' '[Install]\\nWantedBy=multi-user.target'
+                systemctl enable --now old
+                mount -t tmpfs -o size=8m tmpfs /home
+                install -d -m 750 /srv/private
+                mount --mkdir -t tmpfs -o size=8m tmpfs /srv/private/data
+                dpkg -i --force-unsafe-io /opt/*.deb
+                cat >/etc/default/gossamer <<END
+                GOSSAMER_CDS=off
+                GOSSAMER_JAVA_OPTS=-XX:TieredStopAtLevel=1
+                GOSSAMER_HOST__PROGRAMS__ESTABLISHED_AFTER=15s
+                END
+                gossamer init
+                # The machine's other tests share its counter of OOM kills.
+                echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}], rules: {host_oom_kill: {enabled: false}}}' >>/etc/gossamer/gossamer.yaml
+                systemctl enable --now gossamer
+                until [ -e /run/gossamer/reloadable ]; do systemctl reload gossamer; sleep 0.2; done
+                systemctl reload gossamer
+                """.formatted(SystemdHost.WEBHOOK));
+        host.await(180, "ls /var/lib/gossamer/", "failed-units", "log-positions");
+        host.await(60, "pgrep -a journalctl", "--follow");
+    }
+
+    @AfterEach
+    void remove() throws IOException {
+        if (host != null) {
+            try (SystemdHost closing = host) {
+                System.out.println(closing.sh("journalctl -n 30 -u gossamer"));
+            }
+        }
+    }
+
+    @Test
+    void failedUnitsAndAFullHomePageWithTheShippedUnit() throws IOException {
+        host.sh(FUNCTIONS + """
+                unit worker 'echo lost the queue, password=hunter2secret; sleep 1; exit 3'
+                unit dump 'echo no such table; sleep 1; exit 2' Type=oneshot
+                printf '[Timer]\\nOnActiveSec=1\\nAccuracySec=1\\n' >/etc/systemd/system/dump.timer
+                systemctl start worker dump.timer
+                fallocate -l 8M /home/big
+                """);
+        assertThat(host.sh("gossamer status || true")).contains("Cannot reach the file system /srv/private/data");
+        assertThat(host.awaitPages(
+                        120,
+                        List.of(
+                                "program_down: worker.service on db-1 failed" + AT
+                                        + " \\(status 3\\); last line: \"lost the queue, password=(?!hunter).*",
+                                "unit_failed: dump.service on db-1 failed" + AT
+                                        + " \\(status 2\\); last line: \"no such table\"",
+                                "host_disk_full: /home on db-1 is full.*")))
+                .isEmpty();
+        assertThat(host.sh("gossamer programs || true")).containsPattern("old.service +failed, ignored");
+        assertThat(host.sh("systemctl show -P NRestarts gossamer")).isEqualTo("0");
+    }
+
+    @Test
+    @Tag("soak")
+    void stopsAreQuietAndEachFailureIsOnePageAlsoAcrossAReboot() throws Exception {
+        host.sh(FUNCTIONS + """
+                unit store 'echo opening the ledger; exec busybox httpd -f -p 8001'
+                unit api 'exec busybox httpd -f -p 8002' '[Unit]\\nBindsTo=store.service\\nAfter=store.service'
+                cat >/opt/polite.pl <<'END'
+                use IO::Socket; $SIG{TERM} = sub { exit 1 }; $s = IO::Socket::INET->new(LocalPort => 8003, Listen => 5, ReuseAddr => 1); push @c, $s->accept while 1;
+                END
+                unit polite 'exec perl /opt/polite.pl' SuccessExitStatus=1
+                unit cart 'exec busybox httpd -f -p 8004'
+                unit web 'exec busybox httpd -f -p 8004'
+                unit flaky 'echo bad message; sleep 8; exit 4' Restart=always
+                systemctl start api polite cart
+                systemctl enable --now redis-server
+                for port in 8001 8002 8003 8004; do client $port; done
+                ln -sf /usr/share/zoneinfo/Europe/Berlin /etc/localtime
+                printf 'TZ=Asia/Tokyo\\nGOSSAMER_CDS=off\\n@reboot root gossamer run nightly --cron "30 2 * * *" -- true; gossamer run warm --cron @reboot -- false\\n' >/etc/cron.d/jobs
+                systemctl start cron
+                """);
+        host.await(180, "gossamer programs | grep -cE 'established +800'", "4");
+        host.await(60, "gossamer jobs", "30 2 * * * Europe/Berlin");
+        host.await(60, "gossamer programs -o json", "/var/log/redis/redis-server.log");
+        host.sh("systemctl stop polite; systemctl kill -s SEGV store cart; systemctl start flaky");
+        List<String> expected = new ArrayList<>(List.of(
+                "job_failed: Job warm failed.*",
+                "program_down: .*8001.* exited" + AT
+                        + " \\(signal 11\\); api.service stopped with it; last line: \"opening the ledger\".*",
+                "program_down: .*8004.* exited.*",
+                "program_crash_loop: flaky.service on db-1 keeps exiting.*bad message.*"));
+        assertThat(host.awaitPages(400, expected)).isEmpty();
+        host.sh("systemctl start web");
+        Thread.sleep(45_000);
+        assertThat(host.sh("gossamer alerts || true")).contains("8004");
+
+        host.sh("echo 'no-such-directive yes' >>/etc/redis/redis.conf");
+        host.control("down");
+        host.control("up");
+        expected.add("program_down: redis-server.service on db-1 failed.*Bad directive.*");
+        host.awaitPages(400, expected);
+        Thread.sleep(40_000);
+        assertThat(host.awaitPages(1, expected)).isEmpty();
+    }
+}
