@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** The pods of this node, and those that it had lately. One thread updates it; any reads. */
@@ -59,7 +60,7 @@ public final class LocalPods implements Pods {
 
     private final AtomicBoolean renamed = new AtomicBoolean();
     private volatile Map<String, Entry> byUid = Map.of();
-    private volatile boolean listed;
+    private final AtomicLong changes = new AtomicLong();
     private volatile boolean watched;
 
     public LocalPods(Clock clock, Optional<Path> logs) {
@@ -88,7 +89,7 @@ public final class LocalPods implements Pods {
                         .map(entry -> entry.pod().workload())
                         .collect(Collectors.toSet()));
         byUid = next;
-        listed = true;
+        changes.incrementAndGet();
     }
 
     private Identity identity(Pod pod, List<ClusterService> services) {
@@ -176,13 +177,18 @@ public final class LocalPods implements Pods {
     }
 
     @Override
+    public long changes() {
+        return changes.get();
+    }
+
+    @Override
     public boolean areWatched() {
         return watched;
     }
 
     @Override
     public boolean isStarting() {
-        return !listed && clock.monotonicNanos() - startedNanos < START_NANOS_MAX;
+        return changes() == 0 && clock.monotonicNanos() - startedNanos < START_NANOS_MAX;
     }
 
     @Override
