@@ -16,16 +16,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code kubernetes [--n POD_OBJECTS] [--seconds S]}: the chart on a real node with 110 pods. A second agent without {@code kubernetes.node}
- * runs beside the chart's, and a follower beside the leader, so each cost is a difference within one run. Needs root.
+ * {@code kubernetes [--n POD_OBJECTS] [--seconds S]}: the chart on a real node with 110 pods. An agent without the API and one with only
+ * the API run beside the chart's, and a follower beside the leader, so each cost is a difference within one run. Needs root.
  */
 @NullMarked
 public final class KubernetesBench {
-    private static final String CONTROL_AGENT = """
-            helm template gossamer /share/gossamer -n gossamer -s templates/agents.yaml \\
-                --set access.api=false,agents.standardPorts=false,agents.hostPath=/var/lib/control |
-              sed 's/^  name: gossamer$/  name: control/; s|io/name: gossamer|io/name: control|; s/Port: 740/Port: 750/
-                s/^          env:/          args: [agent, --port-base, "7501", --name, control]\\n&/' | kubectl create -f -
+    private static final String OTHER_AGENTS = """
+            agent() {
+              helm template gossamer /share/gossamer -n gossamer -s templates/agents.yaml --set $3,agents.standardPorts=false,agents.hostPath=/var/lib/$1 |
+                sed "s/^  name: gossamer$/  name: $1/; s|io/name: gossamer|io/name: $1|; s/Port: 740/Port: $2/
+                  s/^          env:/          args: [agent, --port-base, '${2}1', --name, $1]\\n&/" | kubectl create -f -
+            }
+            agent control 750 access.api=false
+            agent apionly 760 access.logs=false,access.kubelet=false
             """;
 
     private record Use(double percent, double megabytes) {}
@@ -39,12 +42,12 @@ public final class KubernetesBench {
             cluster.start(1);
             // A partner would pay for the copies of the agent, and might be the control.
             cluster.install("/share/gossamer --set config.mirror.enabled=false");
-            cluster.sh(CONTROL_AGENT);
-            cluster.await(120, "api members", "control");
+            cluster.sh(OTHER_AGENTS);
+            cluster.await(120, "api members", "control", "apionly");
             figures.atMost("crash_loop_page_seconds", crashLoopSeconds(cluster), 45);
             cluster.sh(
-                    "kubectl delete deployment cart; deploy web \"$serve\"; kubectl scale deployment web --replicas 105");
-            cluster.await(600, "kubectl get deployment web", "105/105");
+                    "kubectl delete deployment cart; deploy web \"$serve\"; kubectl scale deployment web --replicas 104");
+            cluster.await(600, "kubectl get deployment web", "104/104");
             measure(cluster, call, figures, "110_pods");
             int objects = call.number("n", 10_000);
             cluster.sh("pod_objects " + objects);
@@ -81,14 +84,16 @@ public final class KubernetesBench {
                 Objects.requireNonNull(after.get(role)).megabytes());
         figures.put(phase + "_control_core_percent", use.apply("control").percent());
         figures.put(phase + "_control_megabytes", use.apply("control").megabytes());
-        figures.atMost(
-                phase + "_agent_added_core_percent",
-                use.apply("agent").percent() - use.apply("control").percent(),
-                0.5);
-        figures.atMost(
-                phase + "_agent_added_megabytes",
-                use.apply("agent").megabytes() - use.apply("control").megabytes(),
-                30);
+        for (String agent : List.of("agent", "apionly")) {
+            figures.atMost(
+                    phase + "_" + agent + "_added_core_percent",
+                    use.apply(agent).percent() - use.apply("control").percent(),
+                    0.5);
+            figures.atMost(
+                    phase + "_" + agent + "_added_megabytes",
+                    use.apply(agent).megabytes() - use.apply("control").megabytes(),
+                    30);
+        }
         figures.put(
                 phase + "_leader_added_core_percent",
                 use.apply("leader").percent() - use.apply("follower").percent());
@@ -103,6 +108,7 @@ public final class KubernetesBench {
         return cluster.sh("""
                 for pid in $(pgrep -x java); do
                   case $(cat /proc/$pid/task/*/comm 2>/dev/null | grep -c k8s-ap) in 0) role=control ;; 1) role=follower ;; 3) role=agent ;; *) role=leader ;; esac
+                  if grep -q apionly /proc/$pid/cmdline; then role=apionly; fi
                   read -ra stat </proc/$pid/stat
                   echo $role $((stat[13] + stat[14])) $(ps -o rss= $pid)
                 done
