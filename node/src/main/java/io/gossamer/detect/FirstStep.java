@@ -31,7 +31,8 @@ public final class FirstStep {
             case "full_link" -> "Send less data over " + subject + ", or give it more capacity.";
             case "limit", "crowded" -> "Free what " + subject + " has run out of, or raise its limit.";
             case "no_answer", "saturated", "busy" -> "Look for locks, slow work or too few workers in " + subject + ".";
-            case "error", "changed" -> "Read the log of " + subject + ", and undo its latest change if there was one.";
+            case "error", "changed", "crashed" ->
+                "Read the log of " + subject + ", and undo its latest change if there was one.";
             default -> ofCause(cause);
         };
     }

@@ -28,8 +28,10 @@ public record Observation(
         SAMPLED,
         /** A service's single requests can be followed. */
         TRACED,
-        /** An instance no longer listens anywhere. A quotation says how it ended. */
+        /** An instance no longer listens anywhere. */
         STOPPED,
+        /** It has crashed, as quoted, and does not serve. */
+        CRASHED,
         /** An instance no longer listens on the endpoint. */
         CLOSED,
         /** Its process is suspended. */

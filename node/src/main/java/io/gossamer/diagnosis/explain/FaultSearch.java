@@ -56,6 +56,7 @@ final class FaultSearch {
                 .map(Entity::host)
                 .flatMap(host -> state(host, Kind.LOST, Mechanism.LOST))
                 .map(lost -> lost.behind(entity))
+                .or(() -> state(entity, Kind.CRASHED, Mechanism.CRASHED))
                 .or(() -> state(entity, Kind.STOPPED, Mechanism.STOPPED))
                 .or(() -> state(entity, Kind.FROZEN, Mechanism.FROZEN));
     }

@@ -69,13 +69,8 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
         return switch (fault.mechanism()) {
             case LOST -> subject + " is unreachable";
             case STOPPED ->
-                search.all(fault.culprit(), Kind.STOPPED)
-                        .map(Observation::quotation)
-                        .filter(how -> !how.isEmpty())
-                        .findFirst()
-                        .orElseGet(() -> subject + " has stopped"
-                                + words().map(last -> " after saying " + quote(last))
-                                        .orElse(""));
+                subject + " has stopped"
+                        + words().map(last -> " after saying " + quote(last)).orElse("");
             case BLOCKED ->
                 subject + " is blocked: it listens, but connections from " + name(proof.entity())
                         + (proof.is(Kind.REFUSED) ? " are refused" : " get no reply");
@@ -118,7 +113,7 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
                 !proof.isMessage() || topology.resolve(proof.entity()).contains(fault.culprit())
                         ? sentence(proof)
                         : subject + " fails with " + quote(proof);
-            case FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof);
+            case CRASHED, FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof);
         };
     }
 
@@ -191,7 +186,7 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
     private static String signal(Observation observation) {
         return switch (observation.kind()) {
             case LOST, SHORTAGE -> "host";
-            case STOPPED, FROZEN, STARTED, BUSY, HOGS -> "program";
+            case CRASHED, STOPPED, FROZEN, STARTED, BUSY, HOGS -> "program";
             case DEGRADED -> "network";
             case FAILING -> "errors";
             case SURGE -> "load";
@@ -207,7 +202,7 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
         return switch (seen.kind()) {
             case HOGS -> name + " uses " + Phrases.percent(Math.min(1, seen.value())) + " of its host's CPU";
             case LOOKS_UP -> name + " waits for the replies of " + other + " to its lookups";
-            case LOST, SHORTAGE, DEGRADED, CHANGED -> seen.quotation();
+            case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED -> seen.quotation();
             case TRACED -> name + " sends spans";
             case SAMPLED -> "the connections of " + name + " were sampled";
             case STOPPED -> name + " last listened" + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** How a culprit fails. The weights order rival explanations: a state that is seen outweighs a wait, and a wait outweighs words. */
 enum Mechanism {
     LOST(105),
+    CRASHED(100),
     STOPPED(100),
     FROZEN(100),
     /** It runs, but no longer listens where it is called. */

@@ -70,7 +70,7 @@ public record WorkloadSource(String node, LocalPods pods) implements Source {
                                 instance,
                                 live.stream().anyMatch(Pod::serves)
                                         ? Observation.Kind.SHORTAGE
-                                        : Observation.Kind.STOPPED,
+                                        : Observation.Kind.CRASHED,
                                 at,
                                 inquiry.nowMillis())
                         .quoting(pod.workload().label()
