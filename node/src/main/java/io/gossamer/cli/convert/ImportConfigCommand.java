@@ -57,6 +57,8 @@ public final class ImportConfigCommand extends Verb {
                 .ifPresent(why -> out.notes.add("The parts do not load together: " + why));
         out.omissions.stream()
                 .distinct()
+                // Otherwise the word after `password:` is masked.
+                .map(line -> line.replace(": expected ", " must be "))
                 .forEach(line -> terminal().err().println("Left out: " + Escape.line(CredentialMasker.mask(line))));
         out.notes.forEach(line -> terminal().err().println("Note: " + Escape.line(line)));
         if (yaml.isEmpty()) {

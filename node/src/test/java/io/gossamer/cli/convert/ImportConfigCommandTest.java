@@ -151,6 +151,18 @@ class ImportConfigCommandTest {
     }
 
     @Test
+    void aRefusedPasswordIsExplainedButNotShown() throws Exception {
+        convert("""
+                route: {receiver: a}
+                receivers:
+                  - name: a
+                    email_configs: [{to: a@b.example, from: a@b.example, smarthost: 'b.example:25', auth_username: u, auth_password: "x\\nhunter2"}]
+                """);
+
+        assertThat(err).contains("password must be text on one line").doesNotContain("hunter2");
+    }
+
+    @Test
     void kubernetesObjectsGiveTheirGroups() throws Exception {
         String object =
                 "{kind: PrometheusRule, metadata: {name: a}, spec: {groups: [{name: g, rules: [{record: r, expr: 1}]}]}}";
