@@ -50,7 +50,7 @@ public final class HostQuery<Q extends Message, A extends Message> {
         rpcs.async(method, Permission.PEER, (request, caller) -> local.apply(request));
     }
 
-    /** Lets a copy answer for a node that does not. */
+    /** Lets a copy answer for a node that does not. Among several nodes it stays unreached, since it may know more than its copy. */
     public void fallBackOn(CopyReads.Query<Q, A> query) {
         copies = query;
     }
@@ -97,6 +97,11 @@ public final class HostQuery<Q extends Message, A extends Message> {
                                 .thenAccept(copied -> copied.ifPresent(reply -> {
                                     replies.add(reply);
                                     unreached.remove(missing);
+                                    if (nodes.size() > 1) {
+                                        unreached.add(missing.toBuilder()
+                                                .setReason(missing.getReason() + "; its copy was read")
+                                                .build());
+                                    }
                                 })))
                         .toArray(CompletableFuture<?>[]::new)))
                 .thenApply(done -> new Replies<>(List.copyOf(replies), List.copyOf(unreached), List.copyOf(older)));

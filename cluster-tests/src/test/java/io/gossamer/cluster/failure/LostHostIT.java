@@ -142,7 +142,7 @@ class LostHostIT extends ClusterTest {
                                 .getAsInt())
                         .isEqualTo(2);
                 assertThat(node.http().get("/api/v1/programs?node=" + name)).contains("This is a copy");
-                assertThat(Cli.ok(node.node(), "changes")).contains("deployed shop 2");
+                assertThat(Cli.ok(node.node(), "changes")).contains("deployed shop 2", "its copy was read");
                 assertThat(node.query("count(gossamer_host_memory_used_ratio)").toString())
                         .contains("\"3\"", "its copy was read")
                         .doesNotContain("warnings");

@@ -237,7 +237,9 @@ class ApiClientsIT {
     @Order(5)
     void outlivesASilentNodeAndARestart() throws Exception {
         mesh.n2.close();
-        assertThat(call("logs", "{text: 'no such text'}")).contains("\nPARTIAL: 1 node did not answer (n2)");
+        assertThat(call("logs", "{text: 'no such text'}"))
+                .contains("\nPARTIAL")
+                .containsAnyOf("did not answer (n2)", "n2 does not answer. Its copy has");
         assertThat(call("changes", "{}")).contains("\nPARTIAL: 1 node did not answer (n2)");
 
         mesh.n1.close();

@@ -2,8 +2,10 @@ package io.gossamer.host.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.ChangeListGrpc;
@@ -42,7 +44,11 @@ class ChangesIT {
         Change stored;
         try (EmbeddedNode n1 = EmbeddedNode.start(directory, "n1", Map.of())) {
             ChangeListGrpc.ChangeListBlockingStub api = ChangeListGrpc.newBlockingStub(n1.channel());
-            try (EmbeddedNode n2 = n1.add(directory, "n2")) {
+            try (EmbeddedNode n2 = EmbeddedNode.start(
+                    directory,
+                    "n2",
+                    Map.of("network.join", "127.0.0.1:" + n1.ports().gossip(), "mirror.enabled", "false"))) {
+                await().until(() -> n1.module(MembershipModule.class).node().isMember(n2.id()));
                 log(n1).record(deploy("both", now - 5_000));
                 log(n1).record(deploy("both", now - 1_000));
                 log(n2).record(deploy("both", now - 9_000));
