@@ -37,11 +37,6 @@ public interface Pods {
         return false;
     }
 
-    /** Rises whenever a pod changes, as when one of its containers starts. */
-    default long changes() {
-        return 0;
-    }
-
     /** Whether the first list of pods is about to arrive. */
     default boolean isStarting() {
         return false;

@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** The pods of this node, and those that it had lately. One thread updates it; any reads. */
@@ -60,7 +59,7 @@ public final class LocalPods implements Pods {
 
     private final AtomicBoolean renamed = new AtomicBoolean();
     private volatile Map<String, Entry> byUid = Map.of();
-    private final AtomicLong changes = new AtomicLong();
+    private volatile boolean listed;
     private volatile boolean watched;
 
     public LocalPods(Clock clock, Optional<Path> logs) {
@@ -89,7 +88,7 @@ public final class LocalPods implements Pods {
                         .map(entry -> entry.pod().workload())
                         .collect(Collectors.toSet()));
         byUid = next;
-        changes.incrementAndGet();
+        listed = true;
     }
 
     private Identity identity(Pod pod, List<ClusterService> services) {
@@ -177,18 +176,13 @@ public final class LocalPods implements Pods {
     }
 
     @Override
-    public long changes() {
-        return changes.get();
-    }
-
-    @Override
     public boolean areWatched() {
         return watched;
     }
 
     @Override
     public boolean isStarting() {
-        return changes() == 0 && clock.monotonicNanos() - startedNanos < START_NANOS_MAX;
+        return !listed && clock.monotonicNanos() - startedNanos < START_NANOS_MAX;
     }
 
     @Override

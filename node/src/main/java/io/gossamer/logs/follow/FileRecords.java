@@ -89,10 +89,6 @@ final class FileRecords {
         return path.startsWith("/var/log/") && parts.length == 5 ? parts[3] : name.replaceFirst("(?<=.)\\..*", "");
     }
 
-    boolean isOfPod() {
-        return !podUid.isEmpty();
-    }
-
     boolean isCurrent(FileSource wanted) {
         return source.equals(wanted) && program.equals(findProgram());
     }

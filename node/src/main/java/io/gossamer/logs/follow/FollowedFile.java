@@ -101,9 +101,6 @@ final class FollowedFile implements Closeable {
     /** Looks at the file again. False if it was truncated or overwritten. */
     boolean refresh(long nowNanos) throws IOException {
         long now = channel.size();
-        if (now == size && now > 0 && records.isOfPod()) {
-            return true; // a container runtime only appends
-        }
         if (!holds(channel, position)) {
             return false;
         }

@@ -51,7 +51,6 @@ final class LogFiles implements Closeable {
     private final ProgramLogs programs;
     private final LogOpener opener;
     private final RotatedFiles rotatedFiles;
-    private final PodLogPaths podPaths = new PodLogPaths();
     /** By pattern. The first that matches a file decides how it is read. */
     private final Map<String, FileSource> sources = new LinkedHashMap<>();
     /** By file key, as is {@link #closed}. */
@@ -124,18 +123,13 @@ final class LogFiles implements Closeable {
         Set<String> matched = new HashSet<>();
         for (FileSource source : sources.values()) {
             int failuresBefore = failures.size();
-            List<FileInfo> found = podPaths
-                    .expand(
-                            source,
-                            programs.pods,
-                            nowNanos,
-                            () -> search.expand(source.pattern(), (directory, e) -> fail(source, directory, e)))
-                    .stream()
-                    .filter(path -> !COMPRESSED.matcher(path.toString()).matches()
-                            && (!source.isDiscovered() || StandardLogs.mayFollow(path)))
-                    .flatMap(path -> FileInfo.of(path).stream())
-                    .sorted(Comparator.comparing(FileInfo::modified))
-                    .toList();
+            List<FileInfo> found =
+                    search.expand(source.pattern(), (directory, e) -> fail(source, directory, e)).stream()
+                            .filter(path -> !COMPRESSED.matcher(path.toString()).matches()
+                                    && (!source.isDiscovered() || StandardLogs.mayFollow(path)))
+                            .flatMap(path -> FileInfo.of(path).stream())
+                            .sorted(Comparator.comparing(FileInfo::modified))
+                            .toList();
             for (FileInfo file : found) {
                 try {
                     if (matched.add(file.key())) {
