@@ -192,7 +192,11 @@ record WorkloadRules(
                                         && nowMillis - each.readyChangedMillis() > 1000 * sustain(rule))))
                 .findFirst();
         if (!overdue && pod.isEmpty()) {
-            return Optional.empty();
+            // Any pod that becomes ready, even an old one, starts a Deployment's deadline again.
+            return workload.live()
+                    .filter(each -> !each.ready() && workload.controller.isPresent())
+                    .findFirst()
+                    .map(each -> new Trouble(rule, "is still starting", Optional.of(each), Trouble.FADING));
         }
         String what = overdue || updating
                 ? "is stuck rolling out revision "

@@ -171,4 +171,19 @@ class WorkloadRulesTest {
                 new Workload(CART), Set.of(rule.apply(due)), Optional.of(rule.apply(due)), "", List.of(), "cart");
         assertThat(WorkloadDetector.speaker(found, rule.apply(open)::equals)).contains(rule.apply(speaker));
     }
+
+    @Test
+    void aRolloutWhoseDeadlineStartsAgainIsNotOver() throws Exception {
+        assertThat(firstAlert(pod(CART, true, ""), pod(CART, false, "", container(0, NOW, Optional.empty()))))
+                .isEmpty();
+        WorkloadRules rules = new WorkloadRules(
+                ConfigLoader.load(Optional.empty(), Map.of(), Map.of()),
+                NOW,
+                false,
+                pod -> PodReport.getDefaultInstance(),
+                pod -> "");
+        assertThat(rules.check(state.workloads.get(CART)))
+                .extracting(Trouble::rule)
+                .containsExactly(HostRule.WORKLOAD_ROLLOUT_STUCK);
+    }
 }
