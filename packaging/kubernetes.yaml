@@ -201,7 +201,7 @@ spec:
           readinessProbe:
             httpGet: { path: /readyz, port: http }
             timeoutSeconds: 5
-          resources: {"limits":{"memory":"1536Mi"},"requests":{"cpu":"100m","memory":"256Mi"}}
+          resources: {"limits":{"memory":"1536Mi"},"requests":{"cpu":"100m","memory":"384Mi"}}
           securityContext:
             runAsNonRoot: true
             allowPrivilegeEscalation: false

@@ -51,7 +51,7 @@ agents:
   priorityClassName: ""
   # No CPU limit: throttling delays probes.
   resources:
-    requests: { cpu: 100m, memory: 256Mi }
+    requests: { cpu: 100m, memory: 384Mi }
     limits: { memory: 1536Mi }
 
 # The Raft voters. The first three found the group, and only together.
