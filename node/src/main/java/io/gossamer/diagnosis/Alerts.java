@@ -34,11 +34,10 @@ final class Alerts {
                             .filter(each -> each.rule() == ServiceRule.ABSENT
                                     && each.key().equals(alert.getKey()))
                             .findFirst();
-                    String summary = alert.getSummary();
+                    String absence = alert.getDetails().getAbsence();
                     return new Absent(
                             symptom.map(Symptom::service).orElse(SymptomAlerts.service(alert)),
-                            summary.substring(Math.min(
-                                    summary.length(), alert.getSubject().length() + 1)),
+                            absence.isEmpty() ? "reports no requests" : absence,
                             1_000_000
                                     * symptom.map(Symptom::onsetUnixMillis)
                                             .orElse(alert.getPendingAt().getWallUnixMillis()),

@@ -15,10 +15,11 @@ class OnsetsTest {
     private static final TimeRange RANGE = new TimeRange(30 * MINUTE, 35 * MINUTE);
 
     private static CauseSuspect suspect(String subject, long minute) {
-        return CauseSuspect.newBuilder()
-                .setSubject(subject)
-                .setOnset(Timestamps.fromNanos(minute * MINUTE))
-                .setSummary(Phrases.summary(subject + " fails", minute * MINUTE, List.of("web"), ""))
+        return Phrases.summarise(CauseSuspect.newBuilder()
+                        .setSubject(subject)
+                        .setOnset(Timestamps.fromNanos(minute * MINUTE))
+                        .setDescription(subject + " fails")
+                        .addAffectedSubjects("web"))
                 .build();
     }
 

@@ -26,11 +26,21 @@ public final class Phrases {
 
     private Phrases() {}
 
+    /** Sets the summary from the suspect's other fields. */
+    public static CauseSuspect.Builder summarise(CauseSuspect.Builder suspect) {
+        boolean unclear = suspect.getKind().equals(Cause.UNKNOWN);
+        return suspect.setSummary(summary(
+                suspect.getDescription() + (unclear || !suspect.getMechanism().isEmpty() ? "," : ""),
+                since(Timestamps.toNanos(suspect.getOnset())) + (suspect.getOnsetMayBeEarlier() ? " or earlier" : ""),
+                suspect.getAffectedSubjectsList(),
+                unclear ? "" : suspect.getLoss()));
+    }
+
     /** A sentence that fits an alert. The list of services is shortened before the cause is. {@code loss} may be empty. */
-    public static String summary(String cause, long onsetNanos, List<String> affected, String loss) {
+    private static String summary(String cause, String since, List<String> affected, String loss) {
         String ending = "";
         for (int named = affected.size() <= 4 ? affected.size() : 3; named >= 0; named--) {
-            ending = since(onsetNanos)
+            ending = since
                     + (affected.isEmpty() ? "" : "; affects " + list(affected, named))
                     + (loss.isEmpty() ? "" : "; " + loss)
                     + ".";
@@ -43,18 +53,12 @@ public final class Phrases {
 
     /** The same suspect with an onset that is known from an earlier analysis. */
     public static CauseSuspect withOnset(CauseSuspect suspect, Timestamp onset) {
-        String summary = suspect.getSummary()
-                .replace(since(Timestamps.toNanos(suspect.getOnset())), since(Timestamps.toNanos(onset)));
-        return suspect.toBuilder().setOnset(onset).setSummary(summary).build();
+        return summarise(suspect.toBuilder().setOnset(onset)).build();
     }
 
     /** The same suspect, whose fault may have begun before the range that was examined. */
     public static CauseSuspect withOpenOnset(CauseSuspect suspect) {
-        String since = since(Timestamps.toNanos(suspect.getOnset()));
-        return suspect.toBuilder()
-                .setOnsetMayBeEarlier(true)
-                .setSummary(suspect.getSummary().replace(since, since + " or earlier"))
-                .build();
+        return summarise(suspect.toBuilder().setOnsetMayBeEarlier(true)).build();
     }
 
     /** Names the first {@code named} services and counts the rest. There must be at least one. */
@@ -93,7 +97,7 @@ public final class Phrases {
         return Escape.truncate(text.endsWith(".") ? text : text + ".", 400);
     }
 
-    public static String since(long nanos) {
+    private static String since(long nanos) {
         return " since " + CLOCK.format(Instant.ofEpochSecond(nanos / 1_000_000_000)) + " UTC";
     }
 

@@ -233,11 +233,8 @@ public final class Ranking {
     private static CauseSuspect summarised(CauseSuspect.Builder suspect) {
         boolean namedInLoss =
                 suspect.getAffectedServicesCount() == 1 && !suspect.getLoss().isEmpty();
-        return suspect.setSummary(Phrases.summary(
-                        suspect.getDescription() + ",",
-                        Timestamps.toNanos(suspect.getOnset()),
-                        namedInLoss ? List.of() : suspect.getAffectedServicesList(),
-                        suspect.getLoss()))
+        return Phrases.summarise(suspect.clearAffectedSubjects()
+                        .addAllAffectedSubjects(namedInLoss ? List.of() : suspect.getAffectedServicesList()))
                 .build();
     }
 

@@ -69,12 +69,13 @@ final class IncidentText {
                 .limit(AFFECTED_MAX)
                 .toList();
         boolean absent = worst.getRule().equals(ServiceRule.ABSENT.ruleName);
-        String known = absent ? worst.getSummary() : worst.getSummary().replaceFirst(" in [\\dhms]+(,.*)?$", "");
+        String condition = worst.getDetails().getCondition();
+        String known = condition.isEmpty() ? worst.getSummary() : condition;
         String guess = likely.map(cause -> cause.suspect().getSubject())
                 .filter(subject -> !absent || !subject.equals(worst.getSubject()))
                 .map(subject -> "; most likely " + subject)
                 .orElse("");
-        return suspect.setIdentity("")
+        suspect.setIdentity("")
                 .setKind(Cause.UNKNOWN)
                 .setService(service.name())
                 .setEnvironment(service.environment())
@@ -89,8 +90,8 @@ final class IncidentText {
                 .clearChain()
                 .clearMechanism()
                 .setDescription(known + "; cause unclear" + guess)
-                .setSummary(Phrases.summary(
-                        known + "; cause unclear" + guess + ",", onsetUnixMillis * 1_000_000, affected, ""))
-                .build();
+                .clearAffectedSubjects()
+                .addAllAffectedSubjects(affected);
+        return Phrases.summarise(suspect).build();
     }
 }

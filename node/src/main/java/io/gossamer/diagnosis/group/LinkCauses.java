@@ -86,14 +86,10 @@ final class LinkCauses {
 
     private static CauseSuspect described(CauseSuspect link, AlertRecord alert) {
         long onsetMillis = alert.getPendingAt().getWallUnixMillis();
-        return link.toBuilder()
-                .setOnset(Timestamps.fromMillis(onsetMillis))
-                .setDescription(link.getSubject() + ": " + NetworkAlerts.condition(alert))
-                .setSummary(Phrases.summary(
-                        link.getSubject() + ": " + NetworkAlerts.condition(alert),
-                        onsetMillis * 1_000_000,
-                        link.getAffectedServicesList(),
-                        ""))
+        return Phrases.summarise(link.toBuilder()
+                        .setOnset(Timestamps.fromMillis(onsetMillis))
+                        .setDescription(link.getSubject() + ": " + NetworkAlerts.condition(alert))
+                        .addAllAffectedSubjects(link.getAffectedServicesList()))
                 .addEvidence(CauseSuspect.Evidence.newBuilder()
                         .setSignal(Cause.NETWORK)
                         .setText(Phrases.sentence(alert.getSummary())))

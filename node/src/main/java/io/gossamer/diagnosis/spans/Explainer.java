@@ -212,11 +212,7 @@ public final class Explainer {
                 .setKind(trigger.kind())
                 .setSubject(trigger.subject())
                 .setOperation(trouble.map(Trouble::operation).orElse(""))
-                .setSummary(Phrases.summary(
-                        what + trigger.ending(),
-                        onset,
-                        affected.stream().map(entities::name).toList(),
-                        harm.lossText))
+                .addAllAffectedSubjects(affected.stream().map(entities::name).toList())
                 .setDescription(what + trigger.ending())
                 .setLoss(harm.lossText)
                 .setLossSubject(harm.lossSubject)
@@ -252,6 +248,7 @@ public final class Explainer {
                 .addAllChanges(group.changes().stream()
                         .map(change -> change.toBuilder().clearLabels().build())
                         .toList());
+        Phrases.summarise(suspect);
         SampledSpan.examples(lead.charges.stream().map(Charge::span), onset, EXAMPLES)
                 .forEach(trace -> suspect.addExampleTraces(trace.toString()));
         Stream.concat(Stream.of(named), affected.stream()).distinct().forEach(service -> harm.impact(service)

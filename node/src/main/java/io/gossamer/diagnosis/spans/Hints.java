@@ -280,14 +280,14 @@ final class Hints {
                 .setEnvironment(service.environment())
                 .setSubject(name)
                 .setSymptom(lead.symptom())
+                .setDescription(name + ": " + lead.clause())
                 .setSummary(name + ": " + lead.clause() + ".")
                 .setConfidence(
                         lead.surprise() >= CauseThresholds.CERTAIN_SURPRISE && score >= 1 ? Cause.MEDIUM : Cause.LOW)
                 .addAllNodes(
                         all.entities.nodesOf(place).stream().limit(EVIDENCE_MAX).toList());
         if (lead.onsetNanos() > 0) {
-            suspect.setOnset(Timestamps.fromNanos(lead.onsetNanos()))
-                    .setSummary(Phrases.summary(name + ": " + lead.clause(), lead.onsetNanos(), List.of(), ""));
+            Phrases.summarise(suspect.setOnset(Timestamps.fromNanos(lead.onsetNanos())));
         }
         if (!place.isService()) {
             suspect.setDependency(Phrases.name(all.entities.describe(place).name()))

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.alerts;
 
+import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.proto.ServiceHealthReport.Shortfall;
 import io.gossamer.proto.ServiceHealthReport.Silence;
@@ -77,6 +78,7 @@ final class Absence {
                 id,
                 name,
                 name + " " + reason.get(),
+                AlertDetails.newBuilder().setAbsence(reason.get()).build(),
                 unixMillis - idleMillis,
                 true,
                 true,
@@ -125,11 +127,13 @@ final class Absence {
             return Optional.of(new Assessment.Recovering());
         }
         String name = subject.get();
+        String absence = "gets " + (int) (100 * lost) + "% fewer requests than usual";
         return Optional.of(new Assessment.Troubled(new Symptom(
                 ServiceRule.ABSENT,
                 id,
                 name,
-                name + " gets " + (int) (100 * lost) + "% fewer requests than usual",
+                name + " " + absence,
+                AlertDetails.newBuilder().setAbsence(absence).build(),
                 unixMillis - first.getLastedMillis(),
                 true,
                 true,

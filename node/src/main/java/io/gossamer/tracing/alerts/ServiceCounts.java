@@ -1,5 +1,6 @@
 package io.gossamer.tracing.alerts;
 
+import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.text.Durations;
@@ -167,18 +168,14 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 .mapToLong(node -> node.requests().getLeadMillis())
                 .max()
                 .orElse(0);
+        String condition = String.format(
+                Locale.ROOT, "%.1f%% of %d requests to %s %s", 100 * share, Math.round(total), subject, rule.phrase);
         return new Symptom(
                 rule,
                 id,
                 subject,
-                String.format(
-                        Locale.ROOT,
-                        "%.1f%% of %d requests to %s %s in %s",
-                        100 * share,
-                        Math.round(total),
-                        subject,
-                        rule.phrase,
-                        Durations.format(Duration.ofMillis(periods * periodMillis))),
+                condition + " in " + Durations.format(Duration.ofMillis(periods * periodMillis)),
+                AlertDetails.newBuilder().setCondition(condition).build(),
                 unixMillis - runMillis - leadMillis,
                 ripe,
                 overLimit,

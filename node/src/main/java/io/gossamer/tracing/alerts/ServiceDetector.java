@@ -54,7 +54,7 @@ final class ServiceDetector implements Detector {
                         symptom.ripe() || (symptom.overLimit() && (config.holdForSet() || hasWaited(open, picture)));
                 // A blip does not revive an alert that is waiting to resolve.
                 if (ripe || open.filter(AlertRecord::hasClearSince).isEmpty()) {
-                    detections.add(new Detection(finding(symptom), ripe));
+                    detections.add(new Detection(finding(symptom), ripe).with(symptom.details().toBuilder()));
                 }
             }
         }

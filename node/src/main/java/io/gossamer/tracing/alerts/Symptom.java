@@ -2,6 +2,7 @@ package io.gossamer.tracing.alerts;
 
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.List;
  * A service whose requests fail, are slow or are absent.
  *
  * @param subject the service's name for people
+ * @param details the parts of the summary that incidents use
  * @param ripe whether the evidence is enough to notify someone
  * @param overLimit whether the share in the window is above a limit that holds whatever the evidence
  * @param share of bad requests among those that decided it
@@ -23,6 +25,7 @@ public record Symptom(
         ServiceId service,
         String subject,
         String summary,
+        AlertDetails details,
         long onsetUnixMillis,
         boolean ripe,
         boolean overLimit,
@@ -37,6 +40,7 @@ public record Symptom(
             ServiceId service,
             String subject,
             String summary,
+            AlertDetails details,
             long onsetUnixMillis,
             boolean ripe,
             boolean overLimit,
@@ -44,7 +48,20 @@ public record Symptom(
             boolean entry,
             Silence.Process process,
             List<Part> parts) {
-        this(rule, service, subject, summary, onsetUnixMillis, ripe, overLimit, share, share, entry, process, parts);
+        this(
+                rule,
+                service,
+                subject,
+                summary,
+                details,
+                onsetUnixMillis,
+                ripe,
+                overLimit,
+                share,
+                share,
+                entry,
+                process,
+                parts);
     }
 
     /** One node's bad requests in the window, with example trace ids. */

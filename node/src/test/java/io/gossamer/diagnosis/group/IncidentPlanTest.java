@@ -16,6 +16,7 @@ import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
@@ -505,6 +506,7 @@ class IncidentPlanTest {
                             ServiceId.of(service),
                             service,
                             "",
+                            AlertDetails.getDefaultInstance(),
                             0,
                             true,
                             true,

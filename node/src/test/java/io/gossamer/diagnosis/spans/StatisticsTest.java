@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.tracing.query.Templates;
 import java.util.List;
 import java.util.Random;
@@ -69,7 +70,10 @@ class StatisticsTest {
     void aSummaryFitsAnAlertAndStaysASentence() {
         List<String> many =
                 IntStream.range(0, 20).mapToObj(i -> "s".repeat(60) + i).toList();
-        assertThat(Phrases.summary("x".repeat(300), 0, many, ""))
+        assertThat(Phrases.summarise(CauseSuspect.newBuilder()
+                                .setDescription("x".repeat(300))
+                                .addAllAffectedSubjects(many))
+                        .getSummary())
                 .hasSizeLessThanOrEqualTo(240)
                 .endsWith(" since 00:00 UTC; affects 20 services.");
         assertThat(Phrases.quote("request 4026a08dc70dd8172abd55d8d6a282b0\nfailed"))
