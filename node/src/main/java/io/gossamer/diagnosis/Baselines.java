@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.group.SymptomAlerts;
@@ -30,19 +31,19 @@ final class Baselines {
 
     /** @param services names of those that are to be explained */
     static Choice choose(
-            long startNanos, Sampler sampler, ControlView view, ServiceAlertConfig config, Set<String> services) {
+            long startNanos, Sampler sampler, ControlView view, ServiceAlertConfig config, SlowThresholds slow, Set<String> services) {
         Period withSpans = sampler.timeWithSpans(new TimeRange(Math.max(0, startNanos - LOOKBACK_NANOS), startNanos));
         Period own = before(
                 startNanos, withSpans, SymptomAlerts.troubledTimes(view, config.interval(), name -> services.stream()
                         .anyMatch(name::equalsIgnoreCase)));
         Period calm = before(startNanos, withSpans, SymptomAlerts.troubledTimes(view, config.interval(), name -> true));
         if (!calm.equals(own) && isComparable(calm, own)) {
-            Baseline baseline = draw(sampler, calm, config);
+            Baseline baseline = draw(sampler, calm, slow);
             if (services.stream().allMatch(baseline::knows)) {
                 return new Choice(calm, baseline);
             }
         }
-        return new Choice(own, draw(sampler, own, config));
+        return new Choice(own, draw(sampler, own, slow));
     }
 
     private static boolean isComparable(Period calm, Period own) {
@@ -50,10 +51,10 @@ final class Baselines {
                 && (own.isEmpty() || own.extent().toNanos() - calm.extent().toNanos() < CHRONIC_NANOS);
     }
 
-    static Baseline draw(Sampler sampler, Period period, ServiceAlertConfig config) {
+    static Baseline draw(Sampler sampler, Period period, SlowThresholds slow) {
         return new Baseline(
                 sampler.draw(period, Sampler.Size.BASELINE, Long.MAX_VALUE),
-                service -> config.thresholds(service).latency().toNanos() / 1e6);
+                slow);
     }
 
     /** If alerts cover all the time with spans, those that began over an hour earlier count as the normal state. */

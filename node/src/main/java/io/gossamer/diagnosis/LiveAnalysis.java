@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Explanation;
@@ -64,6 +65,9 @@ public final class LiveAnalysis {
     /** The baselines of the ongoing trouble, the latest first. */
     private volatile List<Cached> cached = List.of();
 
+/** Those of the latest symptoms, which also apply to a cached baseline. */
+private volatile SlowThresholds slow = SlowThresholds.UNKNOWN;
+
     public LiveAnalysis(
             Clock clock,
             Supplier<ControlView> control,
@@ -90,6 +94,7 @@ public final class LiveAnalysis {
         Set<String> ids = wave.stream().map(SymptomAlerts::id).collect(Collectors.toSet());
         ServiceAlertConfig settings = config.get();
         List<Symptom> symptoms = monitor.symptoms();
+slow = SlowThresholds.of(settings, symptoms);
         long end = clock.wallNanos();
         long onset = symptoms.stream()
                 .filter(symptom -> ids.contains(symptom.id()))
@@ -116,7 +121,7 @@ public final class LiveAnalysis {
                 .filter(each -> now - each.expiresNanos() <= 0 && each.serves(alertIds, names, focus))
                 .findFirst()
                 .orElseGet(() -> new Cached(
-                        Baselines.choose(range.fromNanos(), sampler, control.get(), settings, names),
+                        Baselines.choose(range.fromNanos(), sampler, control.get(), settings, (service, operation) -> slow.millis(service, operation), names),
                         alertIds,
                         names,
                         Optional.of(focus).filter(services -> sampler.isCrowded()),

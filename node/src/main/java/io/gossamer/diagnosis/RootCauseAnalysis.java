@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.ControlView;
@@ -103,8 +104,7 @@ final class RootCauseAnalysis {
                         asked.fromNanos(),
                         sampler,
                         sources.control().get(),
-                        sources.config().get(),
-                        request.getService().isEmpty() ? latestTroubled(firing) : Set.of(request.getService())));
+                        sources.config().get(), SlowThresholds.of(sources.config().get(), asked.toNanos() >= settledNanos() ? sources.topology().monitor().symptoms() : List.of()), request.getService().isEmpty() ? latestTroubled(firing) : Set.of(request.getService())));
         Period period = choice.period();
         Baseline baseline = choice.baseline();
         Evidence.Scope whole =
@@ -309,7 +309,7 @@ final class RootCauseAnalysis {
     }
 
     private Baseline baseline(Sampler sampler, Period period) {
-        return Baselines.draw(sampler, period, sources.config().get());
+        return Baselines.draw(sampler, period, SlowThresholds.of(sources.config().get(), List.of()));
     }
 
     private <T> T withMemory(Supplier<T> work) {

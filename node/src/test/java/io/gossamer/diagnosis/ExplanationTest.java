@@ -3,6 +3,7 @@ package io.gossamer.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
@@ -104,7 +105,7 @@ class ExplanationTest {
             STORES.put(node, TraceStore.open(directory.resolve(node), StoreLimits.DEFAULT, () -> 1));
         }
         store(new Shop(1).requests(START + 8 * MINUTE, START + 10 * MINUTE, 1_200));
-        baseline = new Baseline(draw(START, START + 10 * MINUTE, Sampler.Size.BASELINE), service -> 0);
+        baseline = new Baseline(draw(START, START + 10 * MINUTE, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
     }
 
     @AfterAll
@@ -190,7 +191,7 @@ class ExplanationTest {
     void anOutageOlderThanAllDataIsExplainedWithoutABaseline() throws Exception {
         shop.lockDatabase();
         store(shop.requests(start, start + MINUTE, 600));
-        Baseline none = new Baseline(draw(START - MINUTE, START, Sampler.Size.BASELINE), service -> 0);
+        Baseline none = new Baseline(draw(START - MINUTE, START, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), none, ""))
                 .singleElement()
                 .satisfies(cause -> {
@@ -237,19 +238,28 @@ class ExplanationTest {
         store(shop.requests(start - MINUTE, start - MINUTE / 10, 540));
         shop.databaseMillis = 300;
         store(shop.requests(start - MINUTE / 10, start + MINUTE, 660));
-        Baseline tainted = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), service -> 0);
+        Baseline tainted = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         List<Cause> ranked = explain(draw(start, start + MINUTE, Sampler.Size.RANGE), tainted, "");
         assertThat(ranked.get(0).shares()).containsKeys(latency("payments"), latency("checkout"), latency("frontend"));
     }
 
     @Test
+void requestsAreSlowByTheThresholdThatTheAlertLearned() throws Exception {
+Sample healthy = draw(START, START + 10 * MINUTE, Sampler.Size.BASELINE);
+shop.databaseMillis = 300;
+store(shop.requests(start, start + MINUTE, 600));
+Baseline learned = new Baseline(healthy, (service, operation) -> service.name().equals("frontend") ? 5_000 : 0);
+assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), learned, "").get(0).shares()).containsKey(latency("payments")).doesNotContainKey(latency("frontend"));
+}
+
+@Test
     void anOutageInTheBaselineDoesNotMakeFailuresUsual() throws Exception {
         long past = START - 100 * MINUTE;
         shop.down.add("search");
         store(shop.requests(past, past + MINUTE, 100));
         shop.down.clear();
         store(shop.requests(past + MINUTE, past + 6 * MINUTE, 500));
-        Baseline tainted = new Baseline(draw(past, past + 6 * MINUTE, Sampler.Size.BASELINE), service -> 0);
+        Baseline tainted = new Baseline(draw(past, past + 6 * MINUTE, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         shop.failing.put("payments-1", "out of disk");
         store(shop.requests(start, start + MINUTE, 300));
         List<Cause> ranked = explain(draw(start, start + MINUTE, Sampler.Size.RANGE), tainted, "");
@@ -314,7 +324,7 @@ class ExplanationTest {
     /** Learns a baseline of the shop as it is now, and ranks a minute with the fault. */
     private List<Cause> confidentAfter(Runnable fault) throws Exception {
         store(shop.requests(start, start + MINUTE / 2, 200));
-        Baseline own = new Baseline(draw(start, start + MINUTE / 2, Sampler.Size.BASELINE), service -> 0);
+        Baseline own = new Baseline(draw(start, start + MINUTE / 2, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         fault.run();
         store(shop.requests(start + MINUTE / 2, start + MINUTE, 150));
         return explain(draw(start + MINUTE / 2, start + MINUTE, Sampler.Size.RANGE), own, "").stream()
@@ -470,7 +480,7 @@ class ExplanationTest {
         shop.databaseMillis = 400;
         shop.queryShare = 0.03;
         store(shop.requests(start - MINUTE, start, 2_400));
-        Baseline cached = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), service -> 0);
+        Baseline cached = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         shop.queryShare = 0.9;
         store(shop.requests(start, start + MINUTE / 4, 600));
         assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), cached, "")
@@ -501,7 +511,7 @@ class ExplanationTest {
     void failuresThatFillTheBaselineAreExplainedOnceTheyAlert() throws Exception {
         shop.databaseError = "Access denied";
         store(shop.requests(start - MINUTE, start + MINUTE, 600));
-        Baseline broken = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), service -> 0);
+        Baseline broken = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         Sample sample = draw(start, start + MINUTE, Sampler.Size.RANGE);
         assertThat(explain(sample, broken, "")).noneMatch(Cause::isConfident);
         failing = Set.of(ServiceId.of("payments"));
@@ -722,7 +732,7 @@ class ExplanationTest {
     private CauseSuspect withExhaustedPool(int hanging) throws Exception {
         shop.pooled = true;
         store(shop.requests(start - MINUTE, start, 600));
-        Baseline pooled = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), service -> 0);
+        Baseline pooled = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         shop.freeConnections = hanging;
         store(shop.requests(start, start + MINUTE / 2, 300));
         return explain(draw(start, start + MINUTE, Sampler.Size.RANGE), pooled, "")
@@ -857,7 +867,7 @@ class ExplanationTest {
     @Test
     void theFirstSecondsOfTrafficAreNotTheUsualLoad() throws Exception {
         store(shop.requests(start, start + MINUTE / 4, 60));
-        Baseline brief = new Baseline(draw(start, start + MINUTE / 4, Sampler.Size.BASELINE), service -> 0);
+        Baseline brief = new Baseline(draw(start, start + MINUTE / 4, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         shop.slow.put("search", 300.0);
         store(shop.requests(start + MINUTE / 2, start + MINUTE, 900));
         assertThat(explain(draw(start + MINUTE / 2, start + MINUTE, Sampler.Size.RANGE), brief, "")
@@ -872,7 +882,7 @@ class ExplanationTest {
         long past = START - 600 * MINUTE;
         store(shop.requests(past, past + 3 * MINUTE, 720));
         store(shop.requests(past + 3 * MINUTE, past + 3 * MINUTE + MINUTE / 3, 200));
-        Baseline swinging = new Baseline(draw(past, past + 4 * MINUTE, Sampler.Size.BASELINE), service -> 0);
+        Baseline swinging = new Baseline(draw(past, past + 4 * MINUTE, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         shop.databaseMillis = 300;
         store(shop.requests(start, start + MINUTE / 2, 300));
         assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), swinging, "")
@@ -888,7 +898,7 @@ class ExplanationTest {
         for (int part = 0; part < 40; part++) {
             store(shop.requests(past + part * MINUTE, past + part * MINUTE + MINUTE / 30, 20));
         }
-        Baseline patchy = new Baseline(draw(past, past + 40 * MINUTE, Sampler.Size.BASELINE), service -> 0);
+        Baseline patchy = new Baseline(draw(past, past + 40 * MINUTE, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         shop.slow.put("search", 300.0);
         store(shop.requests(start, start + MINUTE / 2, 300));
         assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), patchy, "")
@@ -903,7 +913,7 @@ class ExplanationTest {
         // The number of failures is random, so it must not depend on the order of the tests.
         Shop own = new Shop(2);
         store(own.requests(start - MINUTE, start, 4_000));
-        Baseline busy = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), service -> 0);
+        Baseline busy = new Baseline(draw(start - MINUTE, start, Sampler.Size.BASELINE), SlowThresholds.UNKNOWN);
         own.searchErrorShare = 0.005;
         store(own.requests(start, start + MINUTE, 6_000));
         assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), busy, "")

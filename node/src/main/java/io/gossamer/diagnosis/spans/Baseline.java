@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What was usual in a healthy sample. It keeps no spans, so it is small enough to cache. Immutable once constructed. */
+/** A healthy sample, with which bad requests are contrasted. It keeps no spans, so it is small enough to cache. */
 public final class Baseline {
     private static final int ENTRY_VALUES_MAX = 20_000;
 
@@ -80,13 +80,11 @@ public final class Baseline {
     /** The sample's totals, without its traces. */
     final Sample totals;
 
-    /** The latency that the user has set for a service, in milliseconds, or 0. */
-    private final ToDoubleFunction<String> latencyMillis;
+    private final SlowThresholds thresholds;
 
     private final int traces;
 
-    public Baseline(Sample sample, ToDoubleFunction<String> latencyMillis) {
-        this.latencyMillis = latencyMillis;
+    public Baseline(Sample sample, SlowThresholds thresholds) { this.thresholds = thresholds;
         entities = new Entities(sample);
         traces = sample.traces().size();
         totals = sample.withoutTraces();
@@ -227,10 +225,9 @@ public final class Baseline {
 
     /** A longer request is slow. Infinite if nothing says how long it should take. */
     double slowMillis(SampledSpan request) {
-        double configured = latencyMillis.applyAsDouble(request.source.service.name());
+        double alerted = thresholds.millis(request.source.service, request.operation);
         Usual usual = values.get(SeriesKey.of(Signal.REQUESTS, request));
-        return configured > 0
-                ? configured
+        return alerted > 0 ? alerted
                 : usual == null ? Double.POSITIVE_INFINITY : SymptomLimits.slowMillis(usual.p95());
     }
 

@@ -1,5 +1,8 @@
 package io.gossamer.tracing.alerts;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import io.gossamer.tracing.query.Templates;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Requests;
@@ -29,6 +32,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private static final int SET_UP_STEPS = 150;
 
     private static final int QUEUES_MAX = 8;
+private static final int SLOW_OPERATIONS_MAX = 16;
     private static final int REQUEST_TIMEOUT = 408;
 
     /** One finished request. {@code atMillis} is its end, on the monotonic clock. */
@@ -69,7 +73,8 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private final List<ShareBaseline> shares;
     private final Deque<Example> failedExamples = new ArrayDeque<>(0);
     private final Deque<Example> slowExamples = new ArrayDeque<>(0);
-    private final Map<String, Long> producedMillis = new HashMap<>(0);
+    private final Set<OperationBaseline> slowOperations = new LinkedHashSet<>(0);
+private final Map<String, Long> producedMillis = new HashMap<>(0);
     private final Refusals abandoned = new Refusals();
     private String consumes = "";
 
@@ -171,6 +176,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
         } else if (millis > slowMillis) {
             countBad(slowness, request);
             remember(slowExamples, request);
+rememberSlow(operation);
             if (millis > (learned ? operation.stalledMillis() : SymptomLimits.stalledMillis(slowMillis))) {
                 countBad(stalls, request);
             }
@@ -264,7 +270,13 @@ final class ServiceCounter implements ShareEvidence.Counts {
         }
     }
 
-    private void remember(Deque<Example> examples, Request request) {
+    private void rememberSlow(OperationBaseline operation) {
+slowOperations.remove(operation);
+slowOperations.add(operation);
+if (slowOperations.size() > SLOW_OPERATIONS_MAX) { slowOperations.remove(slowOperations.iterator().next()); }
+}
+
+private void remember(Deque<Example> examples, Request request) {
         if (request.trace() != null) {
             examples.addFirst(new Example(request.trace(), Math.floorDiv(request.atMillis(), stepMillis)));
         }
@@ -420,7 +432,10 @@ final class ServiceCounter implements ShareEvidence.Counts {
         describe(failures, nowMillis).ifPresent(requests::setFailures);
         describe(slowness, nowMillis).ifPresent(requests::setSlowness);
         describe(stalls, nowMillis).ifPresent(requests::setStalls);
-        silence.ifPresent(requests::setSilence);
+        if (isTroubled(nowMillis) || hasEpisode()) {
+slowOperations.forEach(operation -> requests.putSlowMillis(Templates.ofOperation(operation.name), (float) operation.slowMillis()));
+}
+silence.ifPresent(requests::setSilence);
         traffic.volume.shortfall(nowMillis).ifPresent(requests::setShortfall);
         return requests.build();
     }

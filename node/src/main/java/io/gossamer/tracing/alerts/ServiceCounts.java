@@ -201,7 +201,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 node.node(),
                 bad,
                 bad + " of " + (errors ? requests.getCount() : requests.getTimed()) + " requests " + rule.phrase,
-                errors ? requests.getFailedTracesList() : requests.getSlowTracesList());
+                errors ? requests.getFailedTracesList() : requests.getSlowTracesList(), requests.getSlowMillisMap());
     }
 
     private double sum(ToDoubleFunction<Requests> field) {

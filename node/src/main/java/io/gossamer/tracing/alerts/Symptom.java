@@ -1,5 +1,7 @@
 package io.gossamer.tracing.alerts;
 
+import java.util.Map;
+import io.gossamer.proto.AlertDetails;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertDetails;
@@ -64,8 +66,14 @@ public record Symptom(
                 parts);
     }
 
-    /** One node's bad requests in the window, with example trace ids. */
-    public record Part(NodeId node, long bad, String statement, List<String> examples) {}
+    /**
+ * One node's bad requests in the window, with example trace ids.
+ *
+ * @param slowMillis by operation, the learned threshold that its slow requests exceeded
+ */
+public record Part(NodeId node, long bad, String statement, List<String> examples, Map<String, Float> slowMillis) {
+public Part(NodeId node, long bad, String statement, List<String> examples) { this(node, bad, statement, examples, Map.of()); }
+}
 
     /** The key of its alert. */
     public String key() {

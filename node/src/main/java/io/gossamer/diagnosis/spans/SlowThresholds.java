@@ -1,0 +1,28 @@
+package io.gossamer.diagnosis.spans;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.List;
+import io.gossamer.tracing.alerts.Symptom;
+import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.topology.ServiceId;
+/** The durations from which the alerts count a request as slow, so that an analysis explains the same requests. */
+public interface SlowThresholds {
+    SlowThresholds UNKNOWN = (service, operation) -> 0;
+
+    /** 0 if no alert has judged the operation, as in a past range. */
+    double millis(ServiceId service, String operation);
+
+    /** The user's limits, or else the stored baselines of the symptoms' worst nodes. */
+    static SlowThresholds of(ServiceAlertConfig config, List<Symptom> symptoms) {
+        Map<ServiceId, Map<String, Float>> learned = new HashMap<>();
+        for (Symptom symptom : symptoms) {
+            Map<String, Float> operations = learned.computeIfAbsent(symptom.service(), first -> new HashMap<>());
+            symptom.parts().forEach(part -> part.slowMillis().forEach(operations::putIfAbsent));
+        }
+        return (service, operation) -> {
+            double configured = config.thresholds(service.name()).latency().toNanos() / 1e6;
+            return configured > 0 ? configured : learned.getOrDefault(service, Map.of()).getOrDefault(operation, 0f);
+        };
+    }
+}
