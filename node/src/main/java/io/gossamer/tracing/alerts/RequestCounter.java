@@ -294,7 +294,8 @@ public final class RequestCounter {
                         .mapToInt(RequestCounter::bytes)
                         .sum()
                 > REPORT_BYTES_MAX) {
-            healthy.replaceAll(requests -> requests.toBuilder()
+            noteworthy.replaceAll(requests -> requests.toBuilder().clearSlowMillis().build());
+healthy.replaceAll(requests -> requests.toBuilder()
                     .clearCountSlots()
                     .clearUntimedSlots()
                     .clearFailures()
