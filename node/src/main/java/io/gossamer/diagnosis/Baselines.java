@@ -1,12 +1,12 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,12 @@ final class Baselines {
 
     /** @param services names of those that are to be explained */
     static Choice choose(
-            long startNanos, Sampler sampler, ControlView view, ServiceAlertConfig config, SlowThresholds slow, Set<String> services) {
+            long startNanos,
+            Sampler sampler,
+            ControlView view,
+            ServiceAlertConfig config,
+            SlowThresholds slow,
+            Set<String> services) {
         Period withSpans = sampler.timeWithSpans(new TimeRange(Math.max(0, startNanos - LOOKBACK_NANOS), startNanos));
         Period own = before(
                 startNanos, withSpans, SymptomAlerts.troubledTimes(view, config.interval(), name -> services.stream()
@@ -52,9 +57,7 @@ final class Baselines {
     }
 
     static Baseline draw(Sampler sampler, Period period, SlowThresholds slow) {
-        return new Baseline(
-                sampler.draw(period, Sampler.Size.BASELINE, Long.MAX_VALUE),
-                slow);
+        return new Baseline(sampler.draw(period, Sampler.Size.BASELINE, Long.MAX_VALUE), slow);
     }
 
     /** If alerts cover all the time with spans, those that began over an hour earlier count as the normal state. */

@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Explanation;
@@ -8,6 +7,7 @@ import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
@@ -65,8 +65,8 @@ public final class LiveAnalysis {
     /** The baselines of the ongoing trouble, the latest first. */
     private volatile List<Cached> cached = List.of();
 
-/** Those of the latest symptoms, which also apply to a cached baseline. */
-private volatile SlowThresholds slow = SlowThresholds.UNKNOWN;
+    /** Those of the latest symptoms, which also apply to a cached baseline. */
+    private volatile SlowThresholds slow = SlowThresholds.UNKNOWN;
 
     public LiveAnalysis(
             Clock clock,
@@ -94,7 +94,7 @@ private volatile SlowThresholds slow = SlowThresholds.UNKNOWN;
         Set<String> ids = wave.stream().map(SymptomAlerts::id).collect(Collectors.toSet());
         ServiceAlertConfig settings = config.get();
         List<Symptom> symptoms = monitor.symptoms();
-slow = SlowThresholds.of(settings, symptoms);
+        slow = SlowThresholds.of(settings, symptoms);
         long end = clock.wallNanos();
         long onset = symptoms.stream()
                 .filter(symptom -> ids.contains(symptom.id()))
@@ -121,7 +121,13 @@ slow = SlowThresholds.of(settings, symptoms);
                 .filter(each -> now - each.expiresNanos() <= 0 && each.serves(alertIds, names, focus))
                 .findFirst()
                 .orElseGet(() -> new Cached(
-                        Baselines.choose(range.fromNanos(), sampler, control.get(), settings, (service, operation) -> slow.millis(service, operation), names),
+                        Baselines.choose(
+                                range.fromNanos(),
+                                sampler,
+                                control.get(),
+                                settings,
+                                (service, operation) -> slow.millis(service, operation),
+                                names),
                         alertIds,
                         names,
                         Optional.of(focus).filter(services -> sampler.isCrowded()),

@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.spans.SlowThresholds;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.ControlView;
@@ -14,6 +13,7 @@ import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;
 import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.DiagnoseReply;
@@ -104,7 +104,13 @@ final class RootCauseAnalysis {
                         asked.fromNanos(),
                         sampler,
                         sources.control().get(),
-                        sources.config().get(), SlowThresholds.of(sources.config().get(), asked.toNanos() >= settledNanos() ? sources.topology().monitor().symptoms() : List.of()), request.getService().isEmpty() ? latestTroubled(firing) : Set.of(request.getService())));
+                        sources.config().get(),
+                        SlowThresholds.of(
+                                sources.config().get(),
+                                asked.toNanos() >= settledNanos()
+                                        ? sources.topology().monitor().symptoms()
+                                        : List.of()),
+                        request.getService().isEmpty() ? latestTroubled(firing) : Set.of(request.getService())));
         Period period = choice.period();
         Baseline baseline = choice.baseline();
         Evidence.Scope whole =
@@ -309,7 +315,8 @@ final class RootCauseAnalysis {
     }
 
     private Baseline baseline(Sampler sampler, Period period) {
-        return Baselines.draw(sampler, period, SlowThresholds.of(sources.config().get(), List.of()));
+        return Baselines.draw(
+                sampler, period, SlowThresholds.of(sources.config().get(), List.of()));
     }
 
     private <T> T withMemory(Supplier<T> work) {

@@ -3,7 +3,6 @@ package io.gossamer.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossamer.diagnosis.spans.SlowThresholds;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
@@ -15,6 +14,7 @@ import io.gossamer.diagnosis.spans.Baseline;
 import io.gossamer.diagnosis.spans.Explainer;
 import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.diagnosis.spans.SlowThresholds;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.proto.CauseSuspect;
@@ -244,15 +244,20 @@ class ExplanationTest {
     }
 
     @Test
-void requestsAreSlowByTheThresholdThatTheAlertLearned() throws Exception {
-Sample healthy = draw(START, START + 10 * MINUTE, Sampler.Size.BASELINE);
-shop.databaseMillis = 300;
-store(shop.requests(start, start + MINUTE, 600));
-Baseline learned = new Baseline(healthy, (service, operation) -> service.name().equals("frontend") ? 5_000 : 0);
-assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), learned, "").get(0).shares()).containsKey(latency("payments")).doesNotContainKey(latency("frontend"));
-}
+    void requestsAreSlowByTheThresholdThatTheAlertLearned() throws Exception {
+        Sample healthy = draw(START, START + 10 * MINUTE, Sampler.Size.BASELINE);
+        shop.databaseMillis = 300;
+        store(shop.requests(start, start + MINUTE, 600));
+        Baseline learned =
+                new Baseline(healthy, (service, operation) -> service.name().equals("frontend") ? 5_000 : 0);
+        assertThat(explain(draw(start, start + MINUTE, Sampler.Size.RANGE), learned, "")
+                        .get(0)
+                        .shares())
+                .containsKey(latency("payments"))
+                .doesNotContainKey(latency("frontend"));
+    }
 
-@Test
+    @Test
     void anOutageInTheBaselineDoesNotMakeFailuresUsual() throws Exception {
         long past = START - 100 * MINUTE;
         shop.down.add("search");

@@ -127,11 +127,11 @@ class ChartIT {
         cluster.sh(
                 "systemd-run -q --unit gate sh -c 'while :; do systemctl kill -s KILL kube-apiserver; sleep 0.5; done'");
         cluster.await(60, "api workloads", "stay as they were last seen", "crash-loops");
-        // On the first node, a disk that fills just now would join the incident of cart.
-        cluster.node(2).sh("mount --mkdir -t tmpfs -o size=4m tmpfs /srv/spool; fallocate -l 4M /srv/spool/big");
+        // A disk that fills just now is no part of the incident of cart.
+        cluster.node(1).sh("mount --mkdir -t tmpfs -o size=4m tmpfs /srv/spool; fallocate -l 4M /srv/spool/big");
         expect(
                 120,
-                "host_disk_full: /srv/spool on node-2 is full.*",
+                "host_disk_full: /srv/spool on node-1 is full.*",
                 "program_down: kube-apiserver on node-1 exited.*");
         // Long enough for the control plane to doubt the nodes afterwards.
         Thread.sleep(30_000);

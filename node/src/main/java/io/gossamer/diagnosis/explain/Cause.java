@@ -5,6 +5,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -105,6 +106,18 @@ public record Cause(
                 && weak
                 && !deeper
                 && !same;
+    }
+
+    /** Whether the culprit says that it has run out of something. */
+    public boolean isAtLimit() {
+        return Mechanism.of(suspect).equals(Optional.of(Mechanism.LIMIT));
+    }
+
+    /** Whether the culprit has ended, or has stopped answering as if it had. */
+    public boolean mayHaveBeenKilled() {
+        return Mechanism.of(suspect)
+                .map(List.of(Mechanism.STOPPED, Mechanism.CRASHED, Mechanism.RESTARTED)::contains)
+                .orElse(silent || suspect.getSymptom().equals("absence"));
     }
 
     public double share(String symptomId) {

@@ -23,6 +23,9 @@ final class HostAlerts {
     /** The same for a program that only the time ties to the trouble. Its alert begins within seconds of its fault. */
     private static final long PROGRAM_APART_MILLIS_MAX = Duration.ofSeconds(20).toMillis();
 
+    /** A shortage that set the trouble off shows in the host's next sample. */
+    private static final long SAMPLE_LAG_MILLIS_MAX = Duration.ofSeconds(30).toMillis();
+
     private HostAlerts() {}
 
     /**
@@ -51,7 +54,7 @@ final class HostAlerts {
             // A release or a flag that is known to have set the trouble off is not the host's doing.
             boolean triggered = suspect.getKind().equals(Cause.VERSION)
                     || suspect.getAttributesMap().keySet().stream().anyMatch(key -> key.startsWith(Cause.FLAG));
-            return there && apartMillis <= APART_MILLIS_MAX && (named || !triggered);
+            return there && apartMillis <= APART_MILLIS_MAX && (named || (!triggered && fitsShortage(alert, cause)));
         }
         if (!alert.getRule().startsWith("program_")) {
             return false;
@@ -76,5 +79,18 @@ final class HostAlerts {
                 ? !cause.ports().isEmpty()
                 : Entity.instance("", program).role() == Product.Role.STORE;
         return there && gone && apartMillis <= PROGRAM_APART_MILLIS_MAX && !otherKind && !services.test(program);
+    }
+
+    /** Whichever pages first hides the other, so the same host and about the same time are not enough. */
+    private static boolean fitsShortage(AlertRecord alert, Cause cause) {
+        CauseSuspect suspect = cause.suspect();
+        if (suspect.getKind().equals(Cause.HOST) || cause.isAtLimit()) {
+            return true;
+        }
+        boolean guess = !cause.isConfident() && !suspect.getMechanism().isEmpty();
+        long laterMillis = alert.getPendingAt().getWallUnixMillis() - Timestamps.toMillis(suspect.getOnset());
+        return !guess
+                && laterMillis <= SAMPLE_LAG_MILLIS_MAX
+                && (!alert.getRule().equals("host_oom_kill") || cause.mayHaveBeenKilled());
     }
 }

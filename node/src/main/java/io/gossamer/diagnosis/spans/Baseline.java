@@ -84,7 +84,8 @@ public final class Baseline {
 
     private final int traces;
 
-    public Baseline(Sample sample, SlowThresholds thresholds) { this.thresholds = thresholds;
+    public Baseline(Sample sample, SlowThresholds thresholds) {
+        this.thresholds = thresholds;
         entities = new Entities(sample);
         traces = sample.traces().size();
         totals = sample.withoutTraces();
@@ -227,8 +228,7 @@ public final class Baseline {
     double slowMillis(SampledSpan request) {
         double alerted = thresholds.millis(request.source.service, request.operation);
         Usual usual = values.get(SeriesKey.of(Signal.REQUESTS, request));
-        return alerted > 0 ? alerted
-                : usual == null ? Double.POSITIVE_INFINITY : SymptomLimits.slowMillis(usual.p95());
+        return alerted > 0 ? alerted : usual == null ? Double.POSITIVE_INFINITY : SymptomLimits.slowMillis(usual.p95());
     }
 
     /** 0 for a series that is new. */

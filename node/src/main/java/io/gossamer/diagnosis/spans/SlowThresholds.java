@@ -1,11 +1,12 @@
 package io.gossamer.diagnosis.spans;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
-import io.gossamer.tracing.alerts.Symptom;
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import io.gossamer.topology.ServiceId;
+import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.tracing.alerts.Symptom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /** The durations from which the alerts count a request as slow, so that an analysis explains the same requests. */
 public interface SlowThresholds {
     SlowThresholds UNKNOWN = (service, operation) -> 0;
@@ -22,7 +23,9 @@ public interface SlowThresholds {
         }
         return (service, operation) -> {
             double configured = config.thresholds(service.name()).latency().toNanos() / 1e6;
-            return configured > 0 ? configured : learned.getOrDefault(service, Map.of()).getOrDefault(operation, 0f);
+            return configured > 0
+                    ? configured
+                    : learned.getOrDefault(service, Map.of()).getOrDefault(operation, 0f);
         };
     }
 }

@@ -294,8 +294,9 @@ public final class RequestCounter {
                         .mapToInt(RequestCounter::bytes)
                         .sum()
                 > REPORT_BYTES_MAX) {
-            noteworthy.replaceAll(requests -> requests.toBuilder().clearSlowMillis().build());
-healthy.replaceAll(requests -> requests.toBuilder()
+            noteworthy.replaceAll(
+                    requests -> requests.toBuilder().clearSlowMillis().build());
+            healthy.replaceAll(requests -> requests.toBuilder()
                     .clearCountSlots()
                     .clearUntimedSlots()
                     .clearFailures()

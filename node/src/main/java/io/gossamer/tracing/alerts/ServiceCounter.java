@@ -1,8 +1,5 @@
 package io.gossamer.tracing.alerts;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import io.gossamer.tracing.query.Templates;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Requests;
@@ -12,15 +9,18 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.tracing.alerts.CountRing.Field;
+import io.gossamer.tracing.query.Templates;
 import io.gossamer.tracing.requests.LoggedRequest;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the requests of one service on this node in steps, and learns what is usual for it. Not thread-safe. */
@@ -32,7 +32,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private static final int SET_UP_STEPS = 150;
 
     private static final int QUEUES_MAX = 8;
-private static final int SLOW_OPERATIONS_MAX = 16;
+    private static final int SLOW_OPERATIONS_MAX = 16;
     private static final int REQUEST_TIMEOUT = 408;
 
     /** One finished request. {@code atMillis} is its end, on the monotonic clock. */
@@ -74,7 +74,7 @@ private static final int SLOW_OPERATIONS_MAX = 16;
     private final Deque<Example> failedExamples = new ArrayDeque<>(0);
     private final Deque<Example> slowExamples = new ArrayDeque<>(0);
     private final Set<OperationBaseline> slowOperations = new LinkedHashSet<>(0);
-private final Map<String, Long> producedMillis = new HashMap<>(0);
+    private final Map<String, Long> producedMillis = new HashMap<>(0);
     private final Refusals abandoned = new Refusals();
     private String consumes = "";
 
@@ -176,7 +176,7 @@ private final Map<String, Long> producedMillis = new HashMap<>(0);
         } else if (millis > slowMillis) {
             countBad(slowness, request);
             remember(slowExamples, request);
-rememberSlow(operation);
+            rememberSlow(operation);
             if (millis > (learned ? operation.stalledMillis() : SymptomLimits.stalledMillis(slowMillis))) {
                 countBad(stalls, request);
             }
@@ -271,12 +271,14 @@ rememberSlow(operation);
     }
 
     private void rememberSlow(OperationBaseline operation) {
-slowOperations.remove(operation);
-slowOperations.add(operation);
-if (slowOperations.size() > SLOW_OPERATIONS_MAX) { slowOperations.remove(slowOperations.iterator().next()); }
-}
+        slowOperations.remove(operation);
+        slowOperations.add(operation);
+        if (slowOperations.size() > SLOW_OPERATIONS_MAX) {
+            slowOperations.remove(slowOperations.iterator().next());
+        }
+    }
 
-private void remember(Deque<Example> examples, Request request) {
+    private void remember(Deque<Example> examples, Request request) {
         if (request.trace() != null) {
             examples.addFirst(new Example(request.trace(), Math.floorDiv(request.atMillis(), stepMillis)));
         }
@@ -433,9 +435,10 @@ private void remember(Deque<Example> examples, Request request) {
         describe(slowness, nowMillis).ifPresent(requests::setSlowness);
         describe(stalls, nowMillis).ifPresent(requests::setStalls);
         if (isTroubled(nowMillis) || hasEpisode()) {
-slowOperations.forEach(operation -> requests.putSlowMillis(Templates.ofOperation(operation.name), (float) operation.slowMillis()));
-}
-silence.ifPresent(requests::setSilence);
+            slowOperations.forEach(operation ->
+                    requests.putSlowMillis(Templates.ofOperation(operation.name), (float) operation.slowMillis()));
+        }
+        silence.ifPresent(requests::setSilence);
         traffic.volume.shortfall(nowMillis).ifPresent(requests::setShortfall);
         return requests.build();
     }

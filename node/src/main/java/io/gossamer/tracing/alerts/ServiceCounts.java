@@ -201,7 +201,8 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 node.node(),
                 bad,
                 bad + " of " + (errors ? requests.getCount() : requests.getTimed()) + " requests " + rule.phrase,
-                errors ? requests.getFailedTracesList() : requests.getSlowTracesList(), requests.getSlowMillisMap());
+                errors ? requests.getFailedTracesList() : requests.getSlowTracesList(),
+                requests.getSlowMillisMap());
     }
 
     private double sum(ToDoubleFunction<Requests> field) {

@@ -1,13 +1,12 @@
 package io.gossamer.tracing.alerts;
 
-import java.util.Map;
-import io.gossamer.proto.AlertDetails;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A service whose requests fail, are slow or are absent.
@@ -67,13 +66,15 @@ public record Symptom(
     }
 
     /**
- * One node's bad requests in the window, with example trace ids.
- *
- * @param slowMillis by operation, the learned threshold that its slow requests exceeded
- */
-public record Part(NodeId node, long bad, String statement, List<String> examples, Map<String, Float> slowMillis) {
-public Part(NodeId node, long bad, String statement, List<String> examples) { this(node, bad, statement, examples, Map.of()); }
-}
+     * One node's bad requests in the window, with example trace ids.
+     *
+     * @param slowMillis by operation, the learned threshold that its slow requests exceeded
+     */
+    public record Part(NodeId node, long bad, String statement, List<String> examples, Map<String, Float> slowMillis) {
+        public Part(NodeId node, long bad, String statement, List<String> examples) {
+            this(node, bad, statement, examples, Map.of());
+        }
+    }
 
     /** The key of its alert. */
     public String key() {

@@ -34,6 +34,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which incidents and links follow from the findings and the open alerts. */
 class IncidentPlanTest {
@@ -581,6 +583,31 @@ class IncidentPlanTest {
                         .setOnset(Timestamps.fromSeconds(550))
                         .build())));
         assertThat(links.causes()).doesNotContainKey("disk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "host_oom_kill, 0, failing, medium, false",
+        "host_memory, 0, failing, medium, false",
+        "host_oom_kill, 0, error, high, false",
+        "host_disk_full, 40, crashed, high, false",
+        "host_oom_kill, 10, stopped, high, true",
+        "host_disk_full, 10, error, high, true",
+        "host_disk_full, 40, limit, high, true"
+    })
+    void aShortageStandsOnlyForAnOutageThatItFits(
+            String rule, int secondsLater, String mechanism, String confidence, boolean fits) throws Exception {
+        alert("shop", "service_errors").putLabels("service", "shop");
+        alert("shortage", rule).putLabels("node", "n2").getPendingAtBuilder().setWallUnixMillis(1_000L * secondsLater);
+        Cause cause = cause("nginx", 1, "shop");
+        List<String> opened = evaluate(
+                60,
+                twice(cause.with(cause.suspect().toBuilder()
+                        .setMechanism(mechanism)
+                        .setConfidence(confidence)
+                        .build())));
+        assertThat(opened).hasSize(fits ? 0 : 1);
+        assertThat(links.causes()).isEqualTo(fits ? Map.of("shop", "shortage") : Map.of());
     }
 
     @Test
