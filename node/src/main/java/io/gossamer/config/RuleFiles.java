@@ -48,6 +48,11 @@ public final class RuleFiles {
      * Users have many rule files, so one replaces only the groups that it names, and a group without rules is removed. Any other
      * document is returned as it is.
      */
+    public static SharedConfig merged(String document, SharedConfig given, SharedConfig inForce) {
+        return merged(document, given, inForce, new ArrayList<>());
+    }
+
+    /** Merges likewise, and adds a warning for each replaced group that loses rules. */
     public static SharedConfig merged(
             String document, SharedConfig given, SharedConfig inForce, List<String> warnings) {
         boolean isRuleFile = YamlSource.read(document, "", new Problems())
