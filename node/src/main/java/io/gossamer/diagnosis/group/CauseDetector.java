@@ -166,7 +166,7 @@ public final class CauseDetector implements Detector {
         List<AlertRecord> lasting =
                 symptoms.stream().filter(alert -> !alert.hasResolvedAt()).toList();
         if (lasting.stream().anyMatch(alert -> !alert.hasClearSince())
-                && !open.get().hasClearSince()) {
+                && (!open.get().hasClearSince() || isAboutToResolve(open.get()))) {
             return Verdict.blind();
         }
         if (lasting.isEmpty() && !symptoms.isEmpty()) {
@@ -180,4 +180,9 @@ public final class CauseDetector implements Detector {
                 .orElse(0);
         return Verdict.clearedFor("it no longer affects any service", clearNanos);
     }
+
+/** A symptom that returns waits for an analysis. If its incident resolved meanwhile, it would page again. */
+private boolean isAboutToResolve(AlertRecord incident) {
+ return stateNanos.getAsLong() - incident.getClearSince().getStateNanos() >= config.holdFor().toNanos() - SymptomGroups.OPENING_NANOS;
+}
 }

@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis.group;
 
+import java.util.Comparator;
+import io.gossamer.alerting.rule.CausePlan;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.RuleNames;
 import io.gossamer.detect.Rules;
@@ -82,7 +84,19 @@ final class RuleAlertLinks {
                         .findFirst();
     }
 
-    private static boolean isOfProgram(AlertRecord alert, Finding finding) {
+    /** A rule looks back over a range, so it may fire only once its service has recovered. An objective may even follow the resolution. */
+static Optional<AlertRecord> endedIncident(Finding finding, long beganMillis, Mesh mesh) {
+ Stream<AlertRecord> resolved = finding.kind().equals(CausePlan.OBJECTIVE_RULE) ? mesh.control().resolved().stream()
+    .filter(alert -> beganMillis - alert.getResolvedAt().getWallUnixMillis() <= AFTER_MILLIS_MAX) : Stream.empty();
+ String ownId = mesh.control().open(finding.kind(), finding.key()).map(AlertRecord::getId).orElse(finding.key());
+ return Stream.concat(mesh.oldestFirst(AlertRecord::hasClearSince).stream(), resolved)
+   .filter(symptom -> SymptomAlerts.isSymptom(symptom) && joins(finding, beganMillis, Set.of(SymptomAlerts.service(symptom)), List.of(), symptom.getPendingAt().getWallUnixMillis()))
+   .flatMap(symptom -> mesh.find(symptom.getCauseId()).stream())
+   .filter(lead -> lead.hasFiringAt() && !lead.getId().equals(ownId) && !lead.getCauseId().equals(ownId))
+   .max(Comparator.comparingLong(lead -> lead.getFiringAt().getStateNanos()));
+}
+
+private static boolean isOfProgram(AlertRecord alert, Finding finding) {
         if (!RuleNames.OF_HOSTS.contains(alert.getRule()) || !alert.getRule().startsWith("program_")) {
             return false;
         }

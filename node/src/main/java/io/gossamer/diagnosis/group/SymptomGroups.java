@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.group;
 
+import io.gossamer.alerting.rule.QueryAlerts;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.diagnosis.explain.Cause;
@@ -81,9 +82,11 @@ final class SymptomGroups {
         return mesh.control().open().values().stream()
                 .filter(alert -> SymptomAlerts.isFiring(alert)
                         && alert.getCause().getIdentity().equals(cause.suspect().getIdentity())
-                        && (alert.getRule().equals(CausePlan.RULE) || canLead(alert)))
-                .findFirst();
-    }
+                        && (alert.getRule().equals(CausePlan.RULE) || (canLead(alert) && !onlyRelays(alert))))
+ .findFirst(); }
+
+/** A target or a rule that paged first is given its incident's cause. It may outlast that incident, and must not stand for the next. */
+private static boolean onlyRelays(AlertRecord alert) { return alert.containsLabels("target") || QueryAlerts.owns(alert.getKey()); }
 
     /** The sample of a lasting fault moves on, and its onset with it. It must not seem to begin with an alert that comes later. */
     private Cause withKnownOnset(Cause cause) {

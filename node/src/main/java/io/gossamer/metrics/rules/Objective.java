@@ -1,5 +1,6 @@
 package io.gossamer.metrics.rules;
 
+import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Plurals;
@@ -143,7 +144,7 @@ record Objective(
     }
 
     private Rule fastRule() {
-        return rule("objective_burn", fastBurn(), "critical", Duration.ZERO, Duration.ZERO);
+        return rule(CausePlan.OBJECTIVE_RULE, fastBurn(), "critical", Duration.ZERO, Duration.ZERO);
     }
 
     /**
