@@ -94,7 +94,10 @@ public enum Product {
                 .toList();
     }
 
-    boolean includes(Product other) {
+    /** Whether it is commonly put directly in front of PHP-FPM. */
+boolean usesFastCgi() { return this == NGINX || this == CADDY || this == LIGHTTPD || this == APACHE; }
+
+boolean includes(Product other) {
         return this == other || (this == DATABASE && (other == POSTGRESQL || other == MYSQL));
     }
 }

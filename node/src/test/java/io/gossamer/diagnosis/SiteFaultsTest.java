@@ -331,4 +331,8 @@ class SiteFaultsTest {
                                 .quoting(name + ".conf changed"))));
         assertCause(HEALTHY, "", "nginx on n1 is in trouble after a change; nginx.conf changed");
     }
+
+@Test void aProcessThatServedWellAfterItsStartIsNotBlamedForIt() throws Exception {
+ assertThat(explain(HEALTHY.replace("name: 'cart'", "name: 'cart' started_millis: " + (ONSET - 40_000)), "")).isEmpty();
+}
 }

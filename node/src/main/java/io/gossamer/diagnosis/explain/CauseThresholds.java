@@ -127,7 +127,10 @@ public final class CauseThresholds {
     /** Trouble that begins this long after the symptom may be its aftermath, until it has lasted as long. */
     static final long AFTERMATH_MILLIS = 30_000;
 
-    /** Logs are sampled, so this many lines can stand for any number of failed requests. */
+    /** Unexplained trouble of two sites of one server is one incident only if it begins within this time. */
+static final long SITES_APART_MILLIS_MAX = 60_000;
+
+/** Logs are sampled, so this many lines can stand for any number of failed requests. */
     static final int MATCHING_LINES_MAX = 50;
     /** A pool that merely grows stays below this many connections. */
     static final int CROWDING_CONNECTIONS_MIN = 20;

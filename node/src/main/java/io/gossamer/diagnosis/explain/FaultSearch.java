@@ -26,12 +26,15 @@ final class FaultSearch {
     /** Empty also while an entity is being explained, which ends a cycle of calls. */
     private final Map<Entity, Optional<Fault>> explained = new HashMap<>();
 
-    FaultSearch(Topology topology, Inquiry inquiry) {
+    private SiteView view;
+
+FaultSearch(Topology topology, Inquiry inquiry) { view = new SiteView(topology, Entity.NONE);
         this.topology = topology;
         this.inquiry = inquiry;
     }
 
-    Optional<Fault> from(Entity symptom) {
+    /** The other methods then answer as this symptom sees the topology. */
+Optional<Fault> from(Entity symptom) { view = new SiteView(topology, symptom); explained.clear();
         return topology.resolve(symptom).stream()
                 .flatMap(entity -> explain(entity, 0).stream())
                 .max(BEST)
@@ -67,8 +70,7 @@ final class FaultSearch {
 
     private List<Fault> candidates(Entity entity, int depth) {
         List<Fault> found = new ArrayList<>();
-        topology.about(entity)
-                .forEach(observation -> read(entity, observation, depth).forEach(found::add));
+        view.about(entity).forEach(observation -> read(entity, observation, depth).forEach(found::add));
         likelyOwn(entity).forEach(observation -> read(entity, observation, depth)
                 .map(fault -> fault.weighing(fault.weight() - CauseThresholds.DOUBT_PENALTY))
                 .forEach(found::add));
@@ -76,7 +78,7 @@ final class FaultSearch {
         boolean relays = entity.is(Entity.Kind.TARGET)
                 || entity.role() == Product.Role.PROXY
                 || entity.role() == Product.Role.WEB_SERVER;
-        for (Entity callee : topology.calledBy(entity)) {
+        for (Entity callee : view.calledBy(entity)) {
             boolean coincidence =
                     !relays || (callee.role() == Product.Role.STORE && entity.role() == Product.Role.WEB_SERVER);
             explain(callee, depth + 1)
@@ -101,11 +103,11 @@ final class FaultSearch {
         return found;
     }
 
-    /** A deploy often leaves no other trace. The failures of the restart itself must have had time to end. */
+    /** A deploy often leaves no other trace. The failures must begin with the restart, and outlast those that it causes itself. */
     private Optional<Observation> restart(Entity entity) {
         return all(entity, Kind.STARTED)
                 .filter(start -> isTrigger(start)
-                        && !topology.isTraced(entity)
+                        && !topology.isTraced(entity) && isSampled(entity) && inquiry.onsetMillis() - start.onsetMillis() <= CauseThresholds.SLACK_NANOS / 1_000_000
                         && inquiry.nowMillis() - start.onsetMillis() > CauseThresholds.QUIET_MILLIS)
                 .findFirst();
     }
@@ -180,10 +182,10 @@ final class FaultSearch {
                 .toList();
         if (observation.is(Kind.FAILING) && callees.isEmpty() && entity.role() == Product.Role.PROXY) {
             // A proxy logs its own failures, so it has only passed these on.
-            List<Entity> behind = topology.calledBy(entity).stream()
+            List<Entity> behind = view.calledBy(entity).stream()
                     .filter(FaultSearch::runsCode)
                     .toList();
-            callees = behind.size() == 1 ? behind : callees;
+            callees = behind.size() == 1 && view.otherSites(entity).isEmpty() ? behind : callees;
         }
         return callees.isEmpty() || observation.is(Kind.WARNING, Kind.DOUBTFUL, Kind.SATURATED)
                 ? own(entity, observation).stream()
@@ -352,7 +354,7 @@ final class FaultSearch {
     }
 
     Stream<Observation> all(Entity entity, Kind kind) {
-        return topology.about(entity).stream().filter(each -> each.kind() == kind);
+        return view.about(entity).filter(each -> each.kind() == kind);
     }
 
     boolean isSampled(Entity entity) {

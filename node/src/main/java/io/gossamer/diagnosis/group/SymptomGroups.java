@@ -262,6 +262,9 @@ private static boolean onlyRelays(AlertRecord alert) { return alert.containsLabe
     }
 
     private void joinOrOpen(AlertRecord symptom) {
+if (symptom.getRule().equals(ServiceRule.ABSENT.ruleName) && findings.lacks(SymptomAlerts.service(symptom)) && !findings.examined().contains(symptom.getId()) && !hasWaited(symptom)) {
+ return; // the next analysis may show that it is not connected
+}
         Optional<OpenIncident> connected = incidents.stream()
                 .filter(incident -> isConnected(incident, SymptomAlerts.service(symptom)) && mayJoin(symptom, incident))
                 .filter(incident -> incident.lead
