@@ -60,6 +60,9 @@ final class OperationBaseline {
     private long batchSize;
 
     private Refusals refusals = new Refusals();
+private boolean hasSucceeded;
+private long failuresInRow;
+private long failingSinceMillis;
 
     OperationBaseline(String name) {
         this.name = name;
@@ -106,7 +109,7 @@ final class OperationBaseline {
     }
 
     void addSuccess(OptionalDouble millis, long atMillis) {
-        refusals.addSuccess(atMillis);
+        refusals.addSuccess(atMillis); hasSucceeded = true; failuresInRow = 0;
         if (millis.isEmpty()) {
             return;
         }
@@ -123,7 +126,13 @@ final class OperationBaseline {
         batch[(int) (batchSize++ % BATCH_MAX)] = (float) millis.getAsDouble();
     }
 
-    /** Returns whether the refusal counts as a failure. */
+    /** Returns for how many milliseconds an operation that used to work has only failed, or 0 while that may be chance. */
+long addFailure(long atMillis) {
+ failingSinceMillis = failuresInRow++ == 0 ? atMillis : failingSinceMillis;
+ return hasSucceeded && failuresInRow >= SymptomLimits.FAILURES_IN_ROW_MIN ? atMillis - failingSinceMillis : 0;
+}
+
+/** Returns whether the refusal counts as a failure. */
     boolean addRefusal(long atMillis) {
         return refusals.add(atMillis);
     }

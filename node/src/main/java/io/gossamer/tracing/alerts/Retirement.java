@@ -1,5 +1,6 @@
 package io.gossamer.tracing.alerts;
 
+import java.util.stream.Collectors;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
@@ -70,7 +71,8 @@ final class Retirement {
                                 && each.getNamespace().equals(request.getNamespace())))
                 .findFirst()
                 .orElseThrow(() -> CallFailure.invalid(
-                        services.size() + " services are named " + name, "give the environment or namespace of one"));
+                        services.size() + " services are named " + name + ": " + Escape.line(services.stream()
+ .map(each -> "environment '" + each.getEnvironment() + "', namespace '" + each.getNamespace() + "'").sorted().limit(10).collect(Collectors.joining("; "))), "give the environment or namespace of one"));
     }
 
     private CompletableFuture<RetireServiceReply> askAll(RetireServiceRequest request) {

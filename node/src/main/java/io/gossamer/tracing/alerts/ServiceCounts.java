@@ -52,7 +52,9 @@ final class ServiceCounts implements ShareEvidence.Counts {
         double share = all.steps.share(0, all.steps.periods());
         boolean enough = requests >= config.requestsMin();
         boolean overLimit = fixed && enough && share > limit;
-        boolean ripe = stepped && best.level == ShareEvidence.Level.RIPE;
+        // A small share often passes by itself, but not if it is all of one operation.
+boolean broken = best.level == ShareEvidence.Level.LIKELY && nodes.stream().anyMatch(node -> node.share(defect).getWholeOperation());
+boolean ripe = stepped && (best.level == ShareEvidence.Level.RIPE || broken);
         boolean likely = (ripe || (requests > 0 && best.level.compareTo(ShareEvidence.Level.LIKELY) >= 0))
                 && (enough || !config.requestsMinSet());
         if (likely || overLimit) {

@@ -67,7 +67,10 @@ public final class SymptomLimits {
     /** It also does when refusals have taken the place of this share of its successes. A scanner only adds to them. */
     public static final double DISPLACED_SHARE = 0.3;
 
-    /** Trouble that lasts this long becomes the usual level. */
+    /** An operation is broken when this many of its requests in a row have failed, over a whole window. */
+static final int FAILURES_IN_ROW_MIN = 10;
+
+/** Trouble that lasts this long becomes the usual level. */
     static final long ADOPTION_MILLIS = Duration.ofDays(1).toMillis();
 
     private SymptomLimits() {}

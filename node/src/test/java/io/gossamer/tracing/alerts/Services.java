@@ -29,6 +29,7 @@ final class Services {
     static final class Traffic {
         String service = "shop";
         String environment = "";
+String operation = "GET /";
         int node;
         double perSecond;
         double millis = 20;
@@ -128,7 +129,7 @@ final class Services {
             boolean failed = random.nextDouble() < stream.failedShare;
             Span.Builder span = Span.newBuilder()
                     .setTraceId(new TraceId(1, random.nextLong()).bytes())
-                    .setName("GET /")
+                    .setName(stream.operation)
                     .setKind(stream.kind)
                     .setTraceState(failed ? "" : stream.traceState)
                     .setStartTimeUnixNano(end - (long) (1e6 * millis))
