@@ -1,5 +1,6 @@
 package io.gossamer.logs.follow;
 
+import io.gossamer.tracing.requests.AccessLogs;
 import io.gossamer.host.Pods;
 import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.logs.format.ReadTime;
@@ -57,8 +58,9 @@ final class FileRecords {
                             Attributes.of("k8s.namespace.name", inPod.group(1)),
                             Attributes.of("k8s.pod.name", inPod.group(2)))));
         }
-        service = !source.service().isEmpty()
-                ? source.service()
+        String site = source.isDiscovered() ? AccessLogs.siteOf(path) : "";
+String given = site.isEmpty() ? source.service() : site;
+service = !given.isEmpty() ? given
                 : podUid.isEmpty()
                         ? serviceOf(path)
                         : pod.map(Pods.Identity::service).orElse(inPod.group(4));
@@ -72,7 +74,7 @@ final class FileRecords {
         if (!podUid.isEmpty()) {
             return programs.pods.find(podUid).map(Pods.Identity::service).orElse("");
         }
-        return source.isDiscovered() ? service : programs.ofFile(path, service);
+        return source.isDiscovered() ? source.service() : programs.ofFile(path, service);
     }
 
     private Origin origin(String host, String writer) {

@@ -44,7 +44,7 @@ final class StandardLogs {
             Pattern.compile("(?i)-.{0,60}log(?:ging)?[._-]?(?:file|error|path|to)(?:[._-]?(?:path|name))?");
 
     static {
-        add("nginx openresty", "nginx/*.log nginx/*/*.log /usr/local/nginx/logs/*.log");
+        add("nginx openresty", "nginx/*.log nginx/*_log nginx/*/*.log /usr/local/nginx/logs/*.log");
         add("apache httpd", "apache2/*.log apache2/*/*.log httpd/*access_log httpd/*error_log httpd/*.log");
         add("haproxy", "haproxy*.log haproxy/*.log");
         add("php-fpm", "php*-fpm.log php-fpm/*.log php/*.log php_errors.log fpm-php.*.log");

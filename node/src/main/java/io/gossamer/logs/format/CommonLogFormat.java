@@ -1,11 +1,14 @@
 package io.gossamer.logs.format;
 
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The Common Log Format and what nginx, Apache, Traefik, Tomcat, Puma and Gunicorn put around it. */
 final class CommonLogFormat implements LogFormat {
+private static final Pattern ADDRESS = Pattern.compile("\\d+(?:\\.\\d+){3}|[\\da-f]*:[\\da-f]*:[\\da-f:.]+");
+
     @Override
     public String name() {
         return "access";
@@ -39,7 +42,7 @@ final class CommonLogFormat implements LogFormat {
         return request.addTo(line);
     }
 
-    /** Reads {@code [VHOST] CLIENT[, PROXY]... - USER}. */
+    /** Reads {@code [VHOST] CLIENT[, PROXY]... [- USER]}. */
     private static boolean readClient(String head, AccessFields request) {
         Cursor in = new Cursor(head, 0);
         String word = in.word();
@@ -54,7 +57,8 @@ final class CommonLogFormat implements LogFormat {
         while (word.endsWith(",")) {
             word = in.word();
         }
-        return in.word().equals("-") || (!in.word().isEmpty() && !in.hasMore());
+        if (!in.hasMore()) { return ADDRESS.matcher(request.client).matches(); }
+return in.word().equals("-") || (!in.word().isEmpty() && !in.hasMore());
     }
 
     /** A bare whole number is not taken for a duration, because it may as well be a size. */

@@ -22,13 +22,13 @@ final class JsonFormat implements LogFormat {
         ParsedLine line = new ParsedLine(this, text);
         // The body never repeats the other fields, because redaction by key does not look into it.
         line.body = NamedFields.take(fields, value -> true, "message", "msg", "@m", "@mt", "Message", "log", "event");
-        AccessFields request = request(fields);
+        AccessFields request = request(fields, line.body.isEmpty());
         boolean isRequest = !request.target.isEmpty() && Cursor.whole(request.status) >= 0;
         NamedFields.addTo(line, fields);
         return isRequest ? request.addTo(line) : line;
     }
 
-    private static AccessFields request(Map<String, String> fields) {
+    private static AccessFields request(Map<String, String> fields, boolean withoutMessage) {
         AccessFields request = new AccessFields();
         UnaryOperator<String> field = name -> fields.getOrDefault(name, "");
         if (fields.containsKey("DownstreamStatus")) {
@@ -50,7 +50,7 @@ final class JsonFormat implements LogFormat {
             request.server = field.apply("request.host");
             request.bytes = field.apply("size");
             request.seconds = AccessFields.duration(field.apply("duration"));
-        } else if (fields.containsKey("remote_addr") && !fields.containsKey("level")) {
+        } else if ((fields.containsKey("remote_addr") || (withoutMessage && !NamedFields.first(fields, "method", "request_method").isEmpty())) && !fields.containsKey("level")) {
             fields.forEach(request::setVariable);
         }
         return request;

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.requests;
 
+import java.util.List;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,7 +14,10 @@ final class Routes {
     /** A path becomes a route once it has succeeded this often, so that scanners and rarely read pages take no room. */
     private static final int SUCCESSES_MIN = 5;
 
-    private static final int SEGMENTS_MAX = 3;
+    /** Further names below one path are those of users or articles. */
+private static final int CHILDREN_MAX = 25;
+
+private static final int SEGMENTS_MAX = 3;
     private static final int SEGMENT_LENGTH_MAX = 32;
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
     private static final Set<String> ASSETS = Set.of(
@@ -22,25 +26,47 @@ final class Routes {
     private final Set<String> routes = new HashSet<>();
     private final Map<String, Integer> candidates = new HashMap<>();
 
-    String of(String method, String path, boolean succeeded) {
+    /** By the beginning of a route, the segments that follow it. */
+private final Map<String, Set<String>> children = new HashMap<>();
+
+String of(String method, String path, boolean succeeded) {
         String verb = METHODS.contains(method) ? method : "HTTP";
         String route = fold(new StringBuilder(verb).append(' '), path);
         if (routes.contains(route)) {
             return route;
         }
-        if (succeeded && routes.size() < ROUTES_MAX) {
+        route = foldCrowded(route);
+if (routes.contains(route)) { return route; }
+if (succeeded && routes.size() < ROUTES_MAX) {
             if (candidates.size() >= CANDIDATES_MAX) {
                 candidates.clear();
             }
             if (candidates.merge(route, 1, Integer::sum) >= SUCCESSES_MIN) {
-                routes.add(route);
+                add(route);
                 return route;
             }
         }
         return verb + " /*";
     }
 
-    private static String fold(StringBuilder route, String path) {
+    private void add(String route) {
+ routes.add(route);
+ String[] parts = route.split("/", -1);
+ for (int i = 2; i < parts.length; i++) { children.computeIfAbsent(parent(parts, i), first -> new HashSet<>()).add(parts[i]); }
+}
+
+private String foldCrowded(String route) {
+ String[] parts = route.split("/", -1);
+ for (int i = 2; i < parts.length; i++) {
+  Set<String> known = children.getOrDefault(parent(parts, i), Set.of());
+  if (known.size() >= CHILDREN_MAX && !known.contains(parts[i])) { parts[i] = "{id}"; }
+ }
+ return String.join("/", parts);
+}
+
+private static String parent(String[] parts, int index) { return String.join("/", List.of(parts).subList(0, index)); }
+
+private static String fold(StringBuilder route, String path) {
         String type = path.substring(path.lastIndexOf('.') + 1);
         if (ASSETS.contains(type)) {
             return route.append("/*.").append(type).toString();
