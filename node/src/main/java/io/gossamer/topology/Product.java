@@ -95,9 +95,11 @@ public enum Product {
     }
 
     /** Whether it is commonly put directly in front of PHP-FPM. */
-boolean usesFastCgi() { return this == NGINX || this == CADDY || this == LIGHTTPD || this == APACHE; }
+    boolean usesFastCgi() {
+        return this == NGINX || this == CADDY || this == LIGHTTPD || this == APACHE;
+    }
 
-boolean includes(Product other) {
+    boolean includes(Product other) {
         return this == other || (this == DATABASE && (other == POSTGRESQL || other == MYSQL));
     }
 }

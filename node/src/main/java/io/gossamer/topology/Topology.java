@@ -322,7 +322,10 @@ public final class Topology {
         boolean application = callee.is(Entity.Kind.INSTANCE)
                 && (callee.role() == Product.Role.APPLICATION || callee.role() == Product.Role.WEB_SERVER);
         return switch (caller.role()) {
-            case PROXY -> application && (!callee.name().contains("fpm") || caller.product().filter(Product::usesFastCgi).isPresent());
+            case PROXY ->
+                application
+                        && (!callee.name().contains("fpm")
+                                || caller.product().filter(Product::usesFastCgi).isPresent());
             case WEB_SERVER -> application || store;
             case APPLICATION -> store;
             case STORE -> false;

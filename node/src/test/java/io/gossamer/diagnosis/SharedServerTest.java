@@ -1,64 +1,79 @@
 package io.gossamer.diagnosis;
 
-import java.util.stream.Stream;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.gossamer.diagnosis.explain.Ranking;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.topology.ServiceId;
-import io.gossamer.topology.Inquiry;
-import io.gossamer.topology.Edge;
-import io.gossamer.topology.Facts;
-import io.gossamer.topology.Observation;
-import io.gossamer.topology.Topology;
-import io.gossamer.topology.Entity;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.diagnosis.explain.Complaint;
+import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.ServiceId;
+import io.gossamer.topology.Topology;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Several sites on one host. */
 class SharedServerTest {
- private static final long NOW = 100_000;
+    private static final long NOW = 100_000;
 
- private final Facts facts = new Facts();
+    private final Facts facts = new Facts();
 
- private Complaint site(String name, String server, int status, long onsetMillis) {
-  Entity site = Entity.service(name);
-  facts.add(Entity.instance("n1", server), Edge.Kind.INSTANCE_OF, site, NOW);
-  facts.add(Observation.of(site, Observation.Kind.FAILING, onsetMillis, NOW).measuring(50, 0).quoting("status " + status));
-  return new Complaint(name, ServiceId.of(name), site, onsetMillis, "errors", 1, "");
- }
+    private Complaint site(String name, String server, int status, long onsetMillis) {
+        Entity site = Entity.service(name);
+        facts.add(Entity.instance("n1", server), Edge.Kind.INSTANCE_OF, site, NOW);
+        facts.add(Observation.of(site, Observation.Kind.FAILING, onsetMillis, NOW)
+                .measuring(50, 0)
+                .quoting("status " + status));
+        return new Complaint(name, ServiceId.of(name), site, onsetMillis, "errors", 1, "");
+    }
 
- private void failingBackEnd(String name, int port, Entity caller) {
-  Entity program = Entity.instance("n1", name);
-  Entity endpoint = Entity.endpoint("n1", "127.0.0.1", port);
-  facts.add(program, Edge.Kind.LISTENS_ON, endpoint, NOW);
-  facts.add(caller, Edge.Kind.CALLS, endpoint, NOW);
-  facts.add(Observation.of(program, Observation.Kind.ERROR, 0, NOW).measuring(port, 0).quoting("Fatal"));
- }
+    private void failingBackEnd(String name, int port, Entity caller) {
+        Entity program = Entity.instance("n1", name);
+        Entity endpoint = Entity.endpoint("n1", "127.0.0.1", port);
+        facts.add(program, Edge.Kind.LISTENS_ON, endpoint, NOW);
+        facts.add(caller, Edge.Kind.CALLS, endpoint, NOW);
+        facts.add(Observation.of(program, Observation.Kind.ERROR, 0, NOW)
+                .measuring(port, 0)
+                .quoting("Fatal"));
+    }
 
- private Explanation rank(Complaint... complaints) { return Ranking.rank(new Topology(facts), new Inquiry(0, NOW), List.of(complaints), Explanation.NONE); }
+    private Explanation rank(Complaint... complaints) {
+        return Ranking.rank(new Topology(facts), new Inquiry(0, NOW), List.of(complaints), Explanation.NONE);
+    }
 
- private static Stream<String> causesOf(String site, Explanation found) {
-  return found.causes().stream().filter(cause -> cause.share(site) > 0).map(cause -> cause.suspect().getDescription());
- }
+    private static Stream<String> causesOf(String site, Explanation found) {
+        return found.causes().stream().filter(cause -> cause.share(site) > 0).map(cause -> cause.suspect()
+                .getDescription());
+    }
 
- @Test void eachSiteHasItsOwnFailuresAndIsConnectedOnlyToThoseThatFailWithIt() {
-  Explanation found = rank(site("blog", "nginx", 503, 0), site("wiki", "nginx", 503, 5_000), site("pay", "nginx", 500, 80_000));
-  assertThat(causesOf("pay", found)).singleElement().asString().contains("status 500");
-  assertThat(found.components().get(ServiceId.of("blog"))).isEqualTo(found.components().get(ServiceId.of("wiki"))).isNotEqualTo(found.components().get(ServiceId.of("pay")));
- }
+    @Test
+    void eachSiteHasItsOwnFailuresAndIsConnectedOnlyToThoseThatFailWithIt() {
+        Explanation found = rank(
+                site("blog", "nginx", 503, 0), site("wiki", "nginx", 503, 5_000), site("pay", "nginx", 500, 80_000));
+        assertThat(causesOf("pay", found)).singleElement().asString().contains("status 500");
+        assertThat(found.components().get(ServiceId.of("blog")))
+                .isEqualTo(found.components().get(ServiceId.of("wiki")))
+                .isNotEqualTo(found.components().get(ServiceId.of("pay")));
+    }
 
- @Test void eachSiteIsExplainedByTheUpstreamThatItLogs() {
-  failingBackEnd("ghost", 2368, Entity.service("blog"));
-  failingBackEnd("till", 8000, Entity.service("pay"));
-  Explanation found = rank(site("blog", "nginx", 500, 0), site("pay", "nginx", 500, 0));
-  assertThat(causesOf("blog", found)).containsExactly("ghost on n1 says \"Fatal\"");
-  assertThat(causesOf("pay", found)).containsExactly("till on n1 says \"Fatal\"");
- }
+    @Test
+    void eachSiteIsExplainedByTheUpstreamThatItLogs() {
+        failingBackEnd("ghost", 2368, Entity.service("blog"));
+        failingBackEnd("till", 8000, Entity.service("pay"));
+        Explanation found = rank(site("blog", "nginx", 500, 0), site("pay", "nginx", 500, 0));
+        assertThat(causesOf("blog", found)).containsExactly("ghost on n1 says \"Fatal\"");
+        assertThat(causesOf("pay", found)).containsExactly("till on n1 says \"Fatal\"");
+    }
 
- @Test void aLoadBalancerIsNotGuessedToCallPhp() {
-  failingBackEnd("orders", 8000, Entity.host("n1"));
-  failingBackEnd("php-fpm8.2", 9000, Entity.host("n1"));
-  assertThat(causesOf("api", rank(site("api", "HAProxy", 500, 0)))).containsExactly("orders on n1 says \"Fatal\"");
- }
+    @Test
+    void aLoadBalancerIsNotGuessedToCallPhp() {
+        failingBackEnd("orders", 8000, Entity.host("n1"));
+        failingBackEnd("php-fpm8.2", 9000, Entity.host("n1"));
+        assertThat(causesOf("api", rank(site("api", "HAProxy", 500, 0))))
+                .containsExactly("orders on n1 says \"Fatal\"");
+    }
 }

@@ -332,7 +332,9 @@ class SiteFaultsTest {
         assertCause(HEALTHY, "", "nginx on n1 is in trouble after a change; nginx.conf changed");
     }
 
-@Test void aProcessThatServedWellAfterItsStartIsNotBlamedForIt() throws Exception {
- assertThat(explain(HEALTHY.replace("name: 'cart'", "name: 'cart' started_millis: " + (ONSET - 40_000)), "")).isEmpty();
-}
+    @Test
+    void aProcessThatServedWellAfterItsStartIsNotBlamedForIt() throws Exception {
+        assertThat(explain(HEALTHY.replace("name: 'cart'", "name: 'cart' started_millis: " + (ONSET - 40_000)), ""))
+                .isEmpty();
+    }
 }

@@ -61,8 +61,12 @@ record TrafficPattern(String name, int seconds, String right, Predicate<ServiceR
                                 .toList()
                                 .equals(List.of("warning")),
                         steady(1, (load, second) -> load.failedShare = within(second, 2 * HOUR, HOUR) ? 0.066 : 0)),
-                atMost(1, "flapping", 2 * HOUR, steady(2, (load, second) -> load.failedShare = second > HOUR && second % 70 < 25 ? 1 : 0)),
-atMost(0, "cold-starts", length, steady(1, (load, second) -> {
+                atMost(
+                        1,
+                        "flapping",
+                        2 * HOUR,
+                        steady(2, (load, second) -> load.failedShare = second > HOUR && second % 70 < 25 ? 1 : 0)),
+                atMost(0, "cold-starts", length, steady(1, (load, second) -> {
                     load.version = second / (12 * HOUR);
                     load.medianMillis *= second % (12 * HOUR) < 90 ? 10 : 1;
                 })),

@@ -24,8 +24,8 @@ public record CausePlan(
     /** The rule of the alerts that stand for incidents. */
     public static final String RULE = "root_cause";
 
-/** The rule of the alerts of objectives. */
-public static final String OBJECTIVE_RULE = "objective_burn";
+    /** The rule of the alerts of objectives. */
+    public static final String OBJECTIVE_RULE = "objective_burn";
 
     public static final CausePlan NONE = new CausePlan(false, Set.of(), Map.of(), Map.of(), Map.of());
 

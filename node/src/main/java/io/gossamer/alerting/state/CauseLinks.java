@@ -1,7 +1,7 @@
 package io.gossamer.alerting.state;
 
-import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertPhase;
@@ -31,12 +31,12 @@ final class CauseLinks {
     static final long OUTLAST_NANOS = Duration.ofMinutes(2).toNanos();
 
     /** Most rules look back over five minutes. */
-static final long RULE_OUTLAST_NANOS = Duration.ofMinutes(6).toNanos();
+    static final long RULE_OUTLAST_NANOS = Duration.ofMinutes(6).toNanos();
 
-/** The critical burn rates of an objective fall within half an hour of a repair. */
-static final long OBJECTIVE_OUTLAST_NANOS = Duration.ofMinutes(35).toNanos();
+    /** The critical burn rates of an objective fall within half an hour of a repair. */
+    static final long OBJECTIVE_OUTLAST_NANOS = Duration.ofMinutes(35).toNanos();
 
-/** How long a cause's notification may wait in its group, or be retried, and still stand for other alerts. */
+    /** How long a cause's notification may wait in its group, or be retried, and still stand for other alerts. */
     static final long QUEUED_NANOS_MAX = Duration.ofMinutes(2).toNanos();
 
     /** Leaves room in the alert's record, which would be refused whole if it grew too large. */
@@ -120,13 +120,14 @@ static final long OBJECTIVE_OUTLAST_NANOS = Duration.ofMinutes(35).toNanos();
         }
     }
 
-private static boolean isOver(AlertRecord cause, AlertRecord.Builder alert, StateMoment now) {
- long outlast = cause.getRule().equals(CausePlan.RULE) ? 0 : OUTLAST_NANOS;
- if (QueryAlerts.owns(alert.getKey())) {
-   outlast = alert.getRule().equals(CausePlan.OBJECTIVE_RULE) ? OBJECTIVE_OUTLAST_NANOS : RULE_OUTLAST_NANOS;
- }
- return cause.hasResolvedAt() && now.getStateNanos() - cause.getResolvedAt().getStateNanos() >= outlast;
-}
+    private static boolean isOver(AlertRecord cause, AlertRecord.Builder alert, StateMoment now) {
+        long outlast = cause.getRule().equals(CausePlan.RULE) ? 0 : OUTLAST_NANOS;
+        if (QueryAlerts.owns(alert.getKey())) {
+            outlast = alert.getRule().equals(CausePlan.OBJECTIVE_RULE) ? OBJECTIVE_OUTLAST_NANOS : RULE_OUTLAST_NANOS;
+        }
+        return cause.hasResolvedAt()
+                && now.getStateNanos() - cause.getResolvedAt().getStateNanos() >= outlast;
+    }
 
     /** Takes back those of the alert's notifications from index {@code added} on that its cause makes unnecessary, or may soon. */
     void withhold(ControlView view, AlertRecord.Builder alert, int added, StateMoment now) {
@@ -184,17 +185,19 @@ private static boolean isOver(AlertRecord cause, AlertRecord.Builder alert, Stat
             if (arrives
                     && record.getReceiver().equals(receiver)
                     && record.getTransition().equals(Outbox.FIRING)
-                    && (isUnanswered(cause, alert) || alert.getPendingAt().getStateNanos() - queuedNanos < SAME_INCIDENT_NANOS)) {
+                    && (isUnanswered(cause, alert)
+                            || alert.getPendingAt().getStateNanos() - queuedNanos < SAME_INCIDENT_NANOS)) {
                 return true;
             }
         }
         return false;
     }
 
-/** Whoever has yet to take an incident in hand gains nothing from another page about it, nor from a rule that lags behind its end. */
-private static boolean isUnanswered(AlertRecord cause, AlertRecord.Builder alert) {
- return cause.getRule().equals(CausePlan.RULE) && (cause.hasResolvedAt() ? QueryAlerts.owns(alert.getKey()) : !cause.hasAcknowledged());
-}
+    /** Whoever has yet to take an incident in hand gains nothing from another page about it, nor from a rule that lags behind its end. */
+    private static boolean isUnanswered(AlertRecord cause, AlertRecord.Builder alert) {
+        return cause.getRule().equals(CausePlan.RULE)
+                && (cause.hasResolvedAt() ? QueryAlerts.owns(alert.getKey()) : !cause.hasAcknowledged());
+    }
 
     private static int rank(String severity) {
         return List.of("info", "warning", "critical").indexOf(severity);

@@ -128,9 +128,9 @@ public final class CauseThresholds {
     static final long AFTERMATH_MILLIS = 30_000;
 
     /** Unexplained trouble of two sites of one server is one incident only if it begins within this time. */
-static final long SITES_APART_MILLIS_MAX = 60_000;
+    static final long SITES_APART_MILLIS_MAX = 60_000;
 
-/** Logs are sampled, so this many lines can stand for any number of failed requests. */
+    /** Logs are sampled, so this many lines can stand for any number of failed requests. */
     static final int MATCHING_LINES_MAX = 50;
     /** A pool that merely grows stays below this many connections. */
     static final int CROWDING_CONNECTIONS_MIN = 20;

@@ -28,13 +28,16 @@ final class FaultSearch {
 
     private SiteView view;
 
-FaultSearch(Topology topology, Inquiry inquiry) { view = new SiteView(topology, Entity.NONE);
+    FaultSearch(Topology topology, Inquiry inquiry) {
+        view = new SiteView(topology, Entity.NONE);
         this.topology = topology;
         this.inquiry = inquiry;
     }
 
     /** The other methods then answer as this symptom sees the topology. */
-Optional<Fault> from(Entity symptom) { view = new SiteView(topology, symptom); explained.clear();
+    Optional<Fault> from(Entity symptom) {
+        view = new SiteView(topology, symptom);
+        explained.clear();
         return topology.resolve(symptom).stream()
                 .flatMap(entity -> explain(entity, 0).stream())
                 .max(BEST)
@@ -70,7 +73,8 @@ Optional<Fault> from(Entity symptom) { view = new SiteView(topology, symptom); e
 
     private List<Fault> candidates(Entity entity, int depth) {
         List<Fault> found = new ArrayList<>();
-        view.about(entity).forEach(observation -> read(entity, observation, depth).forEach(found::add));
+        view.about(entity)
+                .forEach(observation -> read(entity, observation, depth).forEach(found::add));
         likelyOwn(entity).forEach(observation -> read(entity, observation, depth)
                 .map(fault -> fault.weighing(fault.weight() - CauseThresholds.DOUBT_PENALTY))
                 .forEach(found::add));
@@ -107,7 +111,9 @@ Optional<Fault> from(Entity symptom) { view = new SiteView(topology, symptom); e
     private Optional<Observation> restart(Entity entity) {
         return all(entity, Kind.STARTED)
                 .filter(start -> isTrigger(start)
-                        && !topology.isTraced(entity) && isSampled(entity) && inquiry.onsetMillis() - start.onsetMillis() <= CauseThresholds.SLACK_NANOS / 1_000_000
+                        && !topology.isTraced(entity)
+                        && isSampled(entity)
+                        && inquiry.onsetMillis() - start.onsetMillis() <= CauseThresholds.SLACK_NANOS / 1_000_000
                         && inquiry.nowMillis() - start.onsetMillis() > CauseThresholds.QUIET_MILLIS)
                 .findFirst();
     }
@@ -182,9 +188,8 @@ Optional<Fault> from(Entity symptom) { view = new SiteView(topology, symptom); e
                 .toList();
         if (observation.is(Kind.FAILING) && callees.isEmpty() && entity.role() == Product.Role.PROXY) {
             // A proxy logs its own failures, so it has only passed these on.
-            List<Entity> behind = view.calledBy(entity).stream()
-                    .filter(FaultSearch::runsCode)
-                    .toList();
+            List<Entity> behind =
+                    view.calledBy(entity).stream().filter(FaultSearch::runsCode).toList();
             callees = behind.size() == 1 && view.otherSites(entity).isEmpty() ? behind : callees;
         }
         return callees.isEmpty() || observation.is(Kind.WARNING, Kind.DOUBTFUL, Kind.SATURATED)

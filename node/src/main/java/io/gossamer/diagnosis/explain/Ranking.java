@@ -112,7 +112,13 @@ public final class Ranking {
             Cause cause = causes.stream()
                     .filter(other ->
                             other.suspect().getIdentity().equals(found.suspect().getIdentity())
-                                    && (other.isConfident() || (!found.isConfident() && (fault.get().mechanism() != Mechanism.FAILING || other.suspect().getDescription().equals(found.suspect().getDescription())))))
+                                    && (other.isConfident()
+                                            || (!found.isConfident()
+                                                    && (fault.get().mechanism() != Mechanism.FAILING
+                                                            || other.suspect()
+                                                                    .getDescription()
+                                                                    .equals(found.suspect()
+                                                                            .getDescription())))))
                     .findFirst()
                     .orElse(found);
             for (Cause effect : charged) {
@@ -304,7 +310,8 @@ public final class Ranking {
             reaches.forEach((other, reach) -> {
                 Integer joined = numbers.get(other);
                 if (joined != null
-                        && !joined.equals(number) && !areSeparateSites(service, other, complaints)
+                        && !joined.equals(number)
+                        && !areSeparateSites(service, other, complaints)
                         && !Collections.disjoint(reach, reaches.getOrDefault(service, Set.of()))) {
                     numbers.replaceAll((each, own) -> own.equals(joined) ? number : own);
                 }
@@ -313,10 +320,15 @@ public final class Ranking {
         return numbers;
     }
 
-/** A fault of their common server would have hit both at once. */
-private boolean areSeparateSites(ServiceId one, ServiceId other, List<Complaint> complaints) {
- return Set.copyOf(topology.resolve(Entity.service(one))).equals(Set.copyOf(topology.resolve(Entity.service(other))))
-   && complaints.stream().filter(first -> first.service().equals(one)).noneMatch(first -> complaints.stream().anyMatch(second -> second.service().equals(other)
-        && Math.abs(first.onsetMillis() - second.onsetMillis()) <= CauseThresholds.SITES_APART_MILLIS_MAX));
-}
+    /** A fault of their common server would have hit both at once. */
+    private boolean areSeparateSites(ServiceId one, ServiceId other, List<Complaint> complaints) {
+        return new HashSet<>(topology.resolve(Entity.service(one)))
+                        .equals(new HashSet<>(topology.resolve(Entity.service(other))))
+                && complaints.stream()
+                        .filter(first -> first.service().equals(one))
+                        .noneMatch(first -> complaints.stream()
+                                .anyMatch(second -> second.service().equals(other)
+                                        && Math.abs(first.onsetMillis() - second.onsetMillis())
+                                                <= CauseThresholds.SITES_APART_MILLIS_MAX));
+    }
 }

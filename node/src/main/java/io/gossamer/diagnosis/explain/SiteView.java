@@ -1,33 +1,47 @@
 package io.gossamer.diagnosis.explain;
 
-import java.util.stream.Stream;
-import java.util.List;
+import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
-import io.gossamer.topology.Entity;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** What concerns one symptom at a server with several sites. The failures and the upstreams of its other sites do not. */
 record SiteView(Topology topology, Entity symptom) {
     Stream<Observation> about(Entity entity) {
         Stream<Observation> all = topology.about(entity).stream();
         List<Entity> others = otherSites(entity);
-        return others.isEmpty() ? all : all.filter(each -> !(each.is(Observation.Kind.FAILING) && others.contains(each.entity()))
-            && each.pointsAt().stream().flatMap(callee -> topology.resolve(callee).stream()).noneMatch(callee -> servesOnly(others, callee)));
+        return others.isEmpty()
+                ? all
+                : all.filter(each -> !(each.is(Observation.Kind.FAILING) && others.contains(each.entity()))
+                        && each.pointsAt().stream()
+                                .flatMap(callee -> topology.resolve(callee).stream())
+                                .noneMatch(callee -> servesOnly(others, callee)));
     }
 
     List<Entity> calledBy(Entity entity) {
         List<Entity> others = otherSites(entity);
-        return topology.calledBy(entity).stream().filter(callee -> !servesOnly(others, callee)).toList();
+        return topology.calledBy(entity).stream()
+                .filter(callee -> !servesOnly(others, callee))
+                .toList();
     }
 
     /** Empty unless the symptom is that of one of this server's sites. */
     List<Entity> otherSites(Entity server) {
-        return symptom.isService() && !topology.isTraced(symptom) && topology.resolve(symptom).contains(server)
-            ? topology.servicesOf(server).stream().filter(site -> !site.name().equals(symptom.name())).toList() : List.of();
+        return symptom.isService()
+                        && !topology.isTraced(symptom)
+                        && topology.resolve(symptom).contains(server)
+                ? topology.servicesOf(server).stream()
+                        .filter(site -> !site.name().equals(symptom.name()))
+                        .toList()
+                : List.of();
     }
 
     /** Only an access log that names the upstream can tell. */
     private boolean servesOnly(List<Entity> others, Entity callee) {
         List<Entity> own = topology.calledBy(symptom);
-        return !own.isEmpty() && !own.contains(callee) && others.stream().anyMatch(site -> topology.calledBy(site).contains(callee));
+        return !own.isEmpty()
+                && !own.contains(callee)
+                && others.stream().anyMatch(site -> topology.calledBy(site).contains(callee));
     }
 }

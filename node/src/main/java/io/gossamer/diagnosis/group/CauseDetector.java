@@ -181,8 +181,9 @@ public final class CauseDetector implements Detector {
         return Verdict.clearedFor("it no longer affects any service", clearNanos);
     }
 
-/** A symptom that returns waits for an analysis. If its incident resolved meanwhile, it would page again. */
-private boolean isAboutToResolve(AlertRecord incident) {
- return stateNanos.getAsLong() - incident.getClearSince().getStateNanos() >= config.holdFor().toNanos() - SymptomGroups.OPENING_NANOS;
-}
+    /** A symptom that returns waits for an analysis. If its incident resolved meanwhile, it would page again. */
+    private boolean isAboutToResolve(AlertRecord incident) {
+        return stateNanos.getAsLong() - incident.getClearSince().getStateNanos()
+                >= config.holdFor().toNanos() - SymptomGroups.OPENING_NANOS;
+    }
 }

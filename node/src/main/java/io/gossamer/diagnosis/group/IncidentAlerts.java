@@ -186,7 +186,8 @@ final class IncidentAlerts {
     private AlertRecord worst(OpenIncident incident) {
         return Collections.max(
                 incident.symptoms,
-                Comparator.comparing(SymptomAlerts::isDue).thenComparing(SymptomAlerts::isFiring)
+                Comparator.comparing(SymptomAlerts::isDue)
+                        .thenComparing(SymptomAlerts::isFiring)
                         .thenComparing(SymptomAlerts::isSymptom)
                         .thenComparingDouble(mesh::loss)
                         .thenComparing(alert -> !alert.getRule().equals(ServiceRule.LATENCY.ruleName))

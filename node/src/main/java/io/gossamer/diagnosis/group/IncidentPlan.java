@@ -111,8 +111,9 @@ final class IncidentPlan {
                                         .map(lead -> lead.getPendingAt().getWallUnixMillis())
                                         .orElse(mesh.wallUnixMillis())))
                 .findFirst();
-        Optional<AlertRecord> lead =
-                incident.flatMap(each -> each.lead).or(() -> RuleAlertLinks.outage(finding, began, mesh)).or(() -> incident.isPresent() ? Optional.empty() : RuleAlertLinks.endedIncident(finding, began, mesh));
+        Optional<AlertRecord> lead = incident.flatMap(each -> each.lead)
+                .or(() -> RuleAlertLinks.outage(finding, began, mesh))
+                .or(() -> incident.isPresent() ? Optional.empty() : RuleAlertLinks.endedIncident(finding, began, mesh));
         boolean fresh = open.filter(alert -> alert.hasFiringAt()
                         && mesh.stateNanos() - alert.getFiringAt().getStateNanos()
                                 > waitNanos + SymptomGroups.OPENING_NANOS)

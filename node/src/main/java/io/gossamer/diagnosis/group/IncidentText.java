@@ -62,7 +62,8 @@ final class IncidentText {
                         .setSignal("guess")
                         .setText("Most likely: " + cause.suspect().getSummary())));
         List<String> affected = symptoms.stream()
-                .filter(alert -> !SymptomAlerts.service(alert).equals(service) && alert.getSilencedBy().isEmpty())
+                .filter(alert -> !SymptomAlerts.service(alert).equals(service)
+                        && alert.getSilencedBy().isEmpty())
                 .map(alert -> SymptomAlerts.service(alert).name())
                 .distinct()
                 .sorted()

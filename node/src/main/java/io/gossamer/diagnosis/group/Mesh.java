@@ -45,15 +45,18 @@ record Mesh(
         String id = symptom.getCauseId();
         return id.isEmpty() || id.equals(symptom.getInhibitedBy())
                 ? Optional.empty()
-                : find(id)
-                        .filter(alert -> alert.hasFiringAt()
-                                && !(alert.hasResolvedAt() && alert.getRule().equals(CausePlan.RULE)));
+                : find(id).filter(alert -> alert.hasFiringAt()
+                        && !(alert.hasResolvedAt() && alert.getRule().equals(CausePlan.RULE)));
     }
 
     /** An open or resolved alert. */
-Optional<AlertRecord> find(String id) { return Optional.ofNullable(control.open().get(id)).or(() -> control.resolved().stream().filter(alert -> alert.getId().equals(id)).findFirst()); }
+    Optional<AlertRecord> find(String id) {
+        return Optional.ofNullable(control.open().get(id)).or(() -> control.resolved().stream()
+                .filter(alert -> alert.getId().equals(id))
+                .findFirst());
+    }
 
-/** The open alerts that meet a condition. */
+    /** The open alerts that meet a condition. */
     List<AlertRecord> oldestFirst(Predicate<AlertRecord> condition) {
         return control.open().values().stream()
                 .filter(condition)

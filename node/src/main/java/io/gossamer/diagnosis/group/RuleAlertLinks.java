@@ -1,8 +1,7 @@
 package io.gossamer.diagnosis.group;
 
-import java.util.Comparator;
-import io.gossamer.alerting.rule.CausePlan;
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.config.RuleNames;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
@@ -11,6 +10,8 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.ServiceId;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +57,7 @@ final class RuleAlertLinks {
 
     /** Trouble of one of an incident's services belongs to it unless it is older. That of the guilty host must begin with it. */
     static boolean joins(
-            Finding finding, long beganMillis, Set<ServiceId> services, List<String> hosts, long onsetMillis) {
+            Finding finding, long beganMillis, Collection<ServiceId> services, List<String> hosts, long onsetMillis) {
         long after = beganMillis - onsetMillis;
         return after >= -BEFORE_MILLIS_MAX
                 && (services.stream().anyMatch(service -> isAbout(finding, service))
@@ -85,18 +86,31 @@ final class RuleAlertLinks {
     }
 
     /** A rule looks back over a range, so it may fire only once its service has recovered. An objective may even follow the resolution. */
-static Optional<AlertRecord> endedIncident(Finding finding, long beganMillis, Mesh mesh) {
- Stream<AlertRecord> resolved = finding.kind().equals(CausePlan.OBJECTIVE_RULE) ? mesh.control().resolved().stream()
-    .filter(alert -> beganMillis - alert.getResolvedAt().getWallUnixMillis() <= AFTER_MILLIS_MAX) : Stream.empty();
- String ownId = mesh.control().open(finding.kind(), finding.key()).map(AlertRecord::getId).orElse(finding.key());
- return Stream.concat(mesh.oldestFirst(AlertRecord::hasClearSince).stream(), resolved)
-   .filter(symptom -> SymptomAlerts.isSymptom(symptom) && joins(finding, beganMillis, Set.of(SymptomAlerts.service(symptom)), List.of(), symptom.getPendingAt().getWallUnixMillis()))
-   .flatMap(symptom -> mesh.find(symptom.getCauseId()).stream())
-   .filter(lead -> lead.hasFiringAt() && !lead.getId().equals(ownId) && !lead.getCauseId().equals(ownId))
-   .max(Comparator.comparingLong(lead -> lead.getFiringAt().getStateNanos()));
-}
+    static Optional<AlertRecord> endedIncident(Finding finding, long beganMillis, Mesh mesh) {
+        Stream<AlertRecord> resolved = finding.kind().equals(CausePlan.OBJECTIVE_RULE)
+                ? mesh.control().resolved().stream()
+                        .filter(alert -> beganMillis - alert.getResolvedAt().getWallUnixMillis() <= AFTER_MILLIS_MAX)
+                : Stream.empty();
+        String ownId = mesh.control()
+                .open(finding.kind(), finding.key())
+                .map(AlertRecord::getId)
+                .orElse(finding.key());
+        return Stream.concat(mesh.oldestFirst(AlertRecord::hasClearSince).stream(), resolved)
+                .filter(symptom -> SymptomAlerts.isSymptom(symptom)
+                        && joins(
+                                finding,
+                                beganMillis,
+                                List.of(SymptomAlerts.service(symptom)),
+                                List.of(),
+                                symptom.getPendingAt().getWallUnixMillis()))
+                .flatMap(symptom -> mesh.find(symptom.getCauseId()).stream())
+                .filter(lead -> lead.hasFiringAt()
+                        && !lead.getId().equals(ownId)
+                        && !lead.getCauseId().equals(ownId))
+                .max(Comparator.comparingLong(lead -> lead.getFiringAt().getStateNanos()));
+    }
 
-private static boolean isOfProgram(AlertRecord alert, Finding finding) {
+    private static boolean isOfProgram(AlertRecord alert, Finding finding) {
         if (!RuleNames.OF_HOSTS.contains(alert.getRule()) || !alert.getRule().startsWith("program_")) {
             return false;
         }

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.group;
 
-import io.gossamer.alerting.rule.QueryAlerts;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
@@ -83,10 +83,13 @@ final class SymptomGroups {
                 .filter(alert -> SymptomAlerts.isFiring(alert)
                         && alert.getCause().getIdentity().equals(cause.suspect().getIdentity())
                         && (alert.getRule().equals(CausePlan.RULE) || (canLead(alert) && !onlyRelays(alert))))
- .findFirst(); }
+                .findFirst();
+    }
 
-/** A target or a rule that paged first is given its incident's cause. It may outlast that incident, and must not stand for the next. */
-private static boolean onlyRelays(AlertRecord alert) { return alert.containsLabels("target") || QueryAlerts.owns(alert.getKey()); }
+    /** A target or a rule that paged first is given its incident's cause. It may outlast that incident, and must not stand for the next. */
+    private static boolean onlyRelays(AlertRecord alert) {
+        return alert.containsLabels("target") || QueryAlerts.owns(alert.getKey());
+    }
 
     /** The sample of a lasting fault moves on, and its onset with it. It must not seem to begin with an alert that comes later. */
     private Cause withKnownOnset(Cause cause) {
@@ -262,9 +265,12 @@ private static boolean onlyRelays(AlertRecord alert) { return alert.containsLabe
     }
 
     private void joinOrOpen(AlertRecord symptom) {
-if (symptom.getRule().equals(ServiceRule.ABSENT.ruleName) && findings.lacks(SymptomAlerts.service(symptom)) && !findings.examined().contains(symptom.getId()) && !hasWaited(symptom)) {
- return; // the next analysis may show that it is not connected
-}
+        if (symptom.getRule().equals(ServiceRule.ABSENT.ruleName)
+                && findings.lacks(SymptomAlerts.service(symptom))
+                && !findings.examined().contains(symptom.getId())
+                && !hasWaited(symptom)) {
+            return; // the next analysis may show that it is not connected
+        }
         Optional<OpenIncident> connected = incidents.stream()
                 .filter(incident -> isConnected(incident, SymptomAlerts.service(symptom)) && mayJoin(symptom, incident))
                 .filter(incident -> incident.lead

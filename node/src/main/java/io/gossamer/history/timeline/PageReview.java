@@ -97,7 +97,9 @@ public final class PageReview {
         alerts.sort(Comparator.comparing(PastIncident::getFiringAt, Timestamps.comparator())
                 .thenComparing(PastIncident::getRule)
                 .thenComparing(PastIncident::getSubject));
-        alerts.stream().sorted(Comparator.comparing(PastIncident::getSilenced)).forEachOrdered(alert -> firstByCause.putIfAbsent(alert.getCauseId(), alert));
+        alerts.stream()
+                .sorted(Comparator.comparing(PastIncident::getSilenced))
+                .forEachOrdered(alert -> firstByCause.putIfAbsent(alert.getCauseId(), alert));
         boolean delivered = alerts.stream().anyMatch(PastIncident::getNotified);
         Map<AlertReview.Row, List<PastIncident>> groups = new HashMap<>();
         for (PastIncident alert : alerts) {

@@ -1,6 +1,5 @@
 package io.gossamer.logs.follow;
 
-import io.gossamer.tracing.requests.AccessLogs;
 import io.gossamer.host.Pods;
 import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.logs.format.ReadTime;
@@ -8,6 +7,7 @@ import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.tracing.ingest.SkewedLogs;
+import io.gossamer.tracing.requests.AccessLogs;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.ZoneId;
@@ -59,8 +59,9 @@ final class FileRecords {
                             Attributes.of("k8s.pod.name", inPod.group(2)))));
         }
         String site = source.isDiscovered() ? AccessLogs.siteOf(path) : "";
-String given = site.isEmpty() ? source.service() : site;
-service = !given.isEmpty() ? given
+        String given = site.isEmpty() ? source.service() : site;
+        service = !given.isEmpty()
+                ? given
                 : podUid.isEmpty()
                         ? serviceOf(path)
                         : pod.map(Pods.Identity::service).orElse(inPod.group(4));

@@ -1,8 +1,5 @@
 package io.gossamer.logs.follow;
 
-import java.util.TreeMap;
-import java.util.ArrayList;
-import io.gossamer.topology.Product;
 import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.HostPrograms;
@@ -10,6 +7,7 @@ import io.gossamer.proto.Program;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.text.Escape;
+import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -17,18 +15,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Says for each server which of its logs are read, what is missing, and the one step that would fix it. Thread-safe. */
 final class LogCoverage {
     private static final int LISTED_MAX = 16;
     private static final int FILES_MAX = 512;
-private static final int PROGRAMS_MAX = 1_024;
+    private static final int PROGRAMS_MAX = 1_024;
     /** By the names of the servers that can write an access log. */
     private static final Map<String, String> ACCESS_LOG_STEPS = Map.of(
             "nginx", "Turn on access_log, or give its path and log_format in host.logs.files.",
@@ -41,11 +41,15 @@ private static final int PROGRAMS_MAX = 1_024;
             "nginx", "Add $request_time to the end of its log_format.",
             "Apache", "Add %{ms}Tms to the end of its LogFormat.");
 
-/** What has arrived in one file, or by the journal or syslog, since the daemon started. */
-private static final class Seen { boolean requests; boolean durations; }
+    /** What has arrived in one file, or by the journal or syslog, since the daemon started. */
+    private static final class Seen {
+        boolean requests;
+        boolean durations;
+    }
 
     /** By program, and by file or channel. */
-private final Map<String, Map<String, Seen>> seen = new HashMap<>();
+    private final Map<String, Map<String, Seen>> seen = new HashMap<>();
+
     private Map<String, List<String>> paths = Map.of();
     private List<LogFiles.Failure> failures = List.of();
     private boolean followsJournal;
@@ -66,9 +70,11 @@ private final Map<String, Map<String, Seen>> seen = new HashMap<>();
                 continue;
             }
             Map<String, Seen> channels = seen.computeIfAbsent(program, name -> new TreeMap<>());
-if (channels.size() > FILES_MAX) { channels.clear(); }
-String file = Attributes.text(resource, LogAttributes.FILE);
-Seen of = channels.computeIfAbsent(file.isEmpty() ? channel : file, first -> new Seen());
+            if (channels.size() > FILES_MAX) {
+                channels.clear();
+            }
+            String file = Attributes.text(resource, LogAttributes.FILE);
+            Seen of = channels.computeIfAbsent(file.isEmpty() ? channel : file, first -> new Seen());
             if (!of.durations && LogAttributes.isRequest(entry.log().getAttributesList())) {
                 of.requests = true;
                 of.durations = Attributes.find(entry.log().getAttributesList(), LogAttributes.DURATION_SECONDS) != null;
@@ -94,10 +100,13 @@ Seen of = channels.computeIfAbsent(file.isEmpty() ? channel : file, first -> new
                     && !program.getCommand().isEmpty()
                     && !program.getName().equals("gossamer")
                     && (discover || channels.values().stream().anyMatch(each -> each.requests))) {
- List<BlindSpot> spots = ofFiles(program.getName(), !program.getService().isEmpty());
- program.addAllBlindSpots(spots.isEmpty() ? missingLog(program, channels).stream().toList() : spots);
-} }
-addUnlisted(reply);
+                List<BlindSpot> spots =
+                        ofFiles(program.getName(), !program.getService().isEmpty());
+                program.addAllBlindSpots(
+                        spots.isEmpty() ? missingLog(program, channels).stream().toList() : spots);
+            }
+        }
+        addUnlisted(reply);
         if (!followsJournal && Journal.obstacle().equals(Optional.of(Journal.DENIED))) {
             reply.addNotes(Journal.DENIED);
         }
@@ -109,43 +118,63 @@ addUnlisted(reply);
     }
 
     /** A server is not listed as one if it has only a Unix socket, or if the owner of its port is unknown. */
-private void addUnlisted(HostPrograms.Builder reply) {
- Set<String> names = new TreeSet<>(paths.keySet());
- failures.forEach(failure -> names.add(failure.source().service()));
- reply.getProgramsList().stream().filter(program -> !program.getState().equals("running")).forEach(program -> names.remove(program.getName()));
- names.stream().filter(name -> Product.ofProgram(name).isPresent())
-   .flatMap(name -> ofFiles(name, false).stream().map(spot -> name + ": " + spot.getProblem() + " " + spot.getFix()))
-   .limit(LISTED_MAX).forEach(reply::addNotes);
-}
+    private void addUnlisted(HostPrograms.Builder reply) {
+        Set<String> names = new TreeSet<>(paths.keySet());
+        failures.forEach(failure -> names.add(failure.source().service()));
+        reply.getProgramsList().stream()
+                .filter(program -> !program.getState().equals("running"))
+                .forEach(program -> names.remove(program.getName()));
+        names.stream()
+                .filter(name -> Product.ofProgram(name).isPresent())
+                .flatMap(name -> ofFiles(name, false).stream()
+                        .map(spot -> name + ": " + spot.getProblem() + " " + spot.getFix()))
+                .limit(LISTED_MAX)
+                .forEach(reply::addNotes);
+    }
 
-/** @param traced whether spans say all about the program's requests */
-private List<BlindSpot> ofFiles(String name, boolean traced) {
- List<BlindSpot> spots = new ArrayList<>();
- failures.stream().filter(failure -> failure.source().service().equals(name)).findFirst().ifPresent(failure -> spots.add(failure.description()));
- Map<String, Seen> channels = traced ? Map.of() : seen.getOrDefault(name, Map.of());
- List<String> unknown = new ArrayList<>();
- List<String> untimed = new ArrayList<>();
- channels.forEach((channel, of) -> {
-   if (of.requests && !of.durations) { untimed.add(channel); }
-   else if (!of.requests && channel.indexOf("access", channel.lastIndexOf('/')) >= 0) { unknown.add(channel); }
- });
- if (!unknown.isEmpty()) {
-   spots.add(spot("no_requests", "No request is recognised in " + listed(unknown) + ".", "Give the path and its format in host.logs.files, and do not compress it."));
- }
- if (!untimed.isEmpty()) {
-   String which = channels.values().stream().anyMatch(each -> each.durations) ? "There are no durations in " + listed(untimed) : "Its access log has no durations";
-   spots.add(spot("no_durations", which + ", so slow requests go unnoticed.", DURATION_STEPS.getOrDefault(name, "End each line with the duration and its unit, such as 12ms.")));
- }
- return spots;
-}
+    /** @param traced whether spans say all about the program's requests */
+    private List<BlindSpot> ofFiles(String name, boolean traced) {
+        List<BlindSpot> spots = new ArrayList<>();
+        failures.stream()
+                .filter(failure -> failure.source().service().equals(name))
+                .findFirst()
+                .ifPresent(failure -> spots.add(failure.description()));
+        Map<String, Seen> channels = traced ? Map.of() : seen.getOrDefault(name, Map.of());
+        List<String> unknown = new ArrayList<>();
+        List<String> untimed = new ArrayList<>();
+        channels.forEach((channel, of) -> {
+            if (of.requests && !of.durations) {
+                untimed.add(channel);
+            } else if (!of.requests && channel.indexOf("access", channel.lastIndexOf('/')) >= 0) {
+                unknown.add(channel);
+            }
+        });
+        if (!unknown.isEmpty()) {
+            spots.add(spot(
+                    "no_requests",
+                    "No request is recognised in " + listed(unknown) + ".",
+                    "Give the path and its format in host.logs.files, and do not compress it."));
+        }
+        if (!untimed.isEmpty()) {
+            String which = channels.values().stream().anyMatch(each -> each.durations)
+                    ? "There are no durations in " + listed(untimed)
+                    : "Its access log has no durations";
+            spots.add(spot(
+                    "no_durations",
+                    which + ", so slow requests go unnoticed.",
+                    DURATION_STEPS.getOrDefault(name, "End each line with the duration and its unit, such as 12ms.")));
+        }
+        return spots;
+    }
 
-private static String listed(List<String> files) {
- int shown = Math.min(5, files.size());
- return Escape.line(String.join(", ", files.subList(0, shown))) + (files.size() > shown ? " and " + (files.size() - shown) + " more" : "");
-}
+    private static String listed(List<String> files) {
+        int shown = Math.min(5, files.size());
+        return Escape.line(String.join(", ", files.subList(0, shown)))
+                + (files.size() > shown ? " and " + (files.size() - shown) + " more" : "");
+    }
 
-private static Optional<BlindSpot> missingLog(Program.Builder program, Map<String, Seen> channels) {
- String name = program.getName();
+    private static Optional<BlindSpot> missingLog(Program.Builder program, Map<String, Seen> channels) {
+        String name = program.getName();
         if (program.getLogsCount() == 0) {
             return Optional.of(
                     !program.getUnit().isEmpty() && Journal.obstacle().equals(Optional.of(Journal.DENIED))
@@ -158,8 +187,10 @@ private static Optional<BlindSpot> missingLog(Program.Builder program, Map<Strin
                                     "No log was found.",
                                     "Add {path: FILE, service: " + name + "} to host.logs.files."));
         }
-        if (!program.getService().isEmpty() || channels.values().stream().anyMatch(each -> each.requests)) { return Optional.empty(); }
-return Optional.ofNullable(ACCESS_LOG_STEPS.get(name))
+        if (!program.getService().isEmpty() || channels.values().stream().anyMatch(each -> each.requests)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(ACCESS_LOG_STEPS.get(name))
                 .filter(step -> program.getState().equals("established"))
                 .map(step -> spot("no_requests", "No request has appeared in its logs.", step));
     }

@@ -1,13 +1,13 @@
 package io.gossamer.logs.format;
 
-import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The Common Log Format and what nginx, Apache, Traefik, Tomcat, Puma and Gunicorn put around it. */
 final class CommonLogFormat implements LogFormat {
-private static final Pattern ADDRESS = Pattern.compile("\\d+(?:\\.\\d+){3}|[\\da-f]*:[\\da-f]*:[\\da-f:.]+");
+    private static final Pattern ADDRESS = Pattern.compile("\\d+(?:\\.\\d+){3}|[\\da-f]*:[\\da-f]*:[\\da-f:.]+");
 
     @Override
     public String name() {
@@ -57,8 +57,10 @@ private static final Pattern ADDRESS = Pattern.compile("\\d+(?:\\.\\d+){3}|[\\da
         while (word.endsWith(",")) {
             word = in.word();
         }
-        if (!in.hasMore()) { return ADDRESS.matcher(request.client).matches(); }
-return in.word().equals("-") || (!in.word().isEmpty() && !in.hasMore());
+        if (!in.hasMore()) {
+            return ADDRESS.matcher(request.client).matches();
+        }
+        return in.word().equals("-") || (!in.word().isEmpty() && !in.hasMore());
     }
 
     /** A bare whole number is not taken for a duration, because it may as well be a size. */

@@ -50,7 +50,11 @@ final class JsonFormat implements LogFormat {
             request.server = field.apply("request.host");
             request.bytes = field.apply("size");
             request.seconds = AccessFields.duration(field.apply("duration"));
-        } else if ((fields.containsKey("remote_addr") || (withoutMessage && !NamedFields.first(fields, "method", "request_method").isEmpty())) && !fields.containsKey("level")) {
+        } else if ((fields.containsKey("remote_addr")
+                        || (withoutMessage
+                                && !NamedFields.first(fields, "method", "request_method")
+                                        .isEmpty()))
+                && !fields.containsKey("level")) {
             fields.forEach(request::setVariable);
         }
         return request;

@@ -60,9 +60,9 @@ final class OperationBaseline {
     private long batchSize;
 
     private Refusals refusals = new Refusals();
-private boolean hasSucceeded;
-private long failuresInRow;
-private long failingSinceMillis;
+    private boolean hasSucceeded;
+    private long failuresInRow;
+    private long failingSinceMillis;
 
     OperationBaseline(String name) {
         this.name = name;
@@ -109,7 +109,9 @@ private long failingSinceMillis;
     }
 
     void addSuccess(OptionalDouble millis, long atMillis) {
-        refusals.addSuccess(atMillis); hasSucceeded = true; failuresInRow = 0;
+        refusals.addSuccess(atMillis);
+        hasSucceeded = true;
+        failuresInRow = 0;
         if (millis.isEmpty()) {
             return;
         }
@@ -127,12 +129,12 @@ private long failingSinceMillis;
     }
 
     /** Returns for how many milliseconds an operation that used to work has only failed, or 0 while that may be chance. */
-long addFailure(long atMillis) {
- failingSinceMillis = failuresInRow++ == 0 ? atMillis : failingSinceMillis;
- return hasSucceeded && failuresInRow >= SymptomLimits.FAILURES_IN_ROW_MIN ? atMillis - failingSinceMillis : 0;
-}
+    long addFailure(long atMillis) {
+        failingSinceMillis = failuresInRow++ == 0 ? atMillis : failingSinceMillis;
+        return hasSucceeded && failuresInRow >= SymptomLimits.FAILURES_IN_ROW_MIN ? atMillis - failingSinceMillis : 0;
+    }
 
-/** Returns whether the refusal counts as a failure. */
+    /** Returns whether the refusal counts as a failure. */
     boolean addRefusal(long atMillis) {
         return refusals.add(atMillis);
     }

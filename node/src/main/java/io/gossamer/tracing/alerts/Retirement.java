@@ -1,6 +1,5 @@
 package io.gossamer.tracing.alerts;
 
-import java.util.stream.Collectors;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Serves {@code RetireService}: finds the one service that a request names, and has every node forget it. Thread-safe. */
@@ -71,8 +71,14 @@ final class Retirement {
                                 && each.getNamespace().equals(request.getNamespace())))
                 .findFirst()
                 .orElseThrow(() -> CallFailure.invalid(
-                        services.size() + " services are named " + name + ": " + Escape.line(services.stream()
- .map(each -> "environment '" + each.getEnvironment() + "', namespace '" + each.getNamespace() + "'").sorted().limit(10).collect(Collectors.joining("; "))), "give the environment or namespace of one"));
+                        services.size() + " services are named " + name + ": "
+                                + Escape.line(services.stream()
+                                        .map(each -> "environment '" + each.getEnvironment() + "', namespace '"
+                                                + each.getNamespace() + "'")
+                                        .sorted()
+                                        .limit(10)
+                                        .collect(Collectors.joining("; "))),
+                        "give the environment or namespace of one"));
     }
 
     private CompletableFuture<RetireServiceReply> askAll(RetireServiceRequest request) {

@@ -91,7 +91,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private long troubledStep = Long.MIN_VALUE;
     private long troubledSinceUnixMillis;
     private long adoptedStep = Long.MIN_VALUE;
-private long brokenOperationUntilMillis = Long.MIN_VALUE;
+    private long brokenOperationUntilMillis = Long.MIN_VALUE;
     long seenUnixMillis;
 
     ServiceCounter(ServiceId id, long stepMillis, long nowMillis) {
@@ -163,8 +163,10 @@ private long brokenOperationUntilMillis = Long.MIN_VALUE;
         if (failed) {
             countBad(failures, request);
             remember(failedExamples, request);
-long windowMillis = SymptomLimits.WINDOW_STEPS * stepMillis;
-if (operation.addFailure(request.atMillis()) >= windowMillis) { brokenOperationUntilMillis = nowMillis + windowMillis / 2; }
+            long windowMillis = SymptomLimits.WINDOW_STEPS * stepMillis;
+            if (operation.addFailure(request.atMillis()) >= windowMillis) {
+                brokenOperationUntilMillis = nowMillis + windowMillis / 2;
+            }
         }
 
         boolean learned = thresholds.latency().isZero();
@@ -457,7 +459,8 @@ if (operation.addFailure(request.atMillis()) >= windowMillis) { brokenOperationU
                 .setUsualBad((float) usual.bad())
                 .setDispersion((float) usual.dispersion())
                 .setBurstSeconds((float) usual.burstSeconds())
-                .setRecovering(share.isRecovering(nowMillis)).setWholeOperation(share.defect == Defect.FAILED && nowMillis < brokenOperationUntilMillis)
+                .setRecovering(share.isRecovering(nowMillis))
+                .setWholeOperation(share.defect == Defect.FAILED && nowMillis < brokenOperationUntilMillis)
                 .build());
     }
 

@@ -53,8 +53,9 @@ final class ServiceCounts implements ShareEvidence.Counts {
         boolean enough = requests >= config.requestsMin();
         boolean overLimit = fixed && enough && share > limit;
         // A small share often passes by itself, but not if it is all of one operation.
-boolean broken = best.level == ShareEvidence.Level.LIKELY && nodes.stream().anyMatch(node -> node.share(defect).getWholeOperation());
-boolean ripe = stepped && (best.level == ShareEvidence.Level.RIPE || broken);
+        boolean broken = best.level == ShareEvidence.Level.LIKELY
+                && nodes.stream().anyMatch(node -> node.share(defect).getWholeOperation());
+        boolean ripe = stepped && (best.level == ShareEvidence.Level.RIPE || broken);
         boolean likely = (ripe || (requests > 0 && best.level.compareTo(ShareEvidence.Level.LIKELY) >= 0))
                 && (enough || !config.requestsMinSet());
         if (likely || overLimit) {

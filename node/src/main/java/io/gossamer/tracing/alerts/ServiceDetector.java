@@ -109,6 +109,11 @@ final class ServiceDetector implements Detector {
                     recovered,
                     Math.min(healthy.forMillis() * 1_000_000, config.window().toNanos() / 2));
         }
+        // Trouble that has returned, but is not yet certain, would page again just after the resolution.
+        if (assessment instanceof Assessment.Troubled
+                && open.filter(alert -> isAboutToResolve(alert, picture)).isPresent()) {
+            return Verdict.blind();
+        }
         // An idle minute does not undo a recovery, or a quiet service would page again after each request.
         if (open.filter(alert ->
                         alert.hasClearSince() || (!alert.hasFiringAt() && !(assessment instanceof Assessment.Unknown)))
@@ -127,5 +132,12 @@ final class ServiceDetector implements Detector {
                 assessment instanceof Assessment.Borderline
                         ? "just under its threshold for an hour"
                         : "too few requests for an hour");
+    }
+
+    private boolean isAboutToResolve(AlertRecord alert, MeshPicture picture) {
+        long leftMillis = config.holdFor().toMillis()
+                - (picture.wallUnixMillis() - alert.getClearSince().getWallUnixMillis());
+        return alert.hasClearSince()
+                && Math.abs(leftMillis) <= 2 * config.step().toMillis();
     }
 }

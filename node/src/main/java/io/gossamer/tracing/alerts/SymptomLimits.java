@@ -68,9 +68,9 @@ public final class SymptomLimits {
     public static final double DISPLACED_SHARE = 0.3;
 
     /** An operation is broken when this many of its requests in a row have failed, over a whole window. */
-static final int FAILURES_IN_ROW_MIN = 10;
+    static final int FAILURES_IN_ROW_MIN = 10;
 
-/** Trouble that lasts this long becomes the usual level. */
+    /** Trouble that lasts this long becomes the usual level. */
     static final long ADOPTION_MILLIS = Duration.ofDays(1).toMillis();
 
     private SymptomLimits() {}

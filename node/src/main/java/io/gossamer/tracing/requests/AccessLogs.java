@@ -36,8 +36,8 @@ public final class AccessLogs {
     private static final long TRACED_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** As in shop.access.log, access-shop.log or nginx/shop/access.log. */
-    private static final Pattern SITE_FILE =
-            Pattern.compile(".*/(?:([^/]+)[._-]access[._]log|access[._-]([a-z][^/]*)\\.log|(?:nginx|apache2)/([^/]+)/access\\.log)");
+    private static final Pattern SITE_FILE = Pattern.compile(
+            ".*/(?:([^/]+)[._-]access[._]log|access[._-]([a-z][^/]*)\\.log|(?:nginx|apache2)/([^/]+)/access\\.log)");
 
     private static final Set<String> NO_SITE = Set.of("other_vhosts", "ssl", "localhost", "default");
 
@@ -103,7 +103,7 @@ public final class AccessLogs {
     }
 
     /** The site that an access log's path names, or an empty string. */
-public static String siteOf(String file) {
+    public static String siteOf(String file) {
         Matcher name = SITE_FILE.matcher(file);
         String site = name.matches() ? name.replaceFirst("$1$2$3") : "";
         return NO_SITE.contains(site) ? "" : site;

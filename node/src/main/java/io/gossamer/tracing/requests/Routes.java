@@ -1,8 +1,8 @@
 package io.gossamer.tracing.requests;
 
-import java.util.List;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -15,9 +15,9 @@ final class Routes {
     private static final int SUCCESSES_MIN = 5;
 
     /** Further names below one path are those of users or articles. */
-private static final int CHILDREN_MAX = 25;
+    private static final int CHILDREN_MAX = 25;
 
-private static final int SEGMENTS_MAX = 3;
+    private static final int SEGMENTS_MAX = 3;
     private static final int SEGMENT_LENGTH_MAX = 32;
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
     private static final Set<String> ASSETS = Set.of(
@@ -27,17 +27,19 @@ private static final int SEGMENTS_MAX = 3;
     private final Map<String, Integer> candidates = new HashMap<>();
 
     /** By the beginning of a route, the segments that follow it. */
-private final Map<String, Set<String>> children = new HashMap<>();
+    private final Map<String, Set<String>> children = new HashMap<>();
 
-String of(String method, String path, boolean succeeded) {
+    String of(String method, String path, boolean succeeded) {
         String verb = METHODS.contains(method) ? method : "HTTP";
         String route = fold(new StringBuilder(verb).append(' '), path);
         if (routes.contains(route)) {
             return route;
         }
         route = foldCrowded(route);
-if (routes.contains(route)) { return route; }
-if (succeeded && routes.size() < ROUTES_MAX) {
+        if (routes.contains(route)) {
+            return route;
+        }
+        if (succeeded && routes.size() < ROUTES_MAX) {
             if (candidates.size() >= CANDIDATES_MAX) {
                 candidates.clear();
             }
@@ -50,23 +52,29 @@ if (succeeded && routes.size() < ROUTES_MAX) {
     }
 
     private void add(String route) {
- routes.add(route);
- String[] parts = route.split("/", -1);
- for (int i = 2; i < parts.length; i++) { children.computeIfAbsent(parent(parts, i), first -> new HashSet<>()).add(parts[i]); }
-}
+        routes.add(route);
+        String[] parts = route.split("/", -1);
+        for (int i = 2; i < parts.length; i++) {
+            children.computeIfAbsent(parent(parts, i), first -> new HashSet<>()).add(parts[i]);
+        }
+    }
 
-private String foldCrowded(String route) {
- String[] parts = route.split("/", -1);
- for (int i = 2; i < parts.length; i++) {
-  Set<String> known = children.getOrDefault(parent(parts, i), Set.of());
-  if (known.size() >= CHILDREN_MAX && !known.contains(parts[i])) { parts[i] = "{id}"; }
- }
- return String.join("/", parts);
-}
+    private String foldCrowded(String route) {
+        String[] parts = route.split("/", -1);
+        for (int i = 2; i < parts.length; i++) {
+            Set<String> known = children.getOrDefault(parent(parts, i), Set.of());
+            if (known.size() >= CHILDREN_MAX && !known.contains(parts[i])) {
+                parts[i] = "{id}";
+            }
+        }
+        return String.join("/", parts);
+    }
 
-private static String parent(String[] parts, int index) { return String.join("/", List.of(parts).subList(0, index)); }
+    private static String parent(String[] parts, int index) {
+        return String.join("/", List.of(parts).subList(0, index));
+    }
 
-private static String fold(StringBuilder route, String path) {
+    private static String fold(StringBuilder route, String path) {
         String type = path.substring(path.lastIndexOf('.') + 1);
         if (ASSETS.contains(type)) {
             return route.append("/*.").append(type).toString();

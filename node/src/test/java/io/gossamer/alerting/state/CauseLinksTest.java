@@ -2,8 +2,6 @@ package io.gossamer.alerting.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.proto.AlertPhase;
-import io.gossamer.proto.AlertChange;
 import io.gossamer.alerting.match.Matchers;
 import io.gossamer.alerting.route.Grouping;
 import io.gossamer.alerting.route.Route;
@@ -18,6 +16,8 @@ import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
 import io.gossamer.model.Tally;
+import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.Command;
@@ -318,17 +318,39 @@ class CauseLinksTest {
         assertThat(resent).containsExactly(false, false, true, false, true);
     }
 
-@Test void aRuleStaysWithItsResolvedIncidentForAsLongAsItLooksBack() {
- AlertRecord.Builder incident = AlertRecord.newBuilder().setId("c").setRule(CausePlan.RULE).setKey("c").setPhase(AlertPhase.PHASE_FIRING).setRevision(1);
- apply(Commands.alerts(stamp(), List.of(AlertChange.newBuilder().setAfter(incident).build())));
- incident.setPhase(AlertPhase.PHASE_RESOLVED).setRevision(2).getResolvedAtBuilder();
- apply(Commands.alerts(stamp(), List.of(AlertChange.newBuilder().setExpectedRevision(1).setAfter(incident).build())));
- Map.of("ShopErrors", 360, CausePlan.OBJECTIVE_RULE, 2_100).forEach((rule, seconds) -> {
-   AlertRecord.Builder alert = AlertRecord.newBuilder().setRule(rule).setKey("1-a|query-rule").setCauseId("c");
-   assertThat(Stream.of(seconds - 1, seconds).map(at -> {
-     new CauseLinks(CausePlan.NONE).link(state.view(), alert, StateMoment.newBuilder().setStateNanos(at * SECOND).build());
-     return alert.getCauseId();
-   })).containsExactly("c", "");
- });
-}
+    @Test
+    void aRuleStaysWithItsResolvedIncidentForAsLongAsItLooksBack() {
+        AlertRecord.Builder incident = AlertRecord.newBuilder()
+                .setId("c")
+                .setRule(CausePlan.RULE)
+                .setKey("c")
+                .setPhase(AlertPhase.PHASE_FIRING)
+                .setRevision(1);
+        apply(Commands.alerts(
+                stamp(), List.of(AlertChange.newBuilder().setAfter(incident).build())));
+        incident.setPhase(AlertPhase.PHASE_RESOLVED).setRevision(2).getResolvedAtBuilder();
+        apply(Commands.alerts(
+                stamp(),
+                List.of(AlertChange.newBuilder()
+                        .setExpectedRevision(1)
+                        .setAfter(incident)
+                        .build())));
+        Map.of("ShopErrors", 360, CausePlan.OBJECTIVE_RULE, 2_100).forEach((rule, seconds) -> {
+            AlertRecord.Builder alert = AlertRecord.newBuilder()
+                    .setRule(rule)
+                    .setKey("1-a|query-rule")
+                    .setCauseId("c");
+            assertThat(Stream.of(seconds - 1, seconds).map(at -> {
+                        new CauseLinks(CausePlan.NONE)
+                                .link(
+                                        state.view(),
+                                        alert,
+                                        StateMoment.newBuilder()
+                                                .setStateNanos(at * SECOND)
+                                                .build());
+                        return alert.getCauseId();
+                    }))
+                    .containsExactly("c", "");
+        });
+    }
 }

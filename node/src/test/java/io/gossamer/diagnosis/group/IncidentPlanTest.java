@@ -651,23 +651,25 @@ class IncidentPlanTest {
                 .containsExactly("checkout");
     }
 
-@Test void aTargetThatOutlastsItsIncidentDoesNotStandForTheNext() throws Exception {
- target().setCause(cause("db", 0).suspect());
- slow("shop");
- assertThat(evaluate(600, 1, once(cause("db", 0, "shop")))).containsExactly("db");
-}
+    @Test
+    void aTargetThatOutlastsItsIncidentDoesNotStandForTheNext() throws Exception {
+        target().setCause(cause("db", 0).suspect());
+        slow("shop");
+        assertThat(evaluate(600, 1, once(cause("db", 0, "shop")))).containsExactly("db");
+    }
 
-@Test void anObjectiveThatFiresAfterTheRepairJoinsItsIncident() throws Exception {
- incident("db").getClearSinceBuilder();
- slow("shop").setCauseId("incident db").getClearSinceBuilder();
- Detection burn = ofRule("objective_burn", "service", "shop");
- evaluate(100, Findings.NONE, open(burn, 100));
- assertThat(links.causes()).isEqualTo(Map.of("objective_burn", "incident db"));
+    @Test
+    void anObjectiveThatFiresAfterTheRepairJoinsItsIncident() throws Exception {
+        incident("db").getClearSinceBuilder();
+        slow("shop").setCauseId("incident db").getClearSinceBuilder();
+        Detection burn = ofRule("objective_burn", "service", "shop");
+        evaluate(100, Findings.NONE, open(burn, 100));
+        assertThat(links.causes()).isEqualTo(Map.of("objective_burn", "incident db"));
 
- slow("shop").setPhase(AlertPhase.PHASE_RESOLVED).getResolvedAtBuilder().setWallUnixMillis(120_000);
- evaluate(200, Findings.NONE, open(burn, 200), open(ofRule("QueueIsLong", "service", "shop"), 200));
- assertThat(links.causes()).isEqualTo(Map.of("objective_burn", "incident db"));
- evaluate(400, Findings.NONE, open(burn, 400));
- assertThat(links.causes()).isEmpty();
-}
+        slow("shop").setPhase(AlertPhase.PHASE_RESOLVED).getResolvedAtBuilder().setWallUnixMillis(120_000);
+        evaluate(200, Findings.NONE, open(burn, 200), open(ofRule("QueueIsLong", "service", "shop"), 200));
+        assertThat(links.causes()).isEqualTo(Map.of("objective_burn", "incident db"));
+        evaluate(400, Findings.NONE, open(burn, 400));
+        assertThat(links.causes()).isEmpty();
+    }
 }

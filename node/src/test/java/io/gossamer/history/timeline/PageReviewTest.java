@@ -42,7 +42,8 @@ class PageReviewTest {
         AlertReview found = of(
                 alert("early", "service_errors", 50, 150, "ops"),
                 alert("a", "root_cause", 210, 270, "ops").setSeverity("critical"),
-                alert("a0", "service_absent", 190, 270, "log").setCauseId("a").setSilenced(true), alert("a1", "service_errors", 200, 270, "log").setCauseId("a"),
+                alert("a0", "service_absent", 190, 270, "log").setCauseId("a").setSilenced(true),
+                alert("a1", "service_errors", 200, 270, "log").setCauseId("a"),
                 alert("a2", "service_latency", 205, 270, "log").setCauseId("a"),
                 alert("b", "service_errors", 400, 700, "ops").setAcknowledgedBy("ops"),
                 alert("open", "service_errors", 900, 0, "ops").clearResolvedAt(),

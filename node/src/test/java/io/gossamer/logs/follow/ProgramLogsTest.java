@@ -2,9 +2,9 @@ package io.gossamer.logs.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.proto.HostPrograms;
 import com.google.gson.Gson;
 import io.gossamer.logs.format.LogAttributes;
+import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -29,7 +29,7 @@ class ProgramLogsTest {
     private final ManualClock clock = new ManualClock();
     private final List<LogEntry> stored = new ArrayList<>();
     private final LogCoverage coverage = new LogCoverage();
-private ProgramLogs programs;
+    private ProgramLogs programs;
 
     @TempDir
     Path root;
@@ -145,20 +145,29 @@ private ProgramLogs programs;
         }
     }
 
-@Test void eachAccessLogBelongsToItsSiteAndIsNamedIfItLacksSomething() throws Exception {
- Program nginx = server(7, "nginx", 0);
- try (LogFollower follower = follower()) {
-  programs.update(List.of(nginx));
-  run(follower);
-  append("log/nginx/shop.access_log", "10.0.0.1 [29/Dec/2026:01:59:51 +0000] \"GET / HTTP/1.1\" 200 5 0.010\n");
-  append("log/nginx/blog.access.log", "{\"method\":\"GET\",\"uri\":\"/\",\"status\":200}\n");
-  append("log/nginx/wiki.access.log", "200|GET / HTTP/1.1\n");
-  assertThat(run(follower)).allMatch(line -> line.startsWith("nginx: "));
- }
- assertThat(stored).map(LogEntry::service).containsExactlyInAnyOrder("shop", "blog", "wiki");
- assertThat(coverage.addTo(HostPrograms.newBuilder().addPrograms(nginx).build(), true).getPrograms(0).getBlindSpotsList())
-   .map(spot -> spot.getProblem().replace(root + "/log/nginx/", ""))
-   .containsExactly("No request is recognised in wiki.access.log.", "There are no durations in blog.access.log, so slow requests go unnoticed.");
- assertThat(coverage.addTo(HostPrograms.getDefaultInstance(), true).getNotesList()).as("a server whose port has no known owner").anyMatch(note -> note.startsWith("nginx: No request"));
-}
+    @Test
+    void eachAccessLogBelongsToItsSiteAndIsNamedIfItLacksSomething() throws Exception {
+        Program nginx = server(7, "nginx", 0);
+        try (LogFollower follower = follower()) {
+            programs.update(List.of(nginx));
+            run(follower);
+            append(
+                    "log/nginx/shop.access_log",
+                    "10.0.0.1 [29/Dec/2026:01:59:51 +0000] \"GET / HTTP/1.1\" 200 5 0.010\n");
+            append("log/nginx/blog.access.log", "{\"method\":\"GET\",\"uri\":\"/\",\"status\":200}\n");
+            append("log/nginx/wiki.access.log", "200|GET / HTTP/1.1\n");
+            assertThat(run(follower)).allMatch(line -> line.startsWith("nginx: "));
+        }
+        assertThat(stored).map(LogEntry::service).containsExactlyInAnyOrder("shop", "blog", "wiki");
+        assertThat(coverage.addTo(HostPrograms.newBuilder().addPrograms(nginx).build(), true)
+                        .getPrograms(0)
+                        .getBlindSpotsList())
+                .map(spot -> spot.getProblem().replace(root + "/log/nginx/", ""))
+                .containsExactly(
+                        "No request is recognised in wiki.access.log.",
+                        "There are no durations in blog.access.log, so slow requests go unnoticed.");
+        assertThat(coverage.addTo(HostPrograms.getDefaultInstance(), true).getNotesList())
+                .as("a server whose port has no known owner")
+                .anyMatch(note -> note.startsWith("nginx: No request"));
+    }
 }

@@ -29,7 +29,7 @@ final class Services {
     static final class Traffic {
         String service = "shop";
         String environment = "";
-String operation = "GET /";
+        String operation = "GET /";
         int node;
         double perSecond;
         double millis = 20;

@@ -440,12 +440,13 @@ class SymptomsTest {
         assertThat(symptom().share()).isLessThan(0.1);
     }
 
-@Test void aRareOperationThatAlwaysFailsIsNotHiddenByTheOthers() throws Exception {
- start(4);
- Services.Traffic payments = services.add(0.13);
- payments.operation = "POST /pay";
- assertThat(services.run(900)).isNegative();
- payments.failedShare = 1;
- assertThat(services.run(180)).isBetween(60, 120);
-}
+    @Test
+    void aRareOperationThatAlwaysFailsIsNotHiddenByTheOthers() throws Exception {
+        start(4);
+        Services.Traffic payments = services.add(0.13);
+        payments.operation = "POST /pay";
+        assertThat(services.run(900)).isNegative();
+        payments.failedShare = 1;
+        assertThat(services.run(180)).isBetween(60, 120);
+    }
 }

@@ -71,7 +71,13 @@ class AccessLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"access.log, nginx", "shop.access.log, shop", "access-shop.log, shop", "shop/access.log, shop", "shop.access_log, shop", "other_vhosts_access.log, nginx"
+    @CsvSource({
+        "access.log, nginx",
+        "shop.access.log, shop",
+        "access-shop.log, shop",
+        "shop/access.log, shop",
+        "shop.access_log, shop",
+        "other_vhosts_access.log, nginx"
     })
     void aSiteIsNamedAfterItsFileOrItsServer(String file, String site) {
         assertThat(read(file, "/", 200, Duration.ZERO).get(0).service()).isEqualTo(site);
@@ -86,9 +92,10 @@ class AccessLogsTest {
         assertThat(read("shop.access.log", "/", 500, Duration.ZERO)).isEmpty();
     }
 
-@Test void manyNamesBelowOnePathLeaveRoomForOtherRoutes() {
- IntStream.range(0, 130).forEach(i -> route("/user/" + (char) ('a' + i / 26) + (char) ('a' + i % 26), 200));
- assertThat(route("/user/zoe", 200)).isEqualTo("GET /user/{id}");
- assertThat(route("/checkout", 200)).isEqualTo("GET /checkout");
-}
+    @Test
+    void manyNamesBelowOnePathLeaveRoomForOtherRoutes() {
+        IntStream.range(0, 130).forEach(i -> route("/user/" + (char) ('a' + i / 26) + (char) ('a' + i % 26), 200));
+        assertThat(route("/user/zoe", 200)).isEqualTo("GET /user/{id}");
+        assertThat(route("/checkout", 200)).isEqualTo("GET /checkout");
+    }
 }
