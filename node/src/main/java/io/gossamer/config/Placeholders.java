@@ -31,6 +31,9 @@ final class Placeholders {
     /** Template syntax is legitimate in notification text, so it is suspicious only in a credential. */
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.+}}|<.+>");
 
+    /** In relabelling, <code>${1}</code> and <code>${name}</code> stand for the groups of the rule's regex. */
+    private static final Pattern GROUP = Pattern.compile("\\$\\{(\\w+)}");
+
     private final Map<String, String> environment;
     private final boolean expand;
     private final String optIn;
@@ -63,7 +66,11 @@ final class Placeholders {
         if (raw instanceof Mapping mapping) {
             Map<String, RawValue> fields = new LinkedHashMap<>();
             mapping.fields()
-                    .forEach((name, value) -> fields.put(name, apply(key.isEmpty() ? name : key + "." + name, value)));
+                    .forEach((name, value) -> fields.put(
+                            name,
+                            key.endsWith("relabel_configs") && refersOnlyToGroups(mapping, value)
+                                    ? value
+                                    : apply(key.isEmpty() ? name : key + "." + name, value)));
             return new Mapping(fields, raw.place());
         }
         if (raw instanceof Sequence sequence) {
@@ -71,6 +78,18 @@ final class Placeholders {
                     sequence.items().stream().map(item -> apply(key, item)).toList(), raw.place());
         }
         return raw instanceof Scalar scalar ? scalar(key, scalar) : raw;
+    }
+
+    private boolean refersOnlyToGroups(Mapping rule, RawValue value) {
+        String regex = rule.fields().get("regex") instanceof Scalar written ? written.text() : "";
+        if (!(value instanceof Scalar scalar)
+                || (expand && VARIABLE.matcher(scalar.text()).find())) {
+            return false;
+        }
+        String rest = GROUP.matcher(scalar.text())
+                .replaceAll(group ->
+                        group.group(1).matches("\\d+") || regex.contains("<" + group.group(1) + ">") ? "" : "$0");
+        return !rest.equals(scalar.text()) && !rest.contains("${");
     }
 
     private Scalar scalar(String key, Scalar scalar) {

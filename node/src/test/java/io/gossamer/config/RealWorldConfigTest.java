@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Configuration as people paste, template and save it. */
@@ -91,6 +92,18 @@ class RealWorldConfigTest {
                 .extracting(GossamerConfig.Webhook::url)
                 .containsExactly("http://web_app:8080/", "http://u:pw@xn--bcher-kva.test/caf%C3%A9");
         assertThat(webhooks.get(0).name()).isEqualTo("Web_App");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"${1}, false", "${1}:${2}, false", "${host}:9100, false", "${1}:${PORT}, true"})
+    void theGroupsOfARelabellingRuleAreNoPlaceholders(String replacement, boolean warns) throws Exception {
+        GossamerConfig config = load(
+                "metrics: {scrape_configs: [{job_name: j, relabel_configs: [{source_labels: [a], regex: '(?P<host>.+):(.+)', target_label: b, replacement: '"
+                        + replacement + "'}]}]}");
+
+        assertThat(config.warnings())
+                .filteredOn(warning -> warning.contains("placeholder"))
+                .hasSize(warns ? 1 : 0);
     }
 
     @Test
