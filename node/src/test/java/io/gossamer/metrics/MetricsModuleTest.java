@@ -198,7 +198,10 @@ class MetricsModuleTest {
                 .anyMatch(problem -> problem.startsWith("Dropped 1 metric sample of job \"api\""));
 
         await().untilAsserted(() -> assertThat(run(node, "alerts", "-o", "json"))
-                .contains("telemetry_dropped", "label instance has 3 values in jobs_total"));
+                .contains(
+                        "telemetry_dropped",
+                        "new series of job \\\"api\\\" exceed",
+                        "label instance has 3 values in jobs_total"));
         String hosts = IntStream.range(0, 300)
                 .mapToObj(i -> "web-" + i + ".eu.example.org")
                 .collect(Collectors.joining("|"));

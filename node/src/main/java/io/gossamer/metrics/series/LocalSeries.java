@@ -141,15 +141,21 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
                             .max(Map.Entry.comparingByValue())
                             .map(Map.Entry::getKey)
                             .orElse("");
-            loss = Escape.line("new series exceed " + (ofJob ? "metrics.series_per_job_max" : "metrics.series_max")
+            loss = Escape.line("new series "
+                    + (worst.source().isEmpty()
+                            ? ""
+                            : "of job " + Formats.quote(Escape.truncate(worst.source(), 40)) + " ")
+                    + "exceed " + (ofJob ? "metrics.series_per_job_max" : "metrics.series_max")
                     + open.widestLabel(job, metric -> !metric.equals(HIDDEN))
                             .map(widest -> String.format(
                                     Locale.ROOT,
-                                    "; label %s has %,d values in %s of job %s",
+                                    "; label %s has %,d values in %s%s",
                                     Escape.truncate(widest.label(), 40),
                                     widest.values(),
                                     Escape.truncate(widest.metric(), 60),
-                                    Formats.quote(Escape.truncate(job, 40))))
+                                    job.equals(worst.source())
+                                            ? ""
+                                            : " of the largest job, " + Formats.quote(Escape.truncate(job, 40))))
                             .orElse(""));
             lossNanos = now;
         }
