@@ -50,8 +50,14 @@ final class OtlpTranslator {
 
     private static final Set<String> IDENTIFYING = Set.of("service.name", "service.namespace", "service.instance.id");
 
-    /** A total that has had no sample for this long gets one before its next delta. */
+    /** A total that has had no sample for this long is repeated before its next delta. */
     private static final long QUIET_MILLIS = 90_000;
+
+    /** {@code increase} extrapolates by up to the mean distance of the samples, so it overstates a delta after n repeats by 1/n. */
+    private static final int ANCHORS_MAX = 20;
+
+    /** One repeat for each such part of the pause, so that they cost no more than a scrape would have. */
+    private static final long MILLIS_PER_ANCHOR = 15_000;
 
     /** What is remembered of one series. */
     private static final class Stream {
@@ -237,8 +243,8 @@ final class OtlpTranslator {
             } else if (!delta) {
                 sink.add(entry.getKey(), millis, entry.getValue());
             } else if (Double.isFinite(entry.getValue())) {
-                if (needsAnchor(entry.getKey(), millis)) {
-                    sink.add(entry.getKey(), millis - 1, stream(entry.getKey()).total);
+                for (long before = anchors(entry.getKey(), millis); before > 0; before--) {
+                    sink.add(entry.getKey(), millis - before, stream(entry.getKey()).total);
                 }
                 Stream stream = advance(entry.getKey(), millis);
                 stream.total += entry.getValue();
@@ -257,8 +263,9 @@ final class OtlpTranslator {
     }
 
     /** A sender of deltas is silent while nothing happens, but {@code increase} needs the total before a delta in the same range. */
-    private boolean needsAnchor(Labels labels, long millis) {
-        return anchorsDeltas && millis - stream(labels).lastMillis > QUIET_MILLIS;
+    private long anchors(Labels labels, long millis) {
+        long pause = millis - stream(labels).lastMillis;
+        return anchorsDeltas && pause > QUIET_MILLIS ? Math.min(ANCHORS_MAX, pause / MILLIS_PER_ANCHOR) : 0;
     }
 
     /** A total must not fall in order of time, so a delta that arrives late is dated just after the previous one. */
@@ -274,10 +281,10 @@ final class OtlpTranslator {
             sink.add(labels, millis, histogram);
             return;
         }
-        if (needsAnchor(labels, millis)) {
+        for (long before = anchors(labels, millis); before > 0; before--) {
             sink.add(
                     labels,
-                    millis - 1,
+                    millis - before,
                     Objects.requireNonNullElse(stream(labels).histogram, histogram.map(value -> 0)));
         }
         Stream stream = advance(labels, millis);

@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.gossamer.metrics.RecordingSink;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.MemorySource;
+import io.gossamer.metrics.model.Samples;
+import io.gossamer.metrics.promql.Engine;
+import io.gossamer.metrics.promql.QueryLimits;
+import io.gossamer.metrics.promql.QueryResult;
+import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
@@ -178,18 +184,27 @@ class OtlpTranslatorTest {
                         "h{} stale @2");
     }
 
-    @Test
-    void aDeltaAfterAPauseFollowsTheTotalBeforeIt() throws StorageException {
-        assertThat(translate(
-                        counter(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA),
-                        point(40_000, 100_000, 3),
-                        point(1_240_000, 1_300_000, 50),
-                        point(1_300_000, 1_360_000, 1)))
-                .containsExactly(
-                        "c_total{} 0 @99999",
-                        "c_total{} 3 @100000",
-                        "c_total{} 3 @1299999",
-                        "c_total{} 53 @1300000",
-                        "c_total{} 54 @1360000");
+    @ParameterizedTest
+    @CsvSource({"5m, 1, 50", "5m, 200, 50", "1m, 30, 50", "1h, 200, 55"})
+    void aDeltaAfterAPauseIsCountedWithinATwentieth(String range, long secondsLater, double sent)
+            throws StorageException {
+        Samples total = new Samples();
+        for (String line : translate(
+                counter(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA),
+                point(990_000, 1_000_000, 5),
+                point(2_130_000, 2_140_000, 50))) {
+            String[] parts = line.split(" @?", -1);
+            total.add(Long.parseLong(parts[2]), Double.parseDouble(parts[1]));
+        }
+        MemorySource stored = new MemorySource();
+        stored.add(Labels.of("__name__", "c_total"), total);
+
+        QueryResult increase = Engine.query(
+                "increase(c_total[" + range + "])",
+                Steps.instant(2_140_000 + 1_000 * secondsLater),
+                new QueryLimits(100_000, () -> false),
+                stored);
+
+        assertThat(increase.series().get(0).samples().value(0)).isBetween(sent, sent * 1.0501);
     }
 }
