@@ -58,6 +58,19 @@ class BuiltInSeriesTest {
         }
     }
 
+    /** An earlier zero could lie among the samples of the last process, whose errors an objective would then count again. */
+    @Test
+    void aCounterOfSpansStartsWithItsProcess(@TempDir Path directory) throws Exception {
+        long before = System.currentTimeMillis() / 1000 - 3;
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of("metrics.own_interval", "2m"))) {
+            node.registry().metrics().meters().counter("traces.early").increment();
+            PrometheusClient api = new PrometheusClient(node.ports().http());
+            await().until(() ->
+                    api.values("min_over_time(traces_early_total[5m])").containsValue(0.0));
+            assertThat(api.values("traces_early_total @ " + before)).isEmpty();
+        }
+    }
+
     private static EmbeddedNode join(EmbeddedNode first, Path directory) throws Exception {
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.put("network.join", "127.0.0.1:" + first.ports().gossip());

@@ -69,6 +69,7 @@ public final class SelfScraper implements AutoCloseable {
         this.registry = registry;
         this.skipped = skipped;
         interval = context.config().section(ScrapeConfig.SECTION).ownInterval();
+        previousMillis = context.clock().wallMillis();
     }
 
     /** The labels of a node's built-in series. */
@@ -113,7 +114,8 @@ public final class SelfScraper implements AutoCloseable {
                 interval);
         if (recorder == null) {
             recorder = new ScrapeRecorder(target);
-            previousMillis = millis - interval.toMillis();
+            // A zero among the samples of the last process would count its totals again.
+            previousMillis = Math.max(previousMillis, millis - interval.toMillis());
         }
         recorder.retarget(target);
         try {
