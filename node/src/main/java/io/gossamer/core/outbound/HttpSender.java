@@ -29,19 +29,29 @@ public final class HttpSender implements AutoCloseable {
 
     private final EventLoopGroup group;
     private final ThreadPoolExecutor lookups;
+
+    /** So that {@code localhost} does not wait behind the lookups that a silent name server holds up. */
+    private final ThreadPoolExecutor localLookups;
+
     private final Set<CompletableFuture<Response>> pending = ConcurrentHashMap.newKeySet();
 
     /** {@code name} prefixes the thread names. */
     public HttpSender(String name) {
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
-        lookups = new ThreadPoolExecutor(
-                LOOKUPS_MAX,
-                LOOKUPS_MAX,
+        lookups = lookupPool(name, LOOKUPS_MAX);
+        localLookups = lookupPool(name, 1);
+    }
+
+    private static ThreadPoolExecutor lookupPool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(1024),
                 new DefaultThreadFactory(name + "-lookup", true));
-        lookups.allowCoreThreadTimeOut(true);
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /** Sends without a proxy or redirects, trusting the JVM's authorities. */
@@ -97,6 +107,7 @@ public final class HttpSender implements AutoCloseable {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS)
                 .addListener(stopped -> pending.forEach(result -> fail(result, "the HTTP client is closed")));
         lookups.shutdownNow();
+        localLookups.shutdownNow();
     }
 
     private CompletableFuture<List<InetAddress>> resolve(String host, EventLoop loop) {
@@ -109,7 +120,7 @@ public final class HttpSender implements AutoCloseable {
                                 throw new CompletionException(unknown);
                             }
                         },
-                        HostNames.isAddress(host) ? loop : lookups)
+                        HostNames.isAddress(host) ? loop : host.equals("localhost") ? localLookups : lookups)
                 .whenCompleteAsync((addresses, failure) -> {}, loop);
     }
 
