@@ -145,6 +145,7 @@ final class Modules implements AutoCloseable {
         MetricsModule metrics = add(new MetricsModule(
                 context,
                 membership,
+                () -> replication.consensus().view(),
                 mirror,
                 registry.metrics(),
                 tracing::requireSender,

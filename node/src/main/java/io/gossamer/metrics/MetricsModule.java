@@ -22,17 +22,18 @@ import io.gossamer.metrics.copy.CopiedSeries;
 import io.gossamer.metrics.copy.LostTargets;
 import io.gossamer.metrics.copy.SeriesFeed;
 import io.gossamer.metrics.discovery.Discovery;
+import io.gossamer.metrics.discovery.PeerTargets;
 import io.gossamer.metrics.export.RemoteWriters;
 import io.gossamer.metrics.ingest.RemoteWriteReceiver;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.otlp.OtlpStore;
+import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.metrics.query.PrometheusApi;
 import io.gossamer.metrics.query.QueryService;
 import io.gossamer.metrics.scrape.BuiltInJob;
-import io.gossamer.metrics.scrape.LastScrape;
 import io.gossamer.metrics.scrape.Scraper;
 import io.gossamer.metrics.scrape.SelfScraper;
 import io.gossamer.metrics.series.Appender;
@@ -40,6 +41,7 @@ import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.metrics.series.SeriesService;
 import io.gossamer.mirror.MirrorModule;
+import io.gossamer.model.RaftView;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
 import java.nio.file.Files;
@@ -88,6 +90,7 @@ public final class MetricsModule implements NodeModule {
     public MetricsModule(
             NodeContext context,
             MembershipModule membership,
+            Supplier<RaftView> raft,
             MirrorModule mirror,
             MetricsRegistry meters,
             Consumer<Caller> requireSender,
@@ -107,14 +110,15 @@ public final class MetricsModule implements NodeModule {
         } else {
             migrated.complete(null);
         }
-        scraper = new Scraper(context, mirror.presence(), series, this::lastScrape);
+        scraper =
+                new Scraper(context, mirror.presence(), raft, new PeerTargets(membership), series, this::queryScrapes);
         source = new NodeSource(series, this::ownLabels, this::awaitOwnMetrics);
         self = new SelfScraper(context, membership::view, series, meters, source::isFromHistory);
         queries = new MeshQueries(
                 context,
                 membership,
                 series,
-                new CopiedSeries(source, mirror.holder(), mirror.presence(), context.clock()),
+                new CopiedSeries(source, mirror.holder(), mirror.presence(), scraper::isOrphaned, context.clock()),
                 scraper::targets);
         mirror.add(new SeriesFeed(series, context.clock()));
         mirror.add(LostTargets.feed(scraper::localTargets));
@@ -123,11 +127,18 @@ public final class MetricsModule implements NodeModule {
         migration = new WorkerPool(Niceness.threads("gossamer-series-migration"), 1, context.apiTally());
     }
 
-    private Set<Labels> lastScrape(Labels target, long beforeMillis, boolean anyNode) {
-        return LastScrape.find(
-                target,
-                beforeMillis,
-                (text, time) -> queries.query(text, Steps.instant(time), Duration.ofSeconds(10), node -> anyNode));
+    private QueryResult queryScrapes(String text, long millis, boolean anyNode) {
+        return queries.query(text, Steps.instant(millis), Duration.ofSeconds(10), node -> anyNode);
+    }
+
+    /** Completes once rules may read this node after its start. If it has a copy, others have ended the series that vanished meanwhile. */
+    public CompletableFuture<Boolean> caughtUp() {
+        return mirror.config().enabled() ? CompletableFuture.completedFuture(true) : scraper.caughtUp();
+    }
+
+    /** See {@link Scraper#notScraped}. */
+    public Set<Long> notScraped() {
+        return scraper.notScraped();
     }
 
     /** The instances and nodes whose targets this node scrapes in place of a missing member. */

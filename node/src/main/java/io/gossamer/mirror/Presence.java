@@ -64,6 +64,15 @@ public final class Presence {
         return !node.equals(view().self()) && (!isCounted(view(), node) || isAlone());
     }
 
+    /** Whether it has just returned and sent nothing yet, so that it may have lost what its copy has. */
+    public boolean isReturning(Copy copy) {
+        long silentMillis = Math.min(clock.wallMillis() - copy.receivedMillis(), ALONE_AFTER.toMillis());
+        return view().member(copy.id())
+                .filter(member -> member.state() == MemberState.ALIVE
+                        && (clock.monotonicNanos() - member.stateSinceNanos()) / 1_000_000 < silentMillis)
+                .isPresent();
+    }
+
     /** Whether it failed, and neither stopped on purpose nor is gone. With only one peer, nobody can confirm that. */
     public boolean isLost(Copy copy) {
         return !isGone(copy.id(), copy.origin().getName())

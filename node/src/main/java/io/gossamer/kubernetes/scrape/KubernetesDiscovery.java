@@ -174,6 +174,15 @@ public final class KubernetesDiscovery implements Discovery {
     }
 
     @Override
+    public boolean followsLeader(TargetGroup group) {
+        return !config.role().equals("pod")
+                && !config.role().equals("node")
+                && Stream.of("endpoint_node_name", "endpointslice_endpoint_node_name", "pod_node_name")
+                        .allMatch(name ->
+                                group.labels().getOrDefault(PREFIX + name, "").isEmpty());
+    }
+
+    @Override
     public void close() {
         feeds.values().forEach(Feed::close);
         feeds.clear();

@@ -12,24 +12,34 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.SeriesCopy;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds the copies of missing nodes to this node's series. A sample that several nodes answer for counts once, as after a target has moved. */
-public record CopiedSeries(SeriesSource own, CopyHolder holder, Presence presence, Clock clock) {
+/**
+ * Adds the copies of missing nodes to this node's series. A sample that several nodes answer for counts once, as after a target has moved.
+ *
+ * @param orphaned whether a scrape job has no running node
+ */
+public record CopiedSeries(
+        SeriesSource own, CopyHolder holder, Presence presence, Predicate<String> orphaned, Clock clock) {
+    /** By then, the series of a node that is gone have ended with the lookback. */
+    private static final long ENDED_AFTER_MILLIS = Duration.ofMinutes(10).toMillis();
+
     private static final Logger LOG = LoggerFactory.getLogger(CopiedSeries.class);
 
-    /** Also stands in for the nodes that this one misses. Two calls may differ, so it suits only work that takes one round. */
+    /** Also stands in for the nodes that this one misses or that are just returning. Two calls may differ, so it suits only work that takes one round. */
     public SeriesView currentView(Collection<String> missing) {
         return view(Stream.concat(
                         missing.stream(),
                         holder.all().stream()
-                                .filter(copy -> presence.isMissing(copy.id()))
+                                .filter(copy -> presence.isMissing(copy.id()) || presence.isReturning(copy))
                                 .map(copy -> copy.origin().getId()))
                 .toList());
     }
@@ -49,11 +59,7 @@ public record CopiedSeries(SeriesSource own, CopyHolder holder, Presence presenc
                 if (!copy.isAdopted()) {
                     (gone ? live : frozen).add(SeriesFeed.hostSeries(copy, clock));
                 }
-                if (presence.isLost(copy) && presence.wasInUse(copy)) {
-                    copy.newest(LostTargets.FEED, LocalTargets.parser())
-                            .ifPresent(targets ->
-                                    live.add(new LostTargets(targets, copy.receivedMillis(), clock.wallMillis())));
-                }
+                lostTargets(copy, gone).ifPresent(live::add);
                 if (!gone || !copy.isAdopted()) {
                     coverage.addAll(
                             coverage(copy, stored.isPresent() ? stored.get().completeSinceMillis() : 0));
@@ -73,6 +79,27 @@ public record CopiedSeries(SeriesSource own, CopyHolder holder, Presence presenc
                 frozen.stream().reduce(current, MergedSource::new),
                 frozen.isEmpty() ? Optional.empty() : Optional.of(current),
                 coverage);
+    }
+
+    private Optional<LostTargets> lostTargets(Copy copy, boolean gone) throws StorageException {
+        // A successor goes on with the series of its name.
+        boolean ended = gone
+                && clock.wallMillis() - copy.receivedMillis() < ENDED_AFTER_MILLIS
+                && presence.view().members().stream()
+                        .noneMatch(member -> member.state().isCounted()
+                                && member.name().equals(copy.origin().getName()));
+        if (!(ended || presence.isLost(copy)) || !presence.wasInUse(copy)) {
+            return Optional.empty();
+        }
+        return copy.newest(LostTargets.FEED, LocalTargets.parser())
+                .map(all -> new LostTargets(
+                        all.getTargetsList().stream()
+                                .filter(target ->
+                                        target.getRemoteJob().isEmpty() || orphaned.test(target.getRemoteJob()))
+                                .toList(),
+                        copy.receivedMillis(),
+                        clock.wallMillis(),
+                        ended));
     }
 
     private static List<CopyCoverage> coverage(Copy copy, long sinceMillis) {

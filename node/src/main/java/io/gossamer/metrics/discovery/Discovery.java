@@ -23,6 +23,16 @@ public interface Discovery extends AutoCloseable {
         return false;
     }
 
+    /** Whether a group of a discovery per node is found by whichever node leads, and so outlives this one. */
+    default boolean followsLeader(TargetGroup group) {
+        return false;
+    }
+
+    /** Its sources whose answers the job's nodes may take from each other. */
+    default List<Polling> pollings() {
+        return List.of();
+    }
+
     @Override
     default void close() {}
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.xbill.DNS.AAAARecord;
@@ -61,7 +62,7 @@ public final class DnsDiscovery implements DiscoveryType {
     /** Asks this host's name servers, with its search domains. */
     public static Discovery open(ConfigValues entry, Executor lookups, Clock clock)
             throws ValueType.WrongValueException {
-        return open(entry, Lookup::getDefaultResolver, lookups, clock);
+        return open(entry, ClosingDnsClient::systemResolver, lookups, clock);
     }
 
     static Discovery open(ConfigValues entry, Supplier<Resolver> resolver, Executor lookups, Clock clock)
@@ -72,12 +73,21 @@ public final class DnsDiscovery implements DiscoveryType {
         List<Polling> names = entry.get(NAMES).stream()
                 .map(name -> new Polling(
                         name,
+                        name + " " + type + " " + port,
                         refresh,
                         clock,
                         () -> CompletableFuture.supplyAsync(() -> lookUp(name, type, port, resolver.get()), lookups)))
                 .toList();
-        return problems ->
-                names.stream().flatMap(name -> name.groups(problems).stream()).toList();
+        return new Names(names);
+    }
+
+    private record Names(List<Polling> pollings) implements Discovery {
+        @Override
+        public List<TargetGroup> groups(Consumer<String> problems) {
+            return pollings.stream()
+                    .flatMap(name -> name.groups(problems).stream())
+                    .toList();
+        }
     }
 
     /** A name that does not exist has no targets. A server that does not answer is a failure. */

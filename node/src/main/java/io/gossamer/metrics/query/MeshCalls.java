@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** The calls of one query to other nodes, with one deadline and one memory budget. Confined to the query's thread. */
 final class MeshCalls {
@@ -61,10 +62,18 @@ final class MeshCalls {
         CompletableFuture<A> reply = lanes.get(lane)
                 .thenCompose(previous -> {
                     int millis = workMillis();
-                    return membership
+                    CompletableFuture<A> sent = membership
                             .fanout()
                             .withTimeout(Duration.ofMillis(millis + millis / 8L))
-                            .one(ref(member), Fanout.call(method, request.apply(millis)));
+                            .one(ref(member), Fanout.call(method, request.apply(millis)))
+                            .copy();
+                    LostCalls.watch(
+                            membership,
+                            sent,
+                            () -> Stream.of(ref(member)),
+                            () -> sent.completeExceptionally(
+                                    new CallFailure(CallFailure.Kind.UNAVAILABLE, "it stopped answering", "")));
+                    return sent;
                 })
                 .handle((answer, failure) -> {
                     if (failure != null) {

@@ -22,6 +22,10 @@ import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.scrape.TargetStatus;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.model.Member;
+import io.gossamer.model.MembershipView;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.CopyCoverage;
+import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.PromQlFailure;
 import io.gossamer.proto.PromQlListReply;
 import io.gossamer.proto.PromQlListRequest;
@@ -32,6 +36,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -155,6 +161,21 @@ public final class MeshQueries implements AutoCloseable {
         return query(text, steps, countDown(timeout.toMillis()), names);
     }
 
+    /**
+     * The same over this node, these members, and the copies that they hold of the missing ids. It ignores who is up now, so it reads what
+     * an earlier call to them found, or names who did not answer.
+     */
+    public QueryResult query(
+            String text, Steps steps, Duration timeout, Collection<NodeRef> nodes, List<String> missing) {
+        MembershipView view = membership.view();
+        List<Member> members = nodes.stream()
+                .filter(node -> !membership.directory().isSelf(node))
+                .map(node ->
+                        view.member(NodeId.parse(node.getId())).orElseThrow(() -> CallFailure.noMember(node.getName())))
+                .toList();
+        return ask(text, steps, countDown(timeout.toMillis()), members, missing, (holder, copies) -> {});
+    }
+
     /** This node's series, including the built-in ones and the copies that it holds. */
     public CopiedSeries localSeries() {
         return source;
@@ -184,26 +205,38 @@ public final class MeshQueries implements AutoCloseable {
 
     private QueryResult ask(
             String text, Steps steps, LongSupplier remainingNanos, Predicate<String> names, MissingNodes missing) {
+        List<Member> members = missing.toAsk().stream()
+                .filter(member ->
+                        names.test(membership.directory().ref(member.id()).getName()))
+                .toList();
+        return ask(text, steps, remainingNanos, members, missing.ids(), missing::noteCopies);
+    }
+
+    private QueryResult ask(
+            String text,
+            Steps steps,
+            LongSupplier remainingNanos,
+            List<Member> members,
+            List<String> ids,
+            BiConsumer<String, List<CopyCoverage>> copiesRead) {
         MeshCalls calls = calls(remainingNanos);
         String self = context.config().node().name();
-        List<String> ids = missing.ids();
         List<Shard> shards = new ArrayList<>();
-        for (Member member : missing.toAsk()) {
+        for (Member member : members) {
             shards.add(new NamedShard(calls.ref(member).getName(), request -> calls.call(
                             member, PromQlShardGrpc.getEvaluateFragmentMethod(), millis -> request.toBuilder()
                                     .addAllMissing(ids)
                                     .setTimeoutMillis(millis)
                                     .build())
                     .thenApply(reply -> {
-                        missing.noteCopies(member.name(), reply.getCopiesList());
+                        copiesRead.accept(member.name(), reply.getCopiesList());
                         peerBytes.addAndGet(request.getSerializedSize() + (long) reply.getSerializedSize());
                         return reply;
                     })));
         }
-        shards.removeIf(shard -> !names.test(shard.name()));
         if (shards.isEmpty()) {
             SeriesView view = source.view(ids);
-            missing.noteCopies(self, view.copies());
+            copiesRead.accept(self, view.copies());
             return Engine.query(text, steps, limits(remainingNanos), view.all());
         }
         shards.add(new NamedShard(self, request -> withinDeadline(
@@ -213,7 +246,7 @@ public final class MeshQueries implements AutoCloseable {
                                 .build()),
                         calls)
                 .thenApply(reply -> {
-                    missing.noteCopies(self, reply.getCopiesList());
+                    copiesRead.accept(self, reply.getCopiesList());
                     return reply;
                 })));
         // Nodes that hold the same sample must be merged in the same order, whichever is asked.

@@ -3,8 +3,10 @@ package io.gossamer.metrics.rules;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.promql.syntax.Expr;
 import io.gossamer.proto.NodeRef;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +18,15 @@ final class BlindSpots {
     private static final Pattern COUNTS_SPANS = Pattern.compile(
             "(?s)\\s*\\{[^{}]*}\\s*\\|\\s*(rate|count_over_time)\\s*\\(\\s*\\)\\s*(by\\s*\\([^()]*\\)\\s*)?");
 
+    /** By then, another node has scraped the targets of a lost one. */
+    private static final long TAKEOVER_MILLIS = 90_000;
+
+    /** A node that returns needs a moment for the logs and spans that waited for it. */
+    private static final long CATCH_UP_MILLIS_MAX = 30_000;
+
+    /** A first scrape is due within half an interval, and may take this much longer to be planned and answered. */
+    private static final long FIRST_SCRAPE_MILLIS = 15_000;
+
     private final Rule rule;
     private final String scope;
 
@@ -25,19 +36,28 @@ final class BlindSpots {
     /** Hashes of the scope's values that depend on those nodes, unless all do. */
     private final Set<Long> values = new HashSet<>();
 
+    /** Those of the nodes that are back, so that their gap closes by itself. */
+    private final Set<String> catchingUp = new HashSet<>();
+
     private boolean everywhere;
     private boolean inherited;
 
-    /** Values whose data comes only from a copy, and so is no longer updated. */
+    /** Values whose data is no longer updated, because it comes from a copy or an earlier scraper. */
     private final Set<Long> frozen = new HashSet<>();
 
     private final Set<Long> live = new HashSet<>();
     private Certainty selected = Certainty.EXACT;
 
-    BlindSpots(RuleState state, Evaluation evaluation, Telemetry telemetry) {
+    BlindSpots(RuleState state, Evaluation evaluation, Telemetry telemetry, Duration scrapeInterval) {
         rule = state.rule;
         scope = rule.scope();
-        if (evaluation.unanswered().findAny().isPresent()) {
+        List<NodeRef> returned = rule.telemetry().isPresent()
+                ? justReturned(state, evaluation)
+                : withoutUp(state, evaluation, scrapeInterval);
+        returned.forEach(node -> catchingUp.add(node.getName()));
+        if (evaluation.unanswered().findAny().isPresent()
+                || !state.holdings.silentAt().isEmpty()
+                || evaluation.results.values().stream().anyMatch(result -> result.getOnlyCopiedCount() > 0)) {
             evaluation.results.values().forEach(result -> {
                 Set<Long> copied = Set.copyOf(result.getOnlyCopiedList());
                 result.getPartitionsList().forEach(value -> (copied.contains(value) ? frozen : live).add(value));
@@ -45,11 +65,43 @@ final class BlindSpots {
             frozen.removeAll(live);
             if (rule.telemetry().isPresent()) {
                 addTelemetryGaps(rule.telemetry().get(), state.holdings, evaluation, telemetry);
+                returned.forEach(this::addTelemetryGap);
             } else if (rule.query().root().contains(Expr.Selector.class::isInstance)) {
                 addSeriesGaps(state.holdings, evaluation);
+                everywhere |= !returned.isEmpty();
+                nodes.addAll(catchingUp);
             }
-            state.inputs.forEach(input -> Optional.ofNullable(input.blindSpots).ifPresent(this::inherit));
+            // An input of another group may not have been evaluated since its nodes returned.
+            state.inputs.stream()
+                    .filter(input -> !input.equals(state))
+                    .flatMap(input -> Optional.ofNullable(input.blindSpots).stream())
+                    .filter(input -> !input.catchingUp.isEmpty()
+                            || evaluation.unanswered().findAny().isPresent())
+                    .forEach(this::inherit);
         }
+    }
+
+    private static List<NodeRef> justReturned(RuleState state, Evaluation evaluation) {
+        long interval = state.group.interval().toMillis();
+        long since = evaluation.time - interval - Math.min(2 * interval, CATCH_UP_MILLIS_MAX);
+        return state.holdings.silentAt().entrySet().stream()
+                .filter(silent ->
+                        silent.getValue() >= since && evaluation.round.replies().containsKey(silent.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The zeros of a lost node's {@code up} vanish when it returns. After a long absence, nothing replaces them until it has scraped. */
+    private static List<NodeRef> withoutUp(RuleState state, Evaluation evaluation, Duration scrapeInterval) {
+        if (state.holdings.longAwayAt().isEmpty() || !state.rule.query().reads("up")) {
+            return List.of();
+        }
+        return evaluation.round.replies().entrySet().stream()
+                .filter(reply ->
+                        state.holdings.longAwayAt().containsKey(reply.getKey().getName())
+                                && reply.getValue().getUpMillis() < scrapeInterval.toMillis() / 2 + FIRST_SCRAPE_MILLIS)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private void addSeriesGaps(Holdings holdings, Evaluation evaluation) {
@@ -66,6 +118,13 @@ final class BlindSpots {
             } else if (!evaluation.wasMissingAt(node, start)) {
                 // An instance that has moved to another node is complete once the rule reads no further back than that.
                 add(node, held.orElseGet(evaluation::likelyShared));
+                if (!evaluation.wasMissingAt(node, evaluation.time - TAKEOVER_MILLIS)) {
+                    Set<Long> unattended = evaluation.unattended();
+                    held.map(Set::copyOf).ifPresent(unattended::retainAll);
+                    frozen.addAll(unattended);
+                    live.removeAll(unattended);
+                    add(node, List.copyOf(unattended));
+                }
             }
         }
     }
@@ -86,10 +145,14 @@ final class BlindSpots {
                     && !evaluation.results.containsKey(node)
                     && holdings.of(node).filter(List::isEmpty).isPresent();
             if (!hadNone && !evaluation.wasMissingAt(node, start)) {
-                everywhere |= scope.isEmpty();
-                add(node, List.of(Labels.fingerprint(node.getName())));
+                addTelemetryGap(node);
             }
         }
+    }
+
+    private void addTelemetryGap(NodeRef node) {
+        everywhere |= scope.isEmpty();
+        add(node, List.of(Labels.fingerprint(node.getName())));
     }
 
     private void add(NodeRef node, List<Long> affected) {
@@ -110,6 +173,7 @@ final class BlindSpots {
             everywhere |= input.everywhere || !sameScope;
             values.addAll(input.values);
             nodes.addAll(input.nodes);
+            catchingUp.addAll(input.catchingUp);
         }
     }
 
@@ -131,6 +195,7 @@ final class BlindSpots {
     /** Whether being blind is worth an alert. It is not for a rule that still fires, or whose gap ends with its window. */
     boolean withholdResults() {
         return rule.telemetry().isEmpty()
+                && !catchingUp.containsAll(nodes)
                 && (rule.records()
                         || inherited
                         || !Certainty.provesPresence(rule.query().root(), selected, false));

@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One rule's result at one time, made from a round's replies, and whose word it rests on. Confined to one thread. */
@@ -140,6 +139,19 @@ final class Evaluation {
                 .toList();
     }
 
+    /** The partitions of which the nodes that answered hold only what they scraped earlier. */
+    Set<Long> unattended() {
+        Set<Long> unattended = new HashSet<>(holdersByPartition.keySet());
+        results.forEach((node, result) -> {
+            Set<Long> idle =
+                    Set.copyOf(Objects.requireNonNull(round.replies().get(node)).getNotScrapedList());
+            result.getPartitionsList().stream()
+                    .filter(value -> !idle.contains(value))
+                    .forEach(unattended::remove);
+        });
+        return unattended;
+    }
+
     /** Whether a running node now scrapes the series' instance in place of a missing one, and has data of it. */
     boolean isTakenOver(Labels series) {
         long value = Labels.fingerprint(series.get("instance"));
@@ -182,8 +194,8 @@ final class Evaluation {
     List<QueryResult.Series> fromMesh(Nodes nodes, Telemetry telemetry, Duration timeout) {
         Rule.TelemetryQuery source = rule.telemetry().orElse(null);
         if (source == null) {
-            Set<String> names = results.keySet().stream().map(NodeRef::getName).collect(Collectors.toSet());
-            QueryResult result = nodes.query(rule.query().text(), Steps.instant(time), timeout, names::contains);
+            QueryResult result =
+                    nodes.query(rule.query().text(), Steps.instant(time), timeout, results.keySet(), round.copied());
             result.unreached().forEach(this::failOn);
             return result.series();
         }

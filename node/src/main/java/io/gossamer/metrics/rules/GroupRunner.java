@@ -7,7 +7,9 @@ import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.QueryException;
 import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RuleBatch;
+import io.gossamer.proto.Unreached;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.Collection;
@@ -36,12 +38,17 @@ import org.slf4j.LoggerFactory;
  * <p>A rule whose result is per instance or per node is evaluated by each node over its own series. The node stores what it records and
  * returns only what alerts. That is exact unless two nodes hold series of one instance, so each also names the instances that it read.
  * If two name the same, and for every other rule, the leader runs an ordinary query on the nodes that said they hold data for it.
+ *
+ * <p>A node that misses one round stays missing for the rest of the evaluation, so that every step reads either it or its copy.
  */
 final class GroupRunner {
     /** The rule that reports a group whose rules cannot be evaluated. */
     static final String FAILING = "rule_failing";
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupRunner.class);
+
+    /** How often one evaluation repeats a round, to read the copies of nodes that did not answer it. */
+    private static final int REPEATS_MAX = 2;
 
     /**
      * What all groups share.
@@ -73,8 +80,10 @@ final class GroupRunner {
 
     private boolean endedInherited;
 
-    /** Of the running evaluation. */
+    // Of the running evaluation.
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<String> missing = new HashSet<>();
+    private int repeats;
 
     GroupRunner(RuleGroup group, Map<String, RuleState> before, Environment environment) {
         this.group = group;
@@ -100,6 +109,11 @@ final class GroupRunner {
     /** Does not block. The next evaluation must not start before this one has ended. */
     CompletableFuture<?> evaluate(long time, boolean late) {
         problems.clear();
+        missing.clear();
+        repeats = 0;
+        environment.nodes().lastBatch(group.name()).ifPresent(last -> states.stream()
+                .filter(state -> state.holdings.equals(Holdings.UNKNOWN))
+                .forEach(state -> state.holdings = Holdings.inherited(state, last, time)));
         if (late) {
             problems.add("evaluations were skipped, because they take longer than the interval");
         }
@@ -120,7 +134,7 @@ final class GroupRunner {
         }
         List<RuleState> batch = batch(first);
         // A node must not record before it is known whether it has all the series that the rule needs.
-        boolean moving = !tried && !environment.nodes().isSettled();
+        boolean moving = !tried && (!missing.isEmpty() || !environment.nodes().isSettled());
         boolean trial = batch.stream()
                 .anyMatch(state -> state.rule.records() && state.isPerNode() && (state.shared == null || moving));
         RuleBatch.Builder request = RuleBatch.newBuilder()
@@ -128,9 +142,11 @@ final class GroupRunner {
                 .setTimeoutMillis((int) timeout.toMillis())
                 .setGroup(owner.group())
                 .setIntervalMillis(owner.intervalMillis())
+                .addAllMissing(missing)
                 .setLeader(environment.nodes().self());
         if (first == 0) {
             Stream.concat(states.stream(), Stream.of(failing)).forEach(state -> request.addRuleIds(state.rule.id()));
+            Holdings.passOn(states, request);
         }
         batch.forEach(
                 state -> request.addTasks(Evaluation.task(state.rule, time, state.isPerNode() && !trial, group.limit())
@@ -140,10 +156,9 @@ final class GroupRunner {
                 .ask(request.build())
                 .thenComposeAsync(
                         round -> {
-                            round.failed().stream()
-                                    .filter(node -> reportsNodes)
-                                    .forEach(node -> problems.add("node "
-                                            + node.getNode().getName() + " did not answer: " + node.getReason()));
+                            if (noteMissing(round) && repeats++ < REPEATS_MAX) {
+                                return round(first, time, false);
+                            }
                             long deadline = environment.nanoTime().getAsLong() + timeout.toNanos();
                             Supplier<Duration> half = () -> Duration.ofNanos(
                                     (deadline - environment.nanoTime().getAsLong()) / 2);
@@ -158,6 +173,20 @@ final class GroupRunner {
                             return round(trial ? first : first + batch.size(), time, trial);
                         },
                         environment.executor());
+    }
+
+    /** Returns whether a node failed before it was known to be down, so that nobody has read its copy. */
+    private boolean noteMissing(Nodes.Round round) {
+        round.down().forEach(node -> missing.add(node.getId()));
+        boolean unexpected = false;
+        for (Unreached failed : round.failed()) {
+            NodeRef node = failed.getNode();
+            if (reportsNodes) {
+                problems.add("node " + node.getName() + " did not answer: " + failed.getReason());
+            }
+            unexpected |= missing.add(node.getId());
+        }
+        return unexpected;
     }
 
     /** A batch ends before a rule that reads what the leader has yet to write. */
@@ -178,8 +207,12 @@ final class GroupRunner {
 
     /** Notes who holds the rule's data and what is missing. The leader records a rule of which some results must be left out. */
     private BlindSpots survey(RuleState state, Evaluation evaluation) {
-        state.holdings = state.holdings.after(evaluation.round, evaluation.results);
-        BlindSpots spots = new BlindSpots(state, evaluation, environment.telemetry());
+        state.holdings = state.holdings.after(evaluation.round, evaluation.results, evaluation.time);
+        BlindSpots spots = new BlindSpots(
+                state,
+                evaluation,
+                environment.telemetry(),
+                environment.scrapeInterval().get());
         state.blindSpots = spots;
         state.shared = evaluation.isShared() || (state.rule.records() && spots.exist());
         return spots;

@@ -5,6 +5,7 @@ import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.QueryException;
 import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RuleBatch;
 import io.gossamer.proto.RuleBatchReply;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +42,17 @@ interface Nodes {
         Stream<NodeRef> silent() {
             return Stream.concat(down.stream(), failed.stream().map(Unreached::getNode));
         }
+
+        /** The ids of the nodes whose copies were read, or were asked for. */
+        List<String> copied() {
+            return Stream.concat(
+                            silent().map(NodeRef::getId),
+                            replies.values().stream()
+                                    .flatMap(reply -> reply.getCopiesList().stream())
+                                    .map(CopyCoverage::getId))
+                    .distinct()
+                    .toList();
+        }
     }
 
     /** Whether all members have been up for a while, so that no scrape target is moving. */
@@ -47,11 +61,17 @@ interface Nodes {
     /** The name of this node. */
     String self();
 
-    /** Sends the batch to every member that is up. Does not block. */
+    /** The last batch that began an evaluation of a group on this node, from any leader. */
+    Optional<RuleBatch> lastBatch(String group);
+
+    /** Sends the batch to every member that is up. Those that it names as missing count as down. Does not block. */
     CompletableFuture<Round> ask(RuleBatch batch);
 
     /** Runs PromQL over the series of the members with such a name. Blocks, and throws {@link QueryException}. */
     QueryResult query(String text, Steps steps, Duration timeout, Predicate<String> names);
+
+    /** The same over exactly these members and their copies of the missing ids, whoever has failed or returned meanwhile. */
+    QueryResult query(String text, Steps steps, Duration timeout, Set<NodeRef> members, List<String> missing);
 
     /** The address of the web UI without a trailing slash, or empty if none is set. */
     default String externalUrl() {

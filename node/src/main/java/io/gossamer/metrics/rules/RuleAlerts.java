@@ -227,11 +227,17 @@ final class RuleAlerts implements QueryAlerts {
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .map(line -> Escape.line(line.strip()))
-                .orElseGet(() -> Escape.line(rule.name() + ": " + describe(match.sample())));
+                .orElseGet(() -> Escape.line(rule.name() + ": "
+                        + (match.sample().labels().size() == 0
+                                ? "the value is "
+                                        + Formats.general(match.sample().value()) + " in "
+                                        + Escape.truncate(rule.describe(), 120)
+                                : describe(match.sample()))));
     }
 
     private static String describe(Template.Sample sample) {
-        return sample.labels().metricName() + sample.labels().withoutMetadata() + " = "
+        Labels labels = sample.labels().withoutMetadata();
+        return sample.labels().metricName() + (labels.size() == 0 ? "" : labels.toString()) + " = "
                 + Formats.general(sample.value());
     }
 
@@ -256,7 +262,10 @@ final class RuleAlerts implements QueryAlerts {
                 .limit(Math.max(1, ANNOTATION_LINES_MAX - named.size()));
         Stream.concat(description, named.stream()).limit(ANNOTATION_LINES_MAX).forEach(lines::add);
         if (!state.rule.name().equals(GroupRunner.FAILING)) {
-            lines.add("Series: " + describe(match.sample()));
+            lines.add(
+                    match.sample().labels().size() == 0
+                            ? "Value: " + Formats.general(match.sample().value())
+                            : "Series: " + describe(match.sample()));
             lines.add("Query: " + state.rule.describe());
         }
         return lines;

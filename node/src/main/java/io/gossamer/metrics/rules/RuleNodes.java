@@ -7,22 +7,27 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.metrics.query.LostCalls;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.mirror.Presence;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.DepartureRecord;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RuleBatch;
 import io.gossamer.proto.RuleBatchReply;
 import io.gossamer.proto.RuleShardGrpc;
+import io.gossamer.proto.Unreached;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,6 +49,9 @@ final class RuleNodes implements Nodes {
 
     /** By node id. A daemon that was frozen has a gap in its samples, like one that was restarted. */
     private final Map<String, Long> lastSilentNanos = new ConcurrentHashMap<>();
+
+    /** By group, and without their tasks. */
+    private final Map<String, RuleBatch> lastBatches = new ConcurrentHashMap<>();
 
     RuleNodes(
             NodeContext context,
@@ -79,6 +87,24 @@ final class RuleNodes implements Nodes {
                                 && now - member.stateSinceNanos() > Evaluation.WARM_UP_MAX.toNanos()));
     }
 
+    /** Takes note of a batch that this node was sent. */
+    void received(RuleBatch batch) {
+        if (batch.getRuleIdsCount() > 0) {
+            lastBatches.put(
+                    batch.getGroup(),
+                    batch.toBuilder().clearTasks().clearRuleIds().build());
+        }
+    }
+
+    void retainGroups(Set<String> groups) {
+        lastBatches.keySet().retainAll(groups);
+    }
+
+    @Override
+    public Optional<RuleBatch> lastBatch(String group) {
+        return Optional.ofNullable(lastBatches.get(group));
+    }
+
     @Override
     public CompletableFuture<Round> ask(RuleBatch tasks) {
         Round round = new Round(
@@ -88,8 +114,9 @@ final class RuleNodes implements Nodes {
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new HashMap<>());
-        List<NodeRef> up = sortMembers(round);
+        List<NodeRef> up = sortMembers(round, Set.copyOf(tasks.getMissingList()));
         RuleBatch batch = tasks.toBuilder()
+                .clearMissing()
                 .addAllMissing(Stream.concat(
                                 round.down().stream(), round.gone().stream().filter(node -> membership
                                         .view()
@@ -106,25 +133,58 @@ final class RuleNodes implements Nodes {
                                 .handle((reply, failure) -> failure == null
                                         ? round.replies().put(self, reply)
                                         : round.failed().add(membership.fanout().unreached(self, failure))),
-                        others.gather(up, batch, timeout, (from, reply) -> round.replies()
-                                        .put(from.get(0), reply))
-                                .thenAccept(round.failed()::addAll))
+                        askOthers(up, batch, timeout, round))
                 .thenApply(done -> withSilences(round));
     }
 
+    private CompletableFuture<Void> askOthers(List<NodeRef> up, RuleBatch batch, Duration timeout, Round round) {
+        // A reply that arrives after its node was given up must not change the round.
+        Map<String, RuleBatchReply> arrived = new ConcurrentHashMap<>();
+        CompletableFuture<List<Unreached>> call = others.gather(
+                        up,
+                        batch,
+                        timeout,
+                        (from, reply) -> arrived.put(from.get(0).getId(), reply))
+                .copy();
+        LostCalls.watch(
+                membership,
+                call,
+                () -> up.stream().filter(node -> !arrived.containsKey(node.getId())),
+                () -> call.complete(List.of()));
+        return call.thenAccept(unreached -> {
+            Map<String, String> reasons = new HashMap<>();
+            unreached.forEach(each -> reasons.put(each.getNode().getId(), each.getReason()));
+            for (NodeRef node : up) {
+                RuleBatchReply reply = arrived.get(node.getId());
+                if (reply == null) {
+                    round.failed()
+                            .add(Unreached.newBuilder()
+                                    .setNode(node)
+                                    .setReason(reasons.getOrDefault(node.getId(), "it went down"))
+                                    .build());
+                } else {
+                    round.replies().put(node, reply);
+                }
+            }
+        });
+    }
+
     /** Returns the other members that can be asked. */
-    private List<NodeRef> sortMembers(Round round) {
+    private List<NodeRef> sortMembers(Round round, Set<String> missing) {
         Map<NodeId, DepartureRecord> departures = new HashMap<>(control.get().departures());
         List<NodeRef> up = new ArrayList<>();
         for (Member member : membership.view().members()) {
             NodeRef node = membership.directory().ref(member.id());
             DepartureRecord departure = departures.remove(member.id());
-            if (member.state().isCounted()) {
-                if (!member.id().equals(context.self())) {
-                    (member.profile().supports(Capability.QUERY_RULES) ? up : round.older()).add(node);
-                }
+            if (member.id().equals(context.self())) {
+                // It answers even while it is stopping.
+                continue;
+            }
+            if (member.state().isCounted() && !missing.contains(node.getId())) {
+                (member.profile().supports(Capability.QUERY_RULES) ? up : round.older()).add(node);
             } else if (member.state() == MemberState.LEFT
                     || (departure != null
+                            && !member.state().isCounted()
                             && Long.compareUnsigned(departure.getIncarnation(), member.incarnation()) >= 0)) {
                 round.gone().add(node);
             } else {
@@ -142,6 +202,13 @@ final class RuleNodes implements Nodes {
         return up;
     }
 
+    /** A copy that lagged is read, but is complete for no range. */
+    private CopyCoverage withoutLagging(CopyCoverage copy) {
+        return presence.isCoveredBy(copy)
+                ? copy
+                : copy.toBuilder().setSinceMillis(Long.MAX_VALUE).build();
+    }
+
     private Round withSilences(Round round) {
         long now = context.clock().monotonicNanos();
         round.down().forEach(node -> lastSilentNanos.put(node.getId(), now));
@@ -153,7 +220,7 @@ final class RuleNodes implements Nodes {
                         : reply.toBuilder()
                                 .clearCopies()
                                 .addAllCopies(reply.getCopiesList().stream()
-                                        .filter(presence::isCoveredBy)
+                                        .map(this::withoutLagging)
                                         .toList())
                                 .build());
         round.replies().replaceAll((node, reply) -> {
@@ -170,5 +237,10 @@ final class RuleNodes implements Nodes {
     @Override
     public QueryResult query(String text, Steps steps, Duration timeout, Predicate<String> names) {
         return queries.query(text, steps, timeout, names);
+    }
+
+    @Override
+    public QueryResult query(String text, Steps steps, Duration timeout, Set<NodeRef> members, List<String> missing) {
+        return queries.query(text, steps, timeout, members, missing);
     }
 }

@@ -20,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** A node's part of a batch: it evaluates the rules that need only its own series, and says for which others it holds data. */
 final class RuleShard {
@@ -62,18 +63,7 @@ final class RuleShard {
             RuleBatchReply.Result.Builder result = RuleBatchReply.Result.newBuilder();
             Set<String> partitions = new HashSet<>();
             try {
-                RuleBatch.Task task = batch.getTasks(i);
-                run(batch, task, view.all(), expired, partitions, result);
-                if (view.live().isPresent() && !partitions.isEmpty() && !task.hasLogs()) {
-                    Set<String> copied = new HashSet<>(partitions);
-                    select(
-                            view.live().get(),
-                            task.getQuery().isEmpty()
-                                    ? task.getSelectionsList()
-                                    : new RuleQuery(task.getQuery()).selections(batch.getTimeMillis()),
-                            labels -> copied.remove(labels.get(task.getPartition())));
-                    copied.forEach(value -> result.addOnlyCopied(Labels.fingerprint(value)));
-                }
+                run(batch, batch.getTasks(i), view, expired, partitions, result);
             } catch (QueryException | CallFailure | IllegalArgumentException failed) {
                 result.setError(String.valueOf(failed.getMessage()));
             }
@@ -113,10 +103,23 @@ final class RuleShard {
                 Parser.parseMatchers(wanted.getSelector()), wanted.getFromMillis(), wanted.getToMillis(), visitor));
     }
 
+    /** Hashes of those partitions that only the copy of a missing node has. */
+    private static Set<Long> onlyCopied(RuleBatch.Task task, long time, SeriesView view, Set<String> partitions) {
+        if (view.live().isEmpty() || partitions.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> copied = new HashSet<>(partitions);
+        select(
+                view.live().get(),
+                task.getQuery().isEmpty() ? task.getSelectionsList() : new RuleQuery(task.getQuery()).selections(time),
+                labels -> copied.remove(labels.get(task.getPartition())));
+        return copied.stream().map(value -> Labels.fingerprint(value)).collect(Collectors.toSet());
+    }
+
     private void run(
             RuleBatch batch,
             RuleBatch.Task task,
-            SeriesSource series,
+            SeriesView view,
             BooleanSupplier expired,
             Set<String> partitions,
             RuleBatchReply.Result.Builder result) {
@@ -131,9 +134,11 @@ final class RuleShard {
             });
             return;
         }
+        SeriesSource series = view.all();
         Consumer<Labels> note = labels -> partitions.add(labels.get(task.getPartition()));
         select(series, task.getSelectionsList(), note);
         if (task.getQuery().isEmpty()) {
+            result.addAllOnlyCopied(onlyCopied(task, time, view, partitions));
             return;
         }
         SeriesSource noting = (matchers, from, to, visitor) -> series.select(matchers, from, to, (labels, samples) -> {
@@ -143,6 +148,8 @@ final class RuleShard {
         List<QueryResult.Series> found = Engine.query(
                         task.getQuery(), Steps.instant(time), new QueryLimits(samplesMax.getAsLong(), expired), noting)
                 .series();
+        Set<Long> copied = onlyCopied(task, time, view, partitions);
+        result.addAllOnlyCopied(copied);
         checkLimit(task.getLimit(), found.size());
         if (task.getRecordCount() > 0) {
             recorder.record(
@@ -150,7 +157,9 @@ final class RuleShard {
                     task.getId(),
                     found,
                     task.getRecordMap(),
-                    time);
+                    time,
+                    labels ->
+                            !copied.isEmpty() && copied.contains(Labels.fingerprint(labels.get(task.getPartition()))));
             return;
         }
         found.stream().limit(RuleLimits.ALERTS_PER_RULE_MAX + 1).forEach(each -> result.addSamplesBuilder()

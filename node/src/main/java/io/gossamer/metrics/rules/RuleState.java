@@ -1,5 +1,6 @@
 package io.gossamer.metrics.rules;
 
+import io.gossamer.metrics.model.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class RuleState {
     final RuleGroup group;
     final Rule rule;
+
+    /** Changes with what the rule reads. */
+    final long version;
 
     /** The recording rules whose series it reads. */
     final List<RuleState> inputs = new ArrayList<>();
@@ -39,9 +43,10 @@ final class RuleState {
     RuleState(RuleGroup group, Rule rule, @Nullable RuleState before) {
         this.group = group;
         this.rule = rule;
+        version = Labels.fingerprint(rule.id(), rule.describe());
         if (before != null) {
             alerts = before.alerts;
-            holdings = before.rule.describe().equals(rule.describe()) ? before.holdings : Holdings.UNKNOWN;
+            holdings = before.version == version ? before.holdings : Holdings.UNKNOWN;
         }
     }
 

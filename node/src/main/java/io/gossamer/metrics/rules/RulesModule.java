@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Evaluates rule groups and service objectives. It starts no thread while there are none. */
@@ -50,7 +49,7 @@ public final class RulesModule implements NodeModule {
     private final ConfigSection<RulesConfig> section;
     private final Telemetry telemetry;
     private final RuleShard shard;
-    private final Supplier<Set<String>> takenOver;
+    private final MetricsModule metrics;
     private final List<Recorder> recorders;
     private final RuleNodes nodes;
     private final RuleScheduler scheduler;
@@ -76,7 +75,7 @@ public final class RulesModule implements NodeModule {
         this.alerting = alerting;
         this.section = section;
         this.telemetry = telemetry;
-        takenOver = metrics::takenOver;
+        this.metrics = metrics;
         startNanos = context.clock().monotonicNanos();
         groups = new WorkerPool(Niceness.threads("gossamer-rules"), 2, context.apiTally());
         parts = new WorkerPool(Niceness.threads("gossamer-rules-part"), 2, context.apiTally());
@@ -152,6 +151,7 @@ public final class RulesModule implements NodeModule {
         Set<String> names = scheduler.groups().stream()
                 .map(scheduled -> scheduled.runner.group.name())
                 .collect(Collectors.toSet());
+        nodes.retainGroups(names);
         for (Recorder recorder : recorders) {
             if (!recorder.abandoned(names, now).isEmpty()) {
                 parts.tryExecute(() -> recorder.endAbandoned(names, now));
@@ -169,11 +169,23 @@ public final class RulesModule implements NodeModule {
 
     private CompletableFuture<RuleBatchReply> evaluateHere(RuleBatch batch) {
         long now = context.clock().monotonicNanos();
-        return parts.submit(() -> shard.answer(batch, now + Math.min(batch.getTimeoutMillis(), 60_000) * 1_000_000L)
-                .addAllTakenOver(
-                        takenOver.get().stream().map(Labels::fingerprint).toList())
-                .setUpMillis((now - startNanos) / 1_000_000)
-                .build());
+        nodes.received(batch);
+        return metrics.caughtUp()
+                .thenCompose(ready -> parts.submit(() -> {
+                    Set<Long> notScraped = metrics.notScraped();
+                    RuleBatchReply.Builder reply =
+                            shard.answer(batch, now + Math.min(batch.getTimeoutMillis(), 60_000) * 1_000_000L);
+                    return reply.addAllNotScraped(reply.getResultsMap().values().stream()
+                                    .flatMap(result -> result.getPartitionsList().stream())
+                                    .filter(notScraped::contains)
+                                    .distinct()
+                                    .toList())
+                            .addAllTakenOver(metrics.takenOver().stream()
+                                    .map(Labels::fingerprint)
+                                    .toList())
+                            .setUpMillis((now - startNanos) / 1_000_000)
+                            .build();
+                }));
     }
 
     private List<String> problems() {

@@ -34,8 +34,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,14 +56,20 @@ final class ScrapeLoop {
     /** Of all responses that are being received or wait to be stored. */
     static final int RESPONSE_BYTES_MAX = 48 << 20;
 
-    /** What all loops of a node share. {@code responses} counts bytes, and {@code remembered} the series of the last scrapes. */
+    /**
+     * What all loops of a node share. {@code responses} counts bytes, and {@code remembered} the series of the last scrapes.
+     *
+     * @param cutOffNotice how long this node takes to notice that it is cut off
+     */
     record Environment(
             NodeContext context,
             ScheduledExecutorService thread,
             HttpSender http,
             LocalSeries series,
             ScrapeBudget responses,
-            ScrapeBudget remembered) {}
+            ScrapeBudget remembered,
+            BooleanSupplier cutOff,
+            Supplier<Duration> cutOffNotice) {}
 
     private final Environment environment;
     private final Clock clock;
@@ -69,7 +77,9 @@ final class ScrapeLoop {
     private ScrapeTarget target;
     private ScrapeBudget.Share remembered;
     private boolean stopped;
-    private boolean tentative;
+    private boolean movable;
+    private boolean reachedWhileCutOff;
+    private long storedNanos;
     private LongConsumer afterFirstScrape = millis -> {};
     private long lastMillis = Long.MIN_VALUE;
     private volatile TargetStatus status;
@@ -78,6 +88,7 @@ final class ScrapeLoop {
         this.environment = environment;
         this.target = target;
         clock = environment.context().clock();
+        storedNanos = clock.monotonicNanos();
         recorder = new ScrapeRecorder(target);
         remembered = environment.remembered().share();
         status = status("unknown", "", 0, 0);
@@ -113,9 +124,9 @@ final class ScrapeLoop {
         }
     }
 
-    /** A node that hears nobody may be cut off itself. It is {@code unsure} of the others' targets, and records none as down before it has reached it. */
-    void retarget(ScrapeTarget changed, boolean unsure) {
-        tentative = unsure;
+    /** {@code replaceable} says whether another node scrapes the target while this one is cut off. */
+    void retarget(ScrapeTarget changed, boolean replaceable) {
+        movable = replaceable;
         target = changed;
         recorder.retarget(changed);
     }
@@ -140,6 +151,8 @@ final class ScrapeLoop {
         long millis = Math.abs(now - due) <= ALIGNED_MILLIS ? due : now;
         long startNanos = clock.monotonicNanos();
         lastMillis = millis;
+        boolean cutOff = movable && environment.cutOff().getAsBoolean();
+        reachedWhileCutOff &= cutOff;
         ScrapeBudget.Share memory = environment.responses().share();
         fetch(memory).whenComplete((response, failure) -> {
             double seconds = TimeUnit.NANOSECONDS.toMicros(clock.monotonicNanos() - startNanos) / 1e6;
@@ -154,18 +167,35 @@ final class ScrapeLoop {
                                     "skipped, because other responses fill the memory",
                                     millis,
                                     seconds);
-                        } else if (response != null
-                                || !tentative
-                                || !status.health().equals("unknown")) {
+                        } else if (response != null || !movable || reachedWhileCutOff) {
+                            reachedWhileCutOff = cutOff;
+                            storedNanos = startNanos;
                             store(response, failure, millis, seconds);
-                            afterFirstScrape.accept(millis);
-                            afterFirstScrape = later -> {};
+                        } else {
+                            storeUnlessCutOff(failure, cutOff, startNanos, millis, seconds);
                         }
                     }
                 } finally {
                     memory.close();
                 }
             });
+        });
+    }
+
+    /** A node that is cut off reaches nothing, and its failures would later mix with the samples of the node that took over. */
+    private void storeUnlessCutOff(
+            @Nullable Throwable failure, boolean wasCutOff, long startNanos, long millis, double seconds) {
+        Duration wait = environment.cutOffNotice().get().minusNanos(clock.monotonicNanos() - startNanos);
+        environment.context().scheduler().after(environment.thread(), wait, "Scrape", () -> {
+            if (stopped || storedNanos - startNanos > 0) {
+                return;
+            }
+            if (wasCutOff || environment.cutOff().getAsBoolean()) {
+                status = status(status.health(), "not reached, but this node may be cut off", millis, seconds);
+            } else {
+                storedNanos = startNanos;
+                store(null, failure, millis, seconds);
+            }
         });
     }
 
@@ -232,6 +262,8 @@ final class ScrapeLoop {
             LOG.warn("Scrape of {} for job {} failed: {}", status.url(), Escape.line(status.job()), Escape.line(error));
         }
         status = status(health, error, millis, seconds);
+        afterFirstScrape.accept(millis);
+        afterFirstScrape = later -> {};
     }
 
     private static BufferedReader body(Response response) throws IOException {

@@ -11,10 +11,13 @@ import io.gossamer.config.YamlDocument;
 import io.gossamer.core.outbound.HttpSender;
 import io.gossamer.metrics.client.AuthenticatedClient;
 import io.gossamer.time.ManualClock;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -34,6 +40,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
 
 class DiscoveryTest {
     private final ManualClock clock = new ManualClock();
@@ -128,6 +135,61 @@ class DiscoveryTest {
             assertThat(problems).singleElement().asString().contains("all.example", "SERVFAIL");
             answer = "NXDOMAIN";
             assertThat(targets(discovery)).isEmpty();
+        }
+    }
+
+    private Polling polling(String source, Supplier<String> target) {
+        return new Polling(
+                source,
+                "",
+                Duration.ofSeconds(1),
+                clock,
+                () -> target.get().isEmpty()
+                        ? CompletableFuture.failedFuture(new IOException("refused"))
+                        : CompletableFuture.completedFuture(List.of(new TargetGroup(List.of(target.get()), Map.of()))));
+    }
+
+    private List<String> borrow(Polling failing, Polling peer) {
+        targets(peer);
+        failing.borrow(peer.share(failing.nextRequest().orElseThrow().getAgeMillisMax()));
+        return targets(failing);
+    }
+
+    @Test
+    void aFailingSourceFollowsTheNewestListOfItsPeers() {
+        Polling failing = polling("http://localhost:8500", () -> "");
+        Polling peer = polling("http://localhost:8500", () -> answer);
+        answer = "a:1";
+        assertThat(borrow(failing, peer)).containsExactly("a:1");
+        assertThat(peer.nextRequest()).isEmpty();
+        answer = "b:1";
+        assertThat(borrow(failing, peer)).containsExactly("b:1");
+        answer = "localhost:1";
+        assertThat(borrow(failing, peer))
+                .as("a list of the peer's own programs")
+                .containsExactly("b:1");
+        assertThat(problems).singleElement().asString().contains("refused");
+    }
+
+    @Test
+    void aConnectionToANameServerEndsWithItsAnswer() throws Exception {
+        try (ServerSocket server = new ServerSocket()) {
+            server.bind(new InetSocketAddress("127.0.0.1", 0));
+            server.setSoTimeout(10_000);
+            SimpleResolver resolver = new SimpleResolver((InetSocketAddress) server.getLocalSocketAddress());
+            resolver.setTCP(true);
+            resolver.setIoClientFactory(new ClosingDnsClient());
+            Message query = Message.newQuery(Record.newRecord(Name.fromString("all.example."), Type.A, DClass.IN));
+            CompletableFuture<Message> reply = resolver.sendAsync(query).toCompletableFuture();
+            try (Socket client = server.accept()) {
+                client.setSoTimeout(10_000);
+                DataInputStream in = new DataInputStream(client.getInputStream());
+                byte[] echo = in.readNBytes(in.readUnsignedShort());
+                client.getOutputStream().write(new byte[] {0, (byte) echo.length});
+                client.getOutputStream().write(echo);
+                assertThat(in.read()).isEqualTo(-1);
+            }
+            assertThat(reply.join().getQuestion()).isEqualTo(query.getQuestion());
         }
     }
 

@@ -19,6 +19,7 @@ import io.gossamer.proto.RuleBatchReply;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.TraceQlReply;
 import io.gossamer.proto.TraceQlRequest;
+import io.gossamer.proto.Unreached;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +38,13 @@ import java.util.stream.Collectors;
 final class FakeNodes implements Nodes, Telemetry {
     final Map<String, MemorySource> series = new TreeMap<>();
     final Set<String> down = new HashSet<>();
+
+    /** Nodes that do not answer, but have not been declared down. */
+    final Set<String> silent = new HashSet<>();
+
+    final Set<String> notScraped = new HashSet<>();
+    Runnable afterRound = () -> {};
+    private Optional<RuleBatch> lastBatch = Optional.empty();
     final Set<String> gone = new HashSet<>();
     final Set<String> restarted = new HashSet<>();
     final List<String> meshQueries = new ArrayList<>();
@@ -94,13 +102,27 @@ final class FakeNodes implements Nodes, Telemetry {
     }
 
     @Override
+    public Optional<RuleBatch> lastBatch(String group) {
+        return lastBatch;
+    }
+
+    private Set<String> named(List<String> ids) {
+        return series.keySet().stream()
+                .filter(name -> ids.contains(ref(name).getId()))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public CompletableFuture<Round> ask(RuleBatch batch) {
+        lastBatch = batch.getRuleIdsCount() > 0 ? Optional.of(batch) : lastBatch;
+        Set<String> away = new HashSet<>(down);
+        away.addAll(named(batch.getMissingList()));
         Map<NodeRef, RuleBatchReply> replies = new HashMap<>();
         series.forEach((name, source) -> {
-            if (!down.contains(name) && !gone.contains(name)) {
+            if (!away.contains(name) && !silent.contains(name) && !gone.contains(name)) {
                 RuleShard shard = new RuleShard(
                         name,
-                        missing -> view(name),
+                        missing -> view(name, away),
                         this,
                         recorders.computeIfAbsent(name, this::recorder),
                         asLeader.computeIfAbsent(name, this::recorder),
@@ -112,27 +134,47 @@ final class FakeNodes implements Nodes, Telemetry {
                                 .addAllTakenOver(takenOver.stream()
                                         .map(Labels::fingerprint)
                                         .toList())
+                                .addAllNotScraped(notScraped.stream()
+                                        .map(Labels::fingerprint)
+                                        .toList())
                                 .setUpMillis(restarted.contains(name) ? 0 : 3_600_000)
                                 .build());
             }
         });
-        return CompletableFuture.completedFuture(new Round(
+        Round round = new Round(
                 replies,
-                List.of(),
-                down.stream().map(FakeNodes::ref).toList(),
+                silent.stream()
+                        .filter(name -> !away.contains(name))
+                        .map(name -> Unreached.newBuilder().setNode(ref(name)).build())
+                        .toList(),
+                away.stream().map(FakeNodes::ref).toList(),
                 List.of(),
                 gone.stream().map(FakeNodes::ref).toList(),
-                down.stream().collect(Collectors.toMap(FakeNodes::ref, name -> absence))));
+                away.stream().collect(Collectors.toMap(FakeNodes::ref, name -> absence)));
+        afterRound.run();
+        return CompletableFuture.completedFuture(round);
     }
 
     @Override
     public QueryResult query(String text, Steps steps, Duration timeout, Predicate<String> names) {
+        return read(text, steps, names, down);
+    }
+
+    @Override
+    public QueryResult query(String text, Steps steps, Duration timeout, Set<NodeRef> members, List<String> missing) {
+        QueryResult result = read(text, steps, name -> members.contains(ref(name)), named(missing));
+        members.stream().map(NodeRef::getName).filter(down::contains).forEach(name -> result.unreached()
+                .put(name, "no answer"));
+        return result;
+    }
+
+    private QueryResult read(String text, Steps steps, Predicate<String> names, Set<String> away) {
         meshQueries.add(text);
         return Engine.query(text, steps, new QueryLimits(10_000_000, () -> false), (matchers, from, to, visitor) -> {
             MemorySource merged = new MemorySource();
             series.forEach((name, source) -> {
                 if (names.test(name) && !down.contains(name) && !gone.contains(name)) {
-                    view(name).all().select(matchers, from, to, merged::add);
+                    view(name, away).all().select(matchers, from, to, merged::add);
                 }
             });
             merged.select(matchers, from, to, visitor);
@@ -170,9 +212,9 @@ final class FakeNodes implements Nodes, Telemetry {
         throw new UnsupportedOperationException();
     }
 
-    private SeriesView view(String name) {
+    private SeriesView view(String name, Set<String> away) {
         List<String> read = copied.stream()
-                .filter(node -> name.equals(leader) && down.contains(node))
+                .filter(node -> name.equals(leader) && away.contains(node))
                 .toList();
         return new SeriesView(
                 read.stream().<SeriesSource>map(series::get).reduce(series.get(name), MergedSource::new),

@@ -398,4 +398,103 @@ class GroupRunnerTest {
         nodes.down.clear();
         assertThat(current("{__name__=~'deepest|ALERTS'}", 81)).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFlatPieceOfASeriesStartsNoAlertBeforeItsScraperIsDeclaredDown(boolean hasCopy) throws Exception {
+        load("{alert: Stuck, expr: 'increase(depth[1d]) == 0'}");
+        depth("n2", "a", 0, 0);
+        depth("n3", "a", 10, 1);
+        depth("n3", "a", 20, 1);
+        depth("n2", "a", 30, 1);
+        depth("n3", "b", 20, 1);
+        depth("n3", "b", 30, 1);
+        nodes.notScraped.add("a");
+        nodes.silent.add("n2");
+        if (hasCopy) {
+            nodes.copied.add("n2");
+        }
+
+        assertThat(evaluate(35)).containsExactly("firing b");
+        assertThat(last().isBlind()).isEqualTo(!hasCopy);
+    }
+
+    @Test
+    void aCopyAnswersAtOnceForANodeThatFailsUnexpectedly() throws Exception {
+        load("{record: twice, expr: depth * 2}", "{record: total, expr: sum(twice)}");
+        depth("n2", "a", 0, 2);
+        depth("n3", "b", 0, 3);
+        evaluate(0);
+        nodes.copied.add("n2");
+        nodes.silent.add("n2");
+        evaluate(10);
+        nodes.down.add("n2");
+        evaluate(20);
+
+        assertThat(nodes.values("sum_over_time(total[1m])", 20, node -> true)).isEqualTo(Map.of("[]", 30.0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeThatReturnsOrFailsDuringAnEvaluationChangesNoSum(boolean returns) throws Exception {
+        load("{record: total, expr: sum(depth)}", "{alert: Few, expr: count(depth) < 2}");
+        depth("n2", "a", 0, 2);
+        depth("n3", "b", 0, 3);
+        nodes.copied.add("n2");
+        nodes.down.addAll(returns ? Set.of("n2") : Set.of());
+        nodes.afterRound = returns ? nodes.down::clear : () -> nodes.down.add("n2");
+
+        assertThat(evaluate(10)).isEmpty();
+        assertThat(nodes.values("total", 10, node -> true)).isEqualTo(returns ? Map.of("[total]", 5.0) : Map.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n3, 70, 1", "n1, 70, 0", "n3, 250, 0"})
+    void aNewLeaderKnowsWhichRulesTheLostOneHadNoDataFor(String holder, long electedAt, int alerts) throws Exception {
+        load("{alert: Deep, expr: avg(depth) > 2}");
+        depth(holder, "a", 0, 1);
+        evaluate(0);
+        evaluate(60);
+        nodes.down.add("n1");
+        nodes.leader = "n2";
+        load("{alert: Deep, expr: avg(depth) > 2}");
+        depth("n2", "b", 65, 9);
+
+        assertThat(evaluate(electedAt)).hasSize(alerts);
+    }
+
+    @Test
+    void tooFewLogsStartNoAlertUntilAReturningNodeHasCaughtUp() throws Exception {
+        load("{alert: Quiet, logs: {text: done}, expr: sum(result) < 7}");
+        nodes.down.add("n3");
+        assertThat(evaluate(0)).isEmpty();
+        nodes.down.clear();
+        assertThat(evaluate(60)).isEmpty();
+        assertThat(evaluate(120)).containsExactly("firing");
+    }
+
+    @Test
+    void anAlertWithoutLabelsNamesItsQuery() throws Exception {
+        load("{alert: Deep, expr: sum(depth) > 5}");
+        depth("n2", "a", 0, 6);
+        evaluate(0);
+
+        assertThat(last().alerts().values())
+                .map(alert -> RuleAlerts.summary(last().rule, alert.match().orElseThrow()))
+                .containsExactly("Deep: the value is 6 in sum(depth) > 5");
+    }
+
+    @Test
+    void aTargetIsNotAbsentBetweenALongOutageAndItsFirstScrape() throws Exception {
+        load("{alert: Gone, expr: absent(up)}");
+        nodes.down.add("n2");
+        nodes.absence = Duration.ofMinutes(10);
+        evaluate(600);
+        nodes.down.clear();
+        nodes.restarted.add("n2");
+        assertThat(evaluate(660)).isEmpty();
+        assertThat(last().error).isEmpty();
+        nodes.restarted.clear();
+        assertThat(evaluate(720)).containsExactly("firing");
+    }
 }

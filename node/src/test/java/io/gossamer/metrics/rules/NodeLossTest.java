@@ -6,6 +6,7 @@ import io.gossamer.config.ConfigException;
 import io.gossamer.metrics.copy.CopiedSeries;
 import io.gossamer.metrics.copy.SeriesFeed;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.promql.Engine;
 import io.gossamer.metrics.promql.Overlaps;
@@ -25,9 +26,9 @@ import io.gossamer.proto.PromQlShardReply;
 import io.gossamer.proto.PromQlShardRequest;
 import io.gossamer.proto.RuleBatch;
 import io.gossamer.proto.RuleBatchReply;
+import io.gossamer.proto.Unreached;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.SeriesLimits;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +53,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Five nodes with real stores scrape twelve targets while one at a time fails. An undisturbed node gets the same samples. */
+/**
+ * Five nodes with real stores scrape twelve targets while one at a time fails. An undisturbed node gets the same samples. Rules also run
+ * before a failure is noticed, while a node returns, and before it has scraped or copied anything again.
+ */
 @Tag("slow")
 class NodeLossTest implements Nodes {
     private static final int TARGETS = 12;
@@ -66,6 +71,7 @@ class NodeLossTest implements Nodes {
                   - {alert: NoRecordedBackup, expr: backups == 0}
                   - {alert: Few, expr: targets < 12}
                   - {alert: Down, expr: up == 0}
+                  - {alert: FewHosts, expr: 'count(last_over_time(booted[1d])) != 5'}
                   - {alert: Absent, expr: 'absent(up{instance="t3"})'}
             """;
 
@@ -89,6 +95,14 @@ class NodeLossTest implements Nodes {
     private GroupRunner expected;
     private GroupRunner actual;
     private Host leader;
+
+    /** It has failed, which nobody has noticed yet. */
+    private Host silent;
+
+    /** It comes back after so many more of the leader's calls. */
+    private Host returning;
+
+    private int callsUntilReturn;
     private int scrapes;
     private int failingTarget = -1;
 
@@ -111,34 +125,60 @@ class NodeLossTest implements Nodes {
         IntStream.range(0, 5).forEach(i -> mesh.add("n" + i, "zone" + i % 2));
         expected = undisturbed.scheduler(RULES).groups().get(0).runner;
         elect();
+        for (Host host : mesh.hosts) {
+            Map<Labels, Samples> own = Map.of(
+                    Labels.of("__name__", "booted", "node", host.name), Recorder.sample(mesh.clock.wallMillis(), 1));
+            Recorder.storeOf(stores.get(host)::appender).write(own);
+            own.forEach(undisturbed.series.get("whole")::add);
+        }
         run(4, "the start");
+        Host lastPartner = leader;
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
         faults.addAll(List.of(Fault.values()));
         Collections.shuffle(faults, random);
         for (Fault fault : faults) {
-            Host victim = random.nextBoolean() ? leader : mesh.hosts.get(random.nextInt(5));
+            Host victim = List.of(leader, lastPartner, mesh.hosts.get(random.nextInt(5)))
+                    .get(random.nextInt(3));
+            lastPartner = victim.partner();
             String what = "seed " + seed + ", " + fault + " of " + victim.name;
             scrape(victim);
+            silent = victim;
+            if (victim == leader) {
+                elect();
+            }
+            evaluateWithoutScrape("before the verdict on " + what);
+            silent = null;
             victim.setReachable(false);
             if (fault != Fault.PARTITION) {
                 victim.kill();
                 stores.get(victim).close();
             }
             mesh.run(15);
-            if (victim == leader) {
-                elect();
-            }
-            run(random.nextBoolean() ? 1 : 14, what);
+            run(random.nextBoolean() ? 1 : 21, what);
             failingTarget = random.nextInt(TARGETS);
             run(1, what);
             failingTarget = -1;
             run(1, what);
-            repair(fault, victim);
+            if (fault == Fault.RESTART || fault == Fault.PARTITION) {
+                returning = victim;
+                callsUntilReturn = 1 + random.nextInt(4);
+            } else {
+                repair(fault, victim);
+            }
+            evaluateWithoutScrape("at the end of " + what);
+            assertThat(returning).isNull();
             run(3, "after " + what);
         }
     }
 
-    private void repair(Fault fault, Host victim) throws IOException {
+    private void countCall() {
+        if (returning != null && --callsUntilReturn == 0) {
+            repair(returning.running ? Fault.PARTITION : Fault.RESTART, returning);
+            returning = null;
+        }
+    }
+
+    private void repair(Fault fault, Host victim) {
         switch (fault) {
             case RESTART -> victim.start();
             case PARTITION -> victim.setReachable(true);
@@ -196,7 +236,9 @@ class NodeLossTest implements Nodes {
     }
 
     private List<Host> reachable() {
-        return mesh.hosts.stream().filter(Host::isReachable).toList();
+        return mesh.hosts.stream()
+                .filter(host -> host.isReachable() && host != silent)
+                .toList();
     }
 
     private static Host owner(List<Host> hosts, int target) {
@@ -229,20 +271,30 @@ class NodeLossTest implements Nodes {
         scrapes++;
     }
 
+    private void evaluate(String what) {
+        expected.evaluate(mesh.clock.wallMillis(), false).join();
+        actual.evaluate(mesh.clock.wallMillis(), false).join();
+        for (int i = 0; i < actual.states.size(); i++) {
+            RuleState state = actual.states.get(i);
+            assertThat(state.error).as("%s: %s", what, state.rule.name()).isEmpty();
+            assertThat(state.alerts().keySet())
+                    .as("%s: %s %s", what, state.rule.name(), state.alerts())
+                    .isEqualTo(expected.states.get(i).alerts().keySet());
+        }
+    }
+
+    /** Nothing is recorded for an instance that only a copy has. The next round checks all that was recorded. */
+    private void evaluateWithoutScrape(String what) {
+        evaluate(what);
+        withinLag.addAll(samples(undisturbed, "backups[1ms]"));
+    }
+
     private void run(int rounds, String what) throws StorageException {
         for (int round = 0; round < rounds; round++) {
             scrape(null);
             mesh.run(2);
             long now = mesh.clock.wallMillis();
-            expected.evaluate(now, false).join();
-            actual.evaluate(now, false).join();
-            for (int i = 0; i < actual.states.size(); i++) {
-                RuleState state = actual.states.get(i);
-                assertThat(state.error).as("%s: %s", what, state.rule.name()).isEmpty();
-                assertThat(state.alerts().keySet())
-                        .as("%s: %s %s", what, state.rule.name(), state.alerts())
-                        .isEqualTo(expected.states.get(i).alerts().keySet());
-            }
+            evaluate(what);
             for (String query : List.of("up[1d]", "backups_total[1d]", "targets[1d]", "backups[1d]", "count(up)")) {
                 Set<String> found = samples(this, query);
                 Set<String> all = samples(undisturbed, query);
@@ -274,7 +326,7 @@ class NodeLossTest implements Nodes {
     }
 
     private CopiedSeries series(Host host) {
-        return new CopiedSeries(stores.get(host), host.holder, host.presence, mesh.clock);
+        return new CopiedSeries(stores.get(host), host.holder, host.presence, job -> false, mesh.clock);
     }
 
     @Override
@@ -288,9 +340,19 @@ class NodeLossTest implements Nodes {
     }
 
     @Override
+    public Optional<RuleBatch> lastBatch(String group) {
+        return Optional.empty();
+    }
+
+    @Override
     public CompletableFuture<Round> ask(RuleBatch batch) {
+        List<NodeRef> down = mesh.hosts.stream()
+                .filter(host -> !host.isReachable() || batch.getMissingList().contains(host.id.toString()))
+                .map(NodeLossTest::ref)
+                .toList();
         Map<NodeRef, RuleBatchReply> replies = new HashMap<>();
-        for (Host host : reachable()) {
+        for (Host host :
+                reachable().stream().filter(each -> !down.contains(ref(each))).toList()) {
             RuleShard shard = new RuleShard(
                     host.name,
                     series(host)::currentView,
@@ -302,16 +364,13 @@ class NodeLossTest implements Nodes {
             replies.put(
                     ref(host), shard.answer(batch, 1_000).setUpMillis(3_600_000).build());
         }
-        return CompletableFuture.completedFuture(new Round(
-                replies,
-                List.of(),
-                mesh.hosts.stream()
-                        .filter(host -> !host.isReachable())
-                        .map(NodeLossTest::ref)
-                        .toList(),
-                List.of(),
-                gone,
-                Map.of()));
+        List<Unreached> failed = Stream.ofNullable(silent)
+                .map(NodeLossTest::ref)
+                .filter(node -> !down.contains(node))
+                .map(node -> Unreached.newBuilder().setNode(node).build())
+                .toList();
+        countCall();
+        return CompletableFuture.completedFuture(new Round(replies, failed, down, List.of(), gone, Map.of()));
     }
 
     private record HostShard(String name, SeriesSource source) implements Shard {
@@ -323,14 +382,31 @@ class NodeLossTest implements Nodes {
 
     @Override
     public QueryResult query(String text, Steps steps, Duration timeout, Predicate<String> names) {
+        return query(
+                text,
+                steps,
+                timeout,
+                reachable().stream()
+                        .filter(host -> names.test(host.name))
+                        .map(NodeLossTest::ref)
+                        .collect(Collectors.toSet()),
+                mesh.hosts.stream()
+                        .filter(host -> !host.isReachable())
+                        .map(host -> host.id.toString())
+                        .toList());
+    }
+
+    @Override
+    public QueryResult query(String text, Steps steps, Duration timeout, Set<NodeRef> members, List<String> missing) {
+        countCall();
         return Engine.query(
                 text,
                 steps,
                 LIMITS,
                 reachable().stream()
-                        .filter(host -> names.test(host.name))
+                        .filter(host -> members.contains(ref(host)))
                         .map(host -> new HostShard(
-                                host.name, series(host).currentView(List.of()).all()))
+                                host.name, series(host).view(missing).all()))
                         .toList(),
                 new Overlaps());
     }

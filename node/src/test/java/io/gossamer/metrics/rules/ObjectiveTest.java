@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays four days of a service's counters, of which the last has a fault from its first minute on. */
 class ObjectiveTest {
@@ -124,5 +125,57 @@ class ObjectiveTest {
         assertThat(Budgets.of(config.objectives.get(0), nodes, END, END).getResult())
                 .isEqualTo("no data");
         assertThat(alerts("target: 99.9%", 0.2, 1, 30)).isEmpty();
+    }
+
+    /** The burn rate is 5, and would be 50 without n2. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void losingTheNodeWithTheGoodRequestsPagesNobody(boolean hasCopy) throws Exception {
+        FakeNodes mesh = new FakeNodes("n1", "n2");
+        for (int minute = 0; minute <= 90; minute++) {
+            int busy = Math.min(minute, 60);
+            mesh.add(
+                    "n1",
+                    60L * minute,
+                    100.0 * busy,
+                    "__name__",
+                    "gossamer_service_requests_total",
+                    "service",
+                    "shop",
+                    "node",
+                    "n1");
+            mesh.add(
+                    "n1",
+                    60L * minute,
+                    5.0 * busy,
+                    "__name__",
+                    "gossamer_service_errors_total",
+                    "service",
+                    "shop",
+                    "node",
+                    "n1");
+            mesh.add(
+                    "n2",
+                    60L * busy,
+                    900.0 * busy,
+                    "__name__",
+                    "gossamer_service_requests_total",
+                    "service",
+                    "shop",
+                    "node",
+                    "n2");
+        }
+        GroupRunner fast = mesh.scheduler("metrics: {objectives: [{service: shop, target: 99.9%}]}")
+                .groups()
+                .get(0)
+                .runner;
+        mesh.copied.addAll(hasCopy ? List.of("n2") : List.of());
+        mesh.silent.add("n2");
+        for (int minute = 60; minute <= 90; minute++) {
+            fast.evaluate(minute * MINUTE, false).join();
+            assertThat(fast.states.get(0).alerts()).as("minute %d", minute).isEmpty();
+            assertThat(fast.states.get(0).isBlind()).isEqualTo(!hasCopy);
+            mesh.down.add("n2");
+        }
     }
 }

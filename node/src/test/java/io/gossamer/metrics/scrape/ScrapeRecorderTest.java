@@ -7,6 +7,12 @@ import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.metrics.RecordingSink;
 import io.gossamer.metrics.model.Labels;
+import io.gossamer.metrics.model.MemorySource;
+import io.gossamer.metrics.model.MergedSource;
+import io.gossamer.metrics.model.Samples;
+import io.gossamer.metrics.promql.Engine;
+import io.gossamer.metrics.promql.QueryLimits;
+import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.text.Regexes;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,7 +37,7 @@ class ScrapeRecorderTest {
                 .get(0);
     }
 
-    private static ScrapeTarget target(String address, String settings) throws ConfigException {
+    static ScrapeTarget target(String address, String settings) throws ConfigException {
         return ScrapeTarget.of(job(settings), address, Map.of(), "n1").orElseThrow();
     }
 
@@ -209,5 +215,27 @@ class ScrapeRecorderTest {
                 .hasSize(900);
         assertThat(Regexes.compile("(" + String.join("|", hosts) + "):\\d+").matches(hosts.get(899) + ":9100"))
                 .isTrue();
+    }
+
+    @Test
+    void aReturningNodeEndsTheSeriesThatTheNextScraperNeverSaw() throws Exception {
+        Labels target = target("db:9187", "").labels();
+        MemorySource own = new MemorySource();
+        MemorySource other = new MemorySource();
+        Map.of(1_000, List.of("up", "kept", "ended"), 2_000, List.of("up", "kept"), 3_000, List.of("up"))
+                .forEach((millis, names) -> {
+                    Samples sample = new Samples();
+                    sample.add(millis, 1);
+                    names.forEach(name -> (millis == 1_000 ? own : other).add(target.with(Labels.NAME, name), sample));
+                });
+        LastScrape scrapes = (text, millis, anyNode) -> Engine.query(
+                text,
+                Steps.instant(millis),
+                new QueryLimits(100_000, () -> false),
+                anyNode ? new MergedSource(own, other) : own);
+
+        scrapes.endMissed(target, 4_000, sink);
+
+        assertThat(lines()).containsExactly("ended{} stale @2000");
     }
 }

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
@@ -331,5 +332,41 @@ class ScraperTest {
                 .hasSize(1));
         await().untilAsserted(() -> assertThat(asked).isCompletedWithValue("target=redis://u:hunter2@cache:6379"));
         assertThat(applied + config("show") + api("n1").get("targets").body()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aNodeGetsItsTargetsFromAPeerAndRecordsNoFailuresWhileItIsCutOff() throws Exception {
+        int port = exporter.getAddress().getPort();
+        byte[] list = IntStream.range(0, 24)
+                .mapToObj(i ->
+                        "{\"targets\":[\"[::ffff:127.0.0.1]:" + port + "\"],\"labels\":{\"instance\":\"t" + i + "\"}}")
+                .collect(Collectors.joining(",", "[", "]"))
+                .getBytes(StandardCharsets.UTF_8);
+        AtomicBoolean failing = new AtomicBoolean();
+        exporter.createContext("/targets", exchange -> {
+            exchange.sendResponseHeaders(failing.get() ? 500 : 200, 0);
+            exchange.getResponseBody().write(list);
+            exchange.close();
+        });
+        exporter.createContext("/empty", exchange -> {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        nodes.put("n1", EmbeddedNode.start(directory, "n1", Map.of()));
+        apply(
+                "metrics: {scrape_configs: [{job_name: j, scrape_interval: 2s, metrics_path: /empty, http_sd_configs: [{url: 'http://127.0.0.1:PORT/targets'}]}]}");
+        await().until(() -> api("n1").values("up{job='j'} == 1").size() == 24);
+
+        failing.set(true);
+        nodes.put("n2", nodes.get("n1").add(directory, "n2"));
+        await().untilAsserted(() -> assertThat(api("n1").get("targets").body()).contains("\"node\":\"n2\""));
+        long shared = Instant.now().getEpochSecond() + 1;
+        await().until(() ->
+                api("n1").values("timestamp(up{job='j'}) > " + shared).size() == 24);
+
+        exporter.stop(0);
+        nodes.remove("n1").close();
+        await().untilAsserted(() -> assertThat(api("n2").get("targets").body()).contains("may be cut off"));
+        assertThat(api("n2").values("up{job='j'}").values()).containsOnly(1.0);
     }
 }
