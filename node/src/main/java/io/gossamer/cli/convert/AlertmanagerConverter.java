@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Converts one {@code alertmanager.yml}. A receiver with several destinations becomes several, with a route to each. */
 final class AlertmanagerConverter {
-    private static final String RECEIVERS = "alerting.receivers";
+    static final String RECEIVERS = "alerting.receivers";
     private static final String ROUTE = "alerting.route";
     private static final String INTERVALS = "alerting.time_intervals";
     private static final String INHIBIT_RULES = "alerting.inhibit_rules";

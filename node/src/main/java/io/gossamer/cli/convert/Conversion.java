@@ -113,9 +113,16 @@ final class Conversion {
         return all;
     }
 
+    /** Whether there are routes or time intervals, which replace the mesh's receivers, but no receiver. */
+    boolean removesReceivers() {
+        return entries(AlertmanagerConverter.RECEIVERS).isEmpty()
+                && result().sections().contains("receivers");
+    }
+
     /** Rule groups stand at the top level, so that applying them leaves other groups in place. */
     String yaml() {
-        SharedConfig all = result();
+        SharedConfig all =
+                removesReceivers() ? result().put(AlertmanagerConverter.RECEIVERS, Fields.list(List.of())) : result();
         return all.without(List.of("rule_groups")).yaml()
                 + all.only("rule_groups")
                         .yaml()

@@ -53,6 +53,10 @@ public final class ImportConfigCommand extends Verb {
         if (Pattern.compile("(?m)^[ -]*(\\w+_file|files):").matcher(yaml).find()) {
             out.notes.add("The files that the settings name must lie under config.files_dir on each host.");
         }
+        if (out.removesReceivers()) {
+            out.notes.add(
+                    "No receiver has a destination. Applying this removes the mesh's receivers, so alerts will reach nobody.");
+        }
         out.problem(out.result().without(List.of("receivers")))
                 .ifPresent(why -> out.notes.add("The parts do not load together: " + why));
         out.omissions.stream()

@@ -181,4 +181,14 @@ class ImportConfigCommandTest {
         assertThat(convert(yaml)).as(err).isEqualTo(2);
         assertThat(out).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{name: a}", "{name: a, opsgenie_configs: [{api_key: k}]}"})
+    void routesWithoutAnyDestinationSayThatThereAreNoReceivers(String receiver) throws Exception {
+        convert("route: {receiver: a}\nreceivers: [" + receiver + "]");
+
+        assertThat(out).contains("receivers: []", "receiver: log");
+        assertThat(err).contains("removes the mesh's receivers");
+        assertThat(load().section(NotificationConfig.SECTION).receivers()).isEmpty();
+    }
 }
