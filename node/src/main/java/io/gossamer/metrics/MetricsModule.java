@@ -123,6 +123,7 @@ public final class MetricsModule implements NodeModule {
         mirror.add(new SeriesFeed(series, context.clock()));
         mirror.add(LostTargets.feed(scraper::localTargets));
         writers = new RemoteWriters(context, series);
+        mirror.add(writers.feed());
         ingest = new WorkerPool(Niceness.threads("gossamer-remote-write"), 1, context.apiTally());
         migration = new WorkerPool(Niceness.threads("gossamer-series-migration"), 1, context.apiTally());
     }

@@ -97,4 +97,53 @@ class RemoteWriteIT extends ClusterTest {
         assertThat(stored().stream().mapToDouble(value -> value).sum())
                 .isCloseTo(node.awaitReady().sum("sum(sum_over_time(x_total[2h]))"), within(0.01));
     }
+
+    @Test
+    void prometheusGetsALostNodesBacklogExceptWhatIsOutOfOrder() throws Exception {
+        Cli.need("prometheus");
+        LocalHttp prometheus = new LocalHttp(FreePorts.block());
+        NodeClient stays = new NodeClient(mesh.add("n1", List.of(), Map.of("mirror.adopt_after", "5s"))
+                        .start())
+                .awaitReady();
+        NodeClient lost = new NodeClient(mesh.add("n2", List.of(stays.node().gossipAddress()), Map.of())
+                        .start())
+                .awaitReady();
+        Cli.awaitWrite(stays.node());
+        Cli.ok(
+                stays.node(),
+                "config apply " + Files.writeString(directory.resolve("mesh.yaml"), """
+                metrics:
+                  remote_write:
+                    - url: http://127.0.0.1:%d/api/v1/write
+                      write_relabel_configs: [{source_labels: [__name__], regex: x_total, action: keep}]
+                """.formatted(prometheus.port())));
+        long start = System.currentTimeMillis() - 600_000;
+        lost.counters(995, 10, start).send(10);
+        Cli.awaitOutput(lost.node(), "status", "samples wait on disk");
+        lost.node().terminate();
+
+        store = Children.ofOurs(new ProcessBuilder(
+                        "prometheus",
+                        "--config.file=" + Files.writeString(directory.resolve("empty.yml"), "{}"),
+                        "--storage.tsdb.path=" + directory.resolve("data"),
+                        "--web.listen-address=127.0.0.1:" + prometheus.port(),
+                        "--web.enable-remote-write-receiver")
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start());
+        String count = "/api/v1/query?query=sum(count_over_time(x_total%5B1h%5D))";
+        Await.until(
+                "the backlog",
+                90,
+                () -> prometheus.answers("/-/ready") && prometheus.get(count).contains("\"100\""));
+
+        // Five of these series are new. Two samples of each of the others are older than the backlog's last.
+        stays.counters(1_000, 10, start + 7 * CounterLoad.INTERVAL_MILLIS + 1_000)
+                .send(4);
+        Await.until("the samples without a conflict", 30, () -> prometheus
+                .get(count)
+                .contains("\"130\""));
+        assertThat(Cli.at(stays.node(), "status").text())
+                .contains(prometheus.port() + ": 10 samples were rejected", "out_of_order_time_window");
+    }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /** Writes requests of Prometheus' remote write 1.0. */
 final class RemoteWriteEncoder {
@@ -81,5 +82,12 @@ final class RemoteWriteEncoder {
     static ByteString request(List<RemoteWriteSeries> series) {
         return Pages.pack(
                 RemoteWriteRequest.newBuilder().addAllSeries(series).build().toByteString());
+    }
+
+    /** Of its floats and its histograms. */
+    static LongStream times(RemoteWriteSeries series) {
+        return LongStream.concat(
+                series.getSamplesList().stream().mapToLong(RemoteWriteSeries.Sample::getTimestamp),
+                series.getHistogramsList().stream().mapToLong(RemoteWriteSeries.Histogram::getTimestamp));
     }
 }

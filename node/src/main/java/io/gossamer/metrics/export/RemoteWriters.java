@@ -8,9 +8,12 @@ import io.gossamer.core.outbound.HttpSender;
 import io.gossamer.metrics.client.AuthenticatedClient;
 import io.gossamer.metrics.scrape.ScrapeConfig;
 import io.gossamer.metrics.series.LocalSeries;
+import io.gossamer.mirror.Feed;
+import io.gossamer.proto.UnsentSamples;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.LogFollowers;
 import io.micrometer.core.instrument.FunctionCounter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +37,7 @@ public final class RemoteWriters implements AutoCloseable {
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final RemoteWriter.Counts counts = new RemoteWriter.Counts(new AtomicLong(), new AtomicLong());
     private final AtomicLong gaps = new AtomicLong();
+    private final AtomicLong unadopted = new AtomicLong();
     private final ExecutorService threads = Executors.newCachedThreadPool(Niceness.threads("gossamer-remote-writer"));
     private @Nullable HttpSender http;
 
@@ -42,16 +46,35 @@ public final class RemoteWriters implements AutoCloseable {
         this.series = series;
     }
 
+    /** Lets the partner send what this node could not, once it is gone. */
+    public Feed feed() {
+        return new UnsentFeed(this::unsent, context::config, adoptedDirectory(), this::backlogBytesMax, unadopted);
+    }
+
+    private UnsentSamples unsent() {
+        UnsentSamples.Builder unsent = UnsentSamples.newBuilder();
+        writers.forEach(
+                (name, writer) -> writer.unsentSinceMillis().ifPresent(millis -> unsent.putSinceMillis(name, millis)));
+        return unsent.build();
+    }
+
+    private Path adoptedDirectory() {
+        return context.dataDirectory().resolve("unsent");
+    }
+
+    private long backlogBytesMax() {
+        return series.config().limits().diskBytes() / BACKLOG_DIVISOR;
+    }
+
     public void register(Registry registry) {
-        registry.addProblems(() -> writers.values().stream()
-                .flatMap(writer -> writer.problem().stream())
-                .toList());
+        registry.addProblems(
+                () -> writers.values().stream().flatMap(RemoteWriter::problems).toList());
         registry.limits()
                 .watch(
-                        "what a store of metrics.remote_write accepts",
-                        "samples were in requests that it rejected",
-                        "the log has its reason",
-                        counts.rejected()::get);
+                        "the unsent samples that this node can adopt",
+                        "backlogs of lost nodes will not reach their store whole",
+                        "the log names them; give all nodes the same metrics.remote_write, or raise metrics.disk_max",
+                        unadopted::get);
         registry.limits()
                 .watch(
                         "a quarter of metrics.disk_max for unsent samples",
@@ -83,7 +106,9 @@ public final class RemoteWriters implements AutoCloseable {
         for (String name : destinations().keySet()) {
             if (!threads.isShutdown() && running.add(name)) {
                 RemoteWriter writer = writers.computeIfAbsent(
-                        name, absent -> new RemoteWriter(name, client(), counts, context.clock()));
+                        name,
+                        absent -> new RemoteWriter(
+                                name, client(), new AdoptedBacklog(adoptedDirectory(), name), counts, context.clock()));
                 threads.execute(() -> run(name, writer));
             }
         }
@@ -116,8 +141,9 @@ public final class RemoteWriters implements AutoCloseable {
     }
 
     private long trim() {
-        boolean lost = series.ifUsed(store -> new LogFollowers(store)
-                        .trim(destinations().keySet(), series.config().limits().diskBytes() / BACKLOG_DIVISOR))
+        AdoptedBacklog.retain(adoptedDirectory(), destinations().keySet());
+        boolean lost = series.ifUsed(
+                        store -> new LogFollowers(store).trim(destinations().keySet(), backlogBytesMax()))
                 .orElse(false);
         return gaps.addAndGet(lost ? 1 : 0);
     }
