@@ -25,6 +25,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.swim.MembershipEvent;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class LastMinutesModule implements NodeModule {
 
     private static final Duration RETRY = Duration.ofSeconds(30);
 
-    private record Lookup(long incarnation, long startNanos, CompletableFuture<List<String>> sentences) {}
+    private record Lookup(long incarnation, long startNanos, CompletableFuture<List<Observation>> seen) {}
 
     private final NodeContext context;
     private final MembershipModule membership;
@@ -77,7 +78,7 @@ public final class LastMinutesModule implements NodeModule {
         membership.changes().subscribe(event -> {
             if (event instanceof MembershipEvent.Suspected suspected
                     && membership.profile().raftSeat().isPresent()) {
-                context.scheduler().soon("last minutes of a host", () -> sentences(suspected.member()));
+                context.scheduler().soon("last minutes of a host", () -> observations(suspected.member()));
             }
         });
     }
@@ -88,8 +89,9 @@ public final class LastMinutesModule implements NodeModule {
             return detection;
         }
         NodeId node = NodeId.parse(finding.key());
+        List<Observation> seen = observations(node);
         List<Finding.Evidence> evidence = Stream.concat(
-                        sentences(node).stream().map(text -> new Finding.Evidence(node, text, false)),
+                        LastMinutesText.sentences(seen).stream().map(text -> new Finding.Evidence(node, text, false)),
                         finding.evidence().stream())
                 .toList();
         return new Detection(
@@ -106,11 +108,13 @@ public final class LastMinutesModule implements NodeModule {
                 detection.pairs(),
                 detection.known(),
                 detection.lastedNanos(),
-                detection.details());
+                detection.details().toBuilder()
+                        .setLastMinutes(LastMinutesText.clauses(seen))
+                        .build());
     }
 
     /** None until the holder has answered. Never blocks. */
-    private synchronized List<String> sentences(NodeId node) {
+    private synchronized List<Observation> observations(NodeId node) {
         MembershipView view = membership.view();
         long now = context.clock().monotonicNanos();
         lookups.entrySet().removeIf(entry -> isOutdated(view.member(entry.getKey()), entry.getValue(), now));
@@ -128,11 +132,11 @@ public final class LastMinutesModule implements NodeModule {
                             member.incarnation(),
                             now,
                             query.ask(node.toString(), TopologyRequest.getDefaultInstance())
-                                    .thenApply(this::phrase)
+                                    .thenApply(this::decode)
                                     .exceptionally(malformed -> List.of())));
         }
         return Optional.ofNullable(lookups.get(node))
-                .map(lookup -> lookup.sentences().getNow(List.of()))
+                .map(lookup -> lookup.seen().getNow(List.of()))
                 .orElse(List.of());
     }
 
@@ -140,12 +144,12 @@ public final class LastMinutesModule implements NodeModule {
         return member.filter(each -> each.state() != MemberState.ALIVE && each.incarnation() == lookup.incarnation())
                         .isEmpty()
                 || (nowNanos - lookup.startNanos() > RETRY.toNanos()
-                        && lookup.sentences().getNow(List.of()).isEmpty());
+                        && lookup.seen().getNow(List.of()).isEmpty());
     }
 
-    private List<String> phrase(Optional<TopologyPart> part) {
+    private List<Observation> decode(Optional<TopologyPart> part) {
         Facts facts = new Facts();
         part.ifPresent(observed -> facts.addAll(observed, context.clock().wallMillis()));
-        return LastMinutesText.sentences(facts.observations());
+        return facts.observations();
     }
 }

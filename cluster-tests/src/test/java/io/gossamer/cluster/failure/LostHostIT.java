@@ -126,6 +126,9 @@ class LostHostIT extends ClusterTest {
 
             assertThat(sink.alerts("/all", "firing").toString())
                     .contains(name + " stopped answering at", "cannot allocate memory", "deployed shop 2");
+            assertThat(sink.alerts("/all", "firing")).anySatisfy(alert -> assertThat(alert.get("summary").getAsString())
+                    .startsWith(name + " is unreachable: it stopped answering at")
+                    .contains("its last error was \"cannot allocate memory\""));
             assertThat(sink.accepted("/pager").get(0).body())
                     .contains(
                             "\"instance\":\"" + name,

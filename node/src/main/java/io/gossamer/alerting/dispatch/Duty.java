@@ -28,7 +28,7 @@ public record Duty(AlertRecord alert, NotificationRecord record) {
             String reporter = evidence.getReporter().size() == NodeId.BYTES
                             && !alert.getRule().equals(CausePlan.RULE)
                             && !evidence.getStatement().startsWith(Cause.RANK_PREFIX)
-                    ? sender.names().apply(NodeId.of(evidence.getReporter().toByteArray()))
+                    ? nameOf(sender, NodeId.of(evidence.getReporter().toByteArray()))
                     : "";
             if (!reporter.isEmpty()
                     && !List.of(evidence.getStatement().split("[ ,]")).contains(reporter)) {
@@ -36,6 +36,12 @@ public record Duty(AlertRecord alert, NotificationRecord record) {
             }
         }
         return Notifications.of(named.build(), record, sender.cluster(), sender.nodeName());
+    }
+
+    /** Empty for a node that was replaced or forgotten, of which only the id is left. */
+    private static String nameOf(NotifyDriver.Sender sender, NodeId node) {
+        String name = sender.names().apply(node);
+        return name.equals(node.shortText()) ? "" : name;
     }
 
     public NotificationOutcome outcome(NotificationState state, int attempts, String error) {

@@ -53,7 +53,7 @@ final class Notifications {
                     .setCondition(
                             alert.getDetails().getNamesAffected()
                                     ? alert.getDetails().getCondition()
-                                    : alert.getSummary());
+                                    : withLastMinutes(alert));
         }
         for (EvidenceRecord evidence : alert.getEvidenceList()) {
             notification.addEvidence((evidence.getClears() ? "against: " : "") + evidence.getStatement());
@@ -64,7 +64,7 @@ final class Notifications {
     /** An alert about a host, a program or a link that leads an incident also says which services suffer, and what users lose. */
     private static String summary(AlertRecord alert) {
         CauseSuspect cause = alert.getCause();
-        String summary = alert.getSummary();
+        String summary = withLastMinutes(alert);
         if (alert.getRule().equals(CausePlan.RULE)
                 || cause.getAffectedServicesCount() + cause.getLoss().length() == 0) {
             return summary;
@@ -83,6 +83,15 @@ final class Notifications {
                         ? " and others"
                         : "")
                 + (cause.getLoss().isEmpty() ? "" : "; " + cause.getLoss());
+    }
+
+    /** They come right after "db-1 is unreachable", because a short message loses its end. The stored summary has no room for them. */
+    private static String withLastMinutes(AlertRecord alert) {
+        String lastMinutes = alert.getDetails().getLastMinutes();
+        String[] parts = alert.getSummary().split(": ", 2);
+        return lastMinutes.isEmpty()
+                ? alert.getSummary()
+                : parts[0] + ": " + lastMinutes + (parts.length > 1 ? "; " + parts[1] : "");
     }
 
     /** The same on whichever node sends it. */

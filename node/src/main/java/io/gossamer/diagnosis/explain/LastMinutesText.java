@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.explain;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Observation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,18 +13,40 @@ public final class LastMinutesText {
     /** A share that moved less was at its level all along. */
     private static final double RISE_MIN = 0.05;
 
+    private static final Duration RECENT = Duration.ofMinutes(15);
+
     private LastMinutesText() {}
 
-    public static List<String> sentences(List<Observation> seen) {
-        String resources = seen.stream()
+    /** For the summary of a page, which has named the host. An old error is left to the evidence. Empty if nothing is known. */
+    public static String clauses(List<Observation> seen) {
+        return Escape.line(seen.stream()
+                .filter(each -> each.is(Observation.Kind.LOST))
+                .findFirst()
+                .map(lost -> "it stopped answering" + Phrases.at(Timestamps.fromMillis(lost.lastMillis()))
+                        + resources(seen) + errorSince(seen, lost.lastMillis() - RECENT.toMillis()))
+                .orElse(""));
+    }
+
+    private static String errorSince(List<Observation> seen, long millis) {
+        return seen.stream()
+                .filter(each -> each.is(Observation.Kind.ERROR) && each.lastMillis() >= millis)
+                .map(each -> "; its last error was " + Phrases.quote(each.quotation()))
+                .collect(Collectors.joining());
+    }
+
+    private static String resources(List<Observation> seen) {
+        return seen.stream()
                 .filter(each -> each.is(Observation.Kind.STEP))
                 .map(each -> "; " + usage(each))
                 .collect(Collectors.joining());
+    }
+
+    public static List<String> sentences(List<Observation> seen) {
         List<String> sentences = new ArrayList<>();
         for (Observation each : seen) {
             String at = Phrases.at(Timestamps.fromMillis(each.lastMillis()));
             switch (each.kind()) {
-                case LOST -> sentences.add(each.entity().label() + " stopped answering" + at + resources);
+                case LOST -> sentences.add(each.entity().label() + " stopped answering" + at + resources(seen));
                 case ERROR ->
                     sentences.add("Its last error was " + Phrases.quote(each.quotation()) + ", from "
                             + Phrases.name(each.entity().name()) + at);

@@ -7,13 +7,16 @@ import io.gossamer.proto.HostSample;
 import io.gossamer.proto.Program;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class LastMinutesSourceTest {
@@ -68,5 +71,22 @@ class LastMinutesSourceTest {
                         Optional.empty(),
                         List.of())))
                 .containsExactly("db-1 stopped answering at 03:12:00 UTC");
+    }
+
+    @Test
+    void theSummaryQuotesOnlyARecentError() {
+        Entity java = Entity.instance("db-1", "java");
+        Function<Long, String> withErrorAt = millis -> LastMinutesText.clauses(List.of(
+                Observation.of(Entity.host("db-1"), Observation.Kind.LOST, DIED, DIED),
+                Observation.of(Entity.host("db-1"), Observation.Kind.STEP, DIED, DIED)
+                        .measuring(0.99, 0.4)
+                        .quoting("memory")
+                        .pointingAt(java),
+                Observation.of(java, Observation.Kind.ERROR, millis, millis).quoting("no heap")));
+
+        assertThat(withErrorAt.apply(DIED))
+                .isEqualTo(
+                        "it stopped answering at 03:12:00 UTC; memory had risen to 99%, mostly java; its last error was \"no heap\"");
+        assertThat(withErrorAt.apply(DIED - 3_600_000)).endsWith("mostly java");
     }
 }
