@@ -32,6 +32,7 @@ export function HostCharts({ node, range, marks, brief }) {
   };
   return html`${!brief && data.findings.map((/** @type {any} */ finding) => html`<p class=${finding.severity >= SEVERE ? "refused" : "partial"}>
       ${finding.summary} From ${clock(finding.onset)} to ${clock(finding.end)}.</p>`)}
+    ${data.replacedAt && html`<p class="soft">The samples before ${clock(data.replacedAt)} are those of an earlier host of this name.</p>`}
     <div class="pair">
       <${TimeChart} ...${common} title=${html`<${Term} name="pressure">Pressure<//>`}
         lines=${[line("CPU", "series0", "cpuPressure", true), line("memory", "series2", "memoryPressure"), line("I/O", "series3", "ioPressure")]} />

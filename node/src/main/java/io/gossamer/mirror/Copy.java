@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +108,18 @@ public final class Copy {
 
     public boolean isAdopted() {
         return manifest.getAdoptedMillis() != 0;
+    }
+
+    public boolean hasAdopted(String feed) {
+        return manifest.getAdoptedFeedsList().contains(feed);
+    }
+
+    /** Waits until a feed is adopted, or the time has passed. */
+    public synchronized void awaitAdoption(String feed, Duration timeout) throws InterruptedException {
+        long end = clock.monotonicNanos() + timeout.toNanos();
+        while (!hasAdopted(feed) && end - clock.monotonicNanos() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - clock.monotonicNanos());
+        }
     }
 
     /** How long ago a feed was last up to date, if it ever was. */
@@ -250,6 +263,7 @@ public final class Copy {
 
     synchronized void update(UnaryOperator<CopyManifest.Builder> change) throws StorageException {
         manifest = change.apply(manifest.toBuilder()).build();
+        notifyAll();
         save();
     }
 

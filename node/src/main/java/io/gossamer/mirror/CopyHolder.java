@@ -248,7 +248,7 @@ public final class CopyHolder implements AutoCloseable {
         StorageException failure = null;
         for (Feed feed : feeds.values()) {
             try {
-                if (!copy.manifest().getAdoptedFeedsList().contains(feed.name())) {
+                if (!copy.hasAdopted(feed.name())) {
                     feed.adopt(copy);
                     copy.update(manifest -> manifest.addAdoptedFeeds(feed.name()));
                 }

@@ -51,7 +51,7 @@ public final class CopyReads implements AutoCloseable {
         A read(Copy copy, Q request) throws StorageException;
     }
 
-    /** Asks the newest copy of a node, which is given by id or name. The result is empty if none answers. */
+    /** Asks the newest copy of another node, which is given by id or name. The result is empty if none answers. */
     public interface Query<Q, A> {
         CompletableFuture<Optional<A>> ask(String node, Q request);
     }
@@ -141,6 +141,9 @@ public final class CopyReads implements AutoCloseable {
         return found.thenApply(all -> all.stream()
                 .filter(each -> each.copy().getId().equals(node)
                         || each.copy().getName().equals(node))
+                .filter(each -> !each.copy()
+                        .getId()
+                        .equals(membership.directory().self().toString()))
                 .min(Comparator.comparingLong(each -> each.copy().getAgeMillis()))
                 .orElseThrow());
     }

@@ -126,9 +126,10 @@ class LostHostIT extends ClusterTest {
 
             assertThat(sink.alerts("/all", "firing").toString())
                     .contains(name + " stopped answering at", "cannot allocate memory", "deployed shop 2");
-            assertThat(sink.alerts("/all", "firing")).anySatisfy(alert -> assertThat(alert.get("summary").getAsString())
-                    .startsWith(name + " is unreachable: it stopped answering at")
-                    .contains("its last error was \"cannot allocate memory\""));
+            assertThat(sink.alerts("/all", "firing"))
+                    .anySatisfy(alert -> assertThat(alert.get("summary").getAsString())
+                            .startsWith(name + " is unreachable: it stopped answering at")
+                            .contains("its last error was \"cannot allocate memory\""));
             assertThat(sink.accepted("/pager").get(0).body())
                     .contains(
                             "\"instance\":\"" + name,
@@ -253,5 +254,27 @@ class LostHostIT extends ClusterTest {
                 () -> Cli.at(spare.node(), "forget origin").code() == 0);
         Cli.awaitOutput(older.node(), "trace 00000000000000ab", "checkout");
         awaitSum(older, "count(x_total)", 300);
+    }
+
+    @Test
+    @Tag("soak")
+    void aHostThatIsReplacedUnderItsNameKeepsItsLogsAndSamples() throws Exception {
+        List<NodeClient> nodes = start(3, Map.of());
+        NodeClient asked = nodes.get(0);
+        NodeClient old = nodes.get(2);
+        old.log(17, List.of("last words"));
+        Cli.awaitOutput(old.node(), "host n3", "MEMORY");
+        old.awaitCopied(System.nanoTime());
+
+        old.node().kill();
+        Cli.awaitOutput(asked.node(), "logs", "Its copy has");
+        old.node().wipe();
+        old.node().start();
+
+        Await.until("the adoption", 90, () -> {
+            assertThat(asked.http().get("/api/v1/logs")).contains("last words");
+            return mesh.running().stream().anyMatch(node -> node.logText().contains("Adopted the data of n3"));
+        });
+        Cli.awaitOutput(asked.node(), "host n3", "an earlier host of this name");
     }
 }

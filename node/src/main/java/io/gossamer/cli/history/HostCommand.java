@@ -75,6 +75,10 @@ public final class HostCommand extends ReadVerb<HostHistoryReply> {
         if (!reply.getCopyOn().isEmpty()) {
             page.line(reply.getNode().getName() + " does not answer. This is its copy on " + reply.getCopyOn() + ".");
         }
+        if (reply.hasReplacedAt()) {
+            page.line("The samples before " + Units.time(Units.instant(reply.getReplacedAt()), page.now())
+                    + " are those of an earlier host of this name.");
+        }
         if (reply.getSamplesCount() == 0) {
             page.line(reply.getNode().getName() + " has no samples in this range.");
             return;

@@ -1,5 +1,6 @@
 package io.gossamer.history.hosts;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
@@ -33,6 +34,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /** Answers questions about hosts. A question about another host is passed to it, or to the holder of its copy. */
@@ -44,6 +46,9 @@ final class HostService implements HostEvidence {
     private static final int STEPS_MAX = 2200;
 
     private static final int FINDINGS_MAX = 1000;
+
+    /** Well within the time that a node waits for this one's answer. */
+    private static final Duration PREDECESSOR_WAIT = Duration.ofSeconds(1);
 
     private final Clock clock;
     private final MemberDirectory members;
@@ -119,11 +124,12 @@ final class HostService implements HostEvidence {
         if (members.isSelf(node)) {
             TimeRange baseline = TimeRange.parse("", range.since(), DEFAULT_BASELINE, clock.wallMillis());
             return read(() -> HostHistoryReply.newBuilder()
-                    .setNode(node)
-                    .setStepSeconds((int) (step / 1000))
-                    .addAllSamples(log.read(range, step))
-                    .addAllFindings(localFindings(range, baseline))
-                    .build());
+                            .setNode(node)
+                            .setStepSeconds((int) (step / 1000))
+                            .addAllSamples(log.read(range, step))
+                            .addAllFindings(localFindings(range, baseline))
+                            .build())
+                    .thenCompose(own -> withPredecessor(own, request, range));
         }
         Optional<String> obstacle = obstacle(node);
         if (obstacle.isPresent()) {
@@ -141,6 +147,34 @@ final class HostService implements HostEvidence {
                                 HostsGrpc.getHostHistoryMethod(),
                                 request.toBuilder().setNode(node.getId()).build()))
                 .exceptionallyCompose(failure -> fromCopy(node.getId(), request, fanout.refused(node, failure)));
+    }
+
+    /** Fills the time before this host's first sample from the copy of an earlier host of its name. */
+    private CompletableFuture<HostHistoryReply> withPredecessor(
+            HostHistoryReply own, HostHistoryRequest request, TimeRange range) {
+        long first = own.getSamplesCount() == 0 ? range.endMillis() : HostSamples.startMillis(own.getSamples(0));
+        if (first - range.startMillis() <= step(request, range)) {
+            return CompletableFuture.completedFuture(own);
+        }
+        return copies.ask(own.getNode().getName(), request)
+                .completeOnTimeout(Optional.empty(), PREDECESSOR_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(
+                        copy -> copy.map(earlier -> joined(earlier, own, first)).orElse(own));
+    }
+
+    private static HostHistoryReply joined(HostHistoryReply earlier, HostHistoryReply own, long firstMillis) {
+        List<HostSample> before = earlier.getSamplesList().stream()
+                .filter(sample -> HostSamples.startMillis(sample) < firstMillis)
+                .toList();
+        return before.isEmpty()
+                ? own
+                : own.toBuilder()
+                        .clearSamples()
+                        .addAllSamples(before)
+                        .addAllSamples(own.getSamplesList())
+                        .addAllFindings(earlier.getFindingsList())
+                        .setReplacedAt(Timestamps.fromMillis(firstMillis))
+                        .build();
     }
 
     @Override

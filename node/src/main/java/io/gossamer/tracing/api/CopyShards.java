@@ -16,20 +16,26 @@ import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.keep.CopiedTelemetry;
+import io.gossamer.tracing.keep.LogFeed;
 import io.gossamer.tracing.query.LocalShard;
 import io.gossamer.tracing.query.Shards;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Answers shard requests in place of a missing node: for its logs and application metrics, and for its spans if it copied those. */
 final class CopyShards {
+    private static final Duration ADOPTION_WAIT = Duration.ofSeconds(6);
+
     private final MirrorModule mirror;
     private final TracingModule tracing;
     private final Clock clock;
@@ -37,6 +43,9 @@ final class CopyShards {
 
     /** By node id, when a copy last had no spans. Analyses ask in many rounds, which must not each wait for the same answer. */
     private final Map<String, Long> withoutSpansNanos = new ConcurrentHashMap<>();
+
+    /** The copies that a search has waited for in vain. */
+    private final Set<Copy> overdue = ConcurrentHashMap.newKeySet();
 
     private volatile Optional<Function<String, LocalShard.LogReader>> logReaders = Optional.empty();
 
@@ -49,6 +58,55 @@ final class CopyShards {
 
     void readLogsWith(Function<String, LocalShard.LogReader> byNode) {
         logReaders = Optional.of(byNode);
+    }
+
+    /** Reads this node's shard. Nobody asks for a node that is gone, so a search waits until its logs are adopted, or says that they are missing. */
+    ShardReply readOwn(LocalShard shard, ShardRequest request) {
+        if (!request.hasLogs() || !LocalShard.scansLogs(request) || follows(request)) {
+            ShardReply reply = shard.read(request);
+            // A search asks only the nodes that had a store in its first round.
+            return request.hasLinks() && reply.getNoStore() && !unadopted().isEmpty()
+                    ? reply.toBuilder().clearNoStore().build()
+                    : reply;
+        }
+        unadopted().stream()
+                .filter(copy -> !overdue.contains(copy))
+                .reduce((earlier, later) -> later)
+                .ifPresent(CopyShards::awaitLogs);
+        List<Copy> missing = unadopted();
+        overdue.retainAll(missing);
+        overdue.addAll(missing);
+        ShardReply reply = shard.read(request);
+        return missing.isEmpty()
+                ? reply
+                : reply.toBuilder()
+                        .setCopyNote("The last logs of "
+                                + missing.stream()
+                                        .map(copy -> copy.origin().getName())
+                                        .collect(Collectors.joining(", "))
+                                + " are missing until " + shard.name() + " has adopted them.")
+                        .build();
+    }
+
+    private List<Copy> unadopted() {
+        return mirror.holder().all().stream()
+                .filter(copy -> !copy.hasAdopted(LogFeed.OTHERS)
+                        && !copy.origin().getHandedOver()
+                        && mirror.presence().isGone(copy.id(), copy.origin().getName()))
+                .toList();
+    }
+
+    private static void awaitLogs(Copy copy) {
+        try {
+            copy.awaitAdoption(LogFeed.OTHERS, ADOPTION_WAIT);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean follows(ShardRequest request) {
+        return !request.getLogs().getFollow().isEmpty()
+                && !request.getLogs().getFollow().equals("start");
     }
 
     /** Moves the nodes for which a copy answers from the failures to the answers. Blocks. */
@@ -92,9 +150,7 @@ final class CopyShards {
         }
         String name = copy.origin().getName();
         // Positions in a copy are not those of its origin, so following waits for that to return.
-        boolean follows = !request.getLogs().getFollow().isEmpty()
-                && !request.getLogs().getFollow().equals("start");
-        Optional<TraceStore> store = request.hasMetrics() || follows
+        Optional<TraceStore> store = request.hasMetrics() || follows(request)
                 ? Optional.empty()
                 : CopiedTelemetry.store(copy, mirror.config(), clock);
         Optional<SeriesCopy> series = request.hasMetrics() ? SeriesFeed.stored(copy) : Optional.empty();

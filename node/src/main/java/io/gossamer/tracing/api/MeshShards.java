@@ -113,7 +113,7 @@ final class MeshShards implements Shards {
                 bulk ? query.gather(peers, request, BULK_TIMEOUT, collect) : query.gather(peers, request, collect);
         if (self != null) {
             try {
-                replies.answers().put(self, local.read(request));
+                replies.answers().put(self, copies.readOwn(local, request));
             } catch (CallFailure failed) {
                 replies.failures().put(self, failed.sentence());
             }

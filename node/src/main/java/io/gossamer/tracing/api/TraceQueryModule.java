@@ -138,7 +138,7 @@ public final class TraceQueryModule implements NodeModule {
                                 request -> LocalShard.isLarge(request)
                                         ? largeReader
                                         : LocalShard.scansLogs(request) ? logReaders : readers,
-                                shard::read));
+                                request -> copies.readOwn(shard, request)));
         new ZipkinApi(queries, context.clock()::wallMillis, () -> context.config()
                         .section(TraceQueryConfig.SECTION)
                         .autocompleteKeys())

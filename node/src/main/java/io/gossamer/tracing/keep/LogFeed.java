@@ -30,7 +30,9 @@ import java.util.function.Supplier;
  */
 public final class LogFeed implements Feed {
     static final String ERRORS = "errors";
-    static final String OTHERS = "logs";
+
+    /** Adopted after the errors. */
+    public static final String OTHERS = "logs";
 
     /** Of the newest records, so that a lost node's last minutes displace few kept traces. */
     private static final long KEPT_BYTES_MAX = 16 << 20;
