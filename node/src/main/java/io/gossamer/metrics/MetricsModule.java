@@ -198,8 +198,7 @@ public final class MetricsModule implements NodeModule {
         context.disk().watchTelemetry(series::loss);
         queries.register(registry);
         new QueryService(queries, membership, context.clock()).register(registry.rpcs());
-        new SeriesService(series, membership, context.scheduler().readers(), mirror::recipients)
-                .register(registry.rpcs());
+        new SeriesService(series, context.scheduler().readers(), mirror.recipients()).register(registry.rpcs());
         new PrometheusApi(queries, context.clock()).register(registry.http());
         new RemoteWriteReceiver(series, this::admit, ingest).register(registry.http());
         scraper.register(registry);

@@ -6,26 +6,16 @@ import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CopyBatch;
 import io.gossamer.proto.CopyOrigin;
-import io.gossamer.proto.CopyPage;
-import io.gossamer.storage.database.StorageException;
 import io.gossamer.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** Sends the pages of all feeds to the partner, which holds the cursors. One thread sends; any may ask for the state. */
 public final class CopySender {
-    /** Pages without records are sent this often, to say that the copy is up to date. */
-    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
-
     private final Map<String, Feed> feeds;
     private final Presence presence;
     private final Transport transport;
@@ -33,28 +23,13 @@ public final class CopySender {
     private final Supplier<List<String>> adopted;
     private final Clock clock;
     private final PartnerChoice choice;
-    private final AtomicLong sentBytes = new AtomicLong();
-    private final Map<String, String> unreadable = new ConcurrentHashMap<>();
+    private final TrafficBudget budget;
+    private final Recipients recipients;
     private volatile Session session;
     private volatile boolean handedOver;
 
-    /** The traffic budget is spent until this time. */
-    private long spentUntilNanos;
-
     /** The progress with one partner. */
-    private static final class Session {
-        final Optional<NodeId> holder;
-        final long startNanos;
-        final Map<String, Long> currentNanos = new ConcurrentHashMap<>();
-        final Set<String> behind = new HashSet<>();
-        Map<String, ByteString> cursors = Map.of();
-        long sentNanos;
-
-        Session(Optional<NodeId> holder, long startNanos) {
-            this.holder = holder;
-            this.startNanos = startNanos;
-        }
-    }
+    private record Session(Optional<NodeId> holder, long startNanos, PageStream stream) {}
 
     /** @param adopted the ids of the missing members whose data this node has adopted */
     public CopySender(
@@ -72,15 +47,20 @@ public final class CopySender {
         this.adopted = adopted;
         this.clock = clock;
         choice = new PartnerChoice(partnerFile, presence, transport, clock);
-        spentUntilNanos = clock.monotonicNanos();
-        session = new Session(Optional.empty(), spentUntilNanos);
+        budget = new TrafficBudget(config, clock);
+        recipients = new Recipients(choice, presence, transport, clock);
+        session = sessionWith(Optional.empty());
+    }
+
+    private Session sessionWith(Optional<NodeId> holder) {
+        return new Session(holder, clock.monotonicNanos(), new PageStream(feeds.values(), budget, clock));
     }
 
     /** Sends what is due, or with {@code all} what there is, until it has caught up or the budget is spent. Blocks. */
     public void run(boolean all) {
         Member self = presence.view().member(presence.view().self()).orElse(null);
         if (self == null || !config.get().enabled()) {
-            session = new Session(Optional.empty(), clock.monotonicNanos());
+            session = sessionWith(Optional.empty());
             return;
         }
         CopyBatch greeting = CopyBatch.newBuilder()
@@ -92,99 +72,37 @@ public final class CopySender {
                         .setHandedOver(handedOver))
                 .build();
         Member partner = choice.review(
-                        self, greeting, config.get().replaceAfter().plus(HEARTBEAT))
+                        self, greeting, config.get().replaceAfter().plus(PageStream.HEARTBEAT))
                 .orElse(null);
         if (!session.holder.equals(choice.current())) {
-            session = new Session(choice.current(), clock.monotonicNanos());
+            session = sessionWith(choice.current());
         }
         if (partner == null) {
             return;
         }
         try {
-            if (session.cursors.isEmpty()) {
-                session.cursors = transport.store(partner.id(), greeting).getCursorsMap();
+            if (!session.stream.hasCursors()) {
+                session.stream.resume(transport.store(partner.id(), greeting).getCursorsMap());
             }
-            boolean more = sendBatch(partner.id(), greeting, all);
-            while (more
-                    && !isOverBudget()
-                    && config.get().enabled()
-                    && !Thread.currentThread().isInterrupted()) {
-                more = sendBatch(partner.id(), greeting, false);
-            }
+            session.stream.send(greeting, all, () -> config.get().enabled(), batch -> {
+                Map<String, ByteString> cursors =
+                        transport.store(partner.id(), batch).getCursorsMap();
+                choice.answered();
+                return cursors;
+            });
         } catch (CallFailure failure) {
-            session.cursors = Map.of();
+            session.stream.resume(Map.of());
             choice.failed(partner, failure);
         }
     }
 
-    private boolean isOverBudget() {
-        return spentUntilNanos - clock.monotonicNanos() > 0;
+    /** Returns the means to send such a feed to the same partner, within the same budget. */
+    MergedCopy merging(MergedFeed feed) {
+        return new MergedCopy(feed, new PageStream(List.of(feed), budget, clock), recipients, presence);
     }
 
-    /** Returns whether more is waiting. */
-    private boolean sendBatch(NodeId holder, CopyBatch greeting, boolean all) {
-        long now = clock.monotonicNanos();
-        boolean heartbeat = all || session.currentNanos.isEmpty() || now - session.sentNanos >= HEARTBEAT.toNanos();
-        CopyBatch.Builder batch = greeting.toBuilder();
-        for (Feed feed : feeds.values()) {
-            ByteString cursor = session.cursors.get(feed.name());
-            if (cursor != null && (all || isDue(feed, now, heartbeat))) {
-                read(feed, cursor).ifPresent(batch::addPages);
-            }
-        }
-        List<CopyPage> pages = batch.getPagesList();
-        if (heartbeat
-                || pages.stream()
-                        .anyMatch(page -> !page.getNext().equals(page.getFrom())
-                                || !session.currentNanos.containsKey(page.getFeed()))) {
-            CopyBatch built = batch.build();
-            long second = TimeUnit.SECONDS.toNanos(1);
-            spentUntilNanos = now
-                    + Math.max(spentUntilNanos - now, -second)
-                    + built.getSerializedSize() * second / config.get().bytesPerSecond();
-            sentBytes.addAndGet(built.getSerializedSize());
-            session.cursors = transport.store(holder, built).getCursorsMap();
-            session.sentNanos = heartbeat ? now : session.sentNanos;
-            choice.answered();
-        }
-        boolean more = false;
-        for (CopyPage page : pages) {
-            boolean stored = !page.getDiverged() && page.getNext().equals(session.cursors.get(page.getFeed()));
-            if (stored && !page.getMore()) {
-                session.behind.remove(page.getFeed());
-                session.currentNanos.put(page.getFeed(), now);
-            } else {
-                session.behind.add(page.getFeed());
-                more |= stored;
-            }
-            if (!stored) {
-                session.currentNanos.remove(page.getFeed());
-            }
-        }
-        return more;
-    }
-
-    /** A feed with a backlog waits for the budget. The others may borrow from it, so that a backlog does not delay the newest errors. */
-    private boolean isDue(Feed feed, long now, boolean heartbeat) {
-        Long current = session.currentNanos.get(feed.name());
-        if (current == null || session.behind.contains(feed.name())) {
-            return !isOverBudget();
-        }
-        boolean rare = feed.period().compareTo(HEARTBEAT) > 0;
-        boolean elapsed = now - current >= feed.period().toNanos();
-        return spentUntilNanos - now < HEARTBEAT.toNanos() && (rare ? heartbeat && elapsed : heartbeat || elapsed);
-    }
-
-    /** A store that fails does not hold up the others. */
-    private Optional<CopyPage> read(Feed feed, ByteString cursor) {
-        try {
-            CopyPage.Builder page = feed.read(cursor).setFeed(feed.name()).setFrom(cursor);
-            unreadable.remove(feed.name());
-            return Optional.of(page.setData(Pages.pack(page.getData())).build());
-        } catch (StorageException | RuntimeException failure) {
-            unreadable.put(feed.name(), String.valueOf(failure.getMessage()));
-            return Optional.empty();
-        }
+    Recipients recipients() {
+        return recipients;
     }
 
     public Optional<Member> partner() {
@@ -193,8 +111,7 @@ public final class CopySender {
 
     /** How long ago nothing of a feed was waiting. Empty until the partner has had all of it. */
     public Optional<Duration> lag(String feed) {
-        return Optional.ofNullable(session.currentNanos.get(feed))
-                .map(at -> Duration.ofNanos(clock.monotonicNanos() - at));
+        return session.stream.lag(feed);
     }
 
     /** Whether a node may delete its copy, because none is wanted or another is complete. */
@@ -213,7 +130,7 @@ public final class CopySender {
 
     /** What last held up copying, or empty. */
     String obstacle() {
-        return unreadable.values().stream().findFirst().orElse(choice.failure());
+        return session.stream.readFailure().orElse(choice.failure());
     }
 
     List<Member> candidates() {
@@ -221,7 +138,7 @@ public final class CopySender {
     }
 
     public long sentBytes() {
-        return sentBytes.get();
+        return budget.spentBytes();
     }
 
     void markHandedOver() {

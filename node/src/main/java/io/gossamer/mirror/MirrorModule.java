@@ -11,7 +11,6 @@ import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CopyBatch;
 import io.gossamer.proto.CopyCheck;
@@ -98,6 +97,11 @@ public final class MirrorModule implements NodeModule {
         }
 
         @Override
+        public <Q, A> A deliver(NodeId node, Parcel<Q, A> parcel) {
+            return call(node, Fanout.compressed(parcel.method(), parcel.request()));
+        }
+
+        @Override
         public boolean isObsolete(NodeId origin) {
             return call(
                             origin,
@@ -145,9 +149,13 @@ public final class MirrorModule implements NodeModule {
         return reads;
     }
 
-    /** Where anything that this node copies or hands over should go: the partner, and then the other live members of any release. */
-    public List<Member> recipients() {
-        return sender.candidates();
+    public Recipients recipients() {
+        return sender.recipients();
+    }
+
+    /** The caller runs the result on a thread of its own, because a recipient's ingest may be slow and must not delay the other feeds. */
+    public MergedCopy merging(MergedFeed feed) {
+        return sender.merging(feed);
     }
 
     /** Says that another node has been given all spans and logs. */

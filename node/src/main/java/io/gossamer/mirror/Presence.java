@@ -25,6 +25,9 @@ public final class Presence {
     /** Of the members that this node has seen running. Unlike a member's own time, it outlasts the step from unreachable to dead. */
     private final Map<NodeId, Long> missingSinceNanos = new HashMap<>();
 
+    /** By id or name, when {@link #staysAway} first missed a node. */
+    private final Map<String, Long> awaitedSinceNanos = new HashMap<>();
+
     private MembershipView previous;
 
     public Presence(Supplier<MembershipView> views, Supplier<Map<NodeId, DepartureRecord>> departures, Clock clock) {
@@ -98,6 +101,19 @@ public final class Presence {
                 || view.members().stream()
                         .anyMatch(other ->
                                 other.name().equals(name) && other.state().isCounted());
+    }
+
+    /** Whether a node, given by id or name, was away at every call for this long. It need not be a member. After a yes, the time starts again. */
+    public synchronized boolean staysAway(String node, Duration limit) {
+        long now = clock.monotonicNanos();
+        boolean present = view().members().stream()
+                .anyMatch(member -> member.state().isCounted()
+                        && (member.name().equals(node) || member.id().toString().equals(node)));
+        boolean overdue = !present && now - awaitedSinceNanos.computeIfAbsent(node, first -> now) > limit.toNanos();
+        if (present || overdue) {
+            awaitedSinceNanos.remove(node);
+        }
+        return overdue;
     }
 
     /** For how long a node has been missing: zero if it is not, and empty if this node has never seen it running. */

@@ -8,6 +8,8 @@ import io.gossamer.proto.CopyReceipt;
 public interface Transport {
     CopyReceipt store(NodeId holder, CopyBatch batch);
 
+    <Q, A> A deliver(NodeId recipient, Parcel<Q, A> parcel);
+
     /** Whether the origin no longer needs this node's copy. */
     boolean isObsolete(NodeId origin);
 }

@@ -11,6 +11,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.metrics.otlp.OtlpStore;
+import io.gossamer.mirror.MergedCopy;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.TraceIngestGrpc;
@@ -39,6 +40,7 @@ import io.gossamer.tracing.keep.CopyService;
 import io.gossamer.tracing.keep.DirectoryService;
 import io.gossamer.tracing.keep.Forwarder;
 import io.gossamer.tracing.keep.KeepDecisions;
+import io.gossamer.tracing.keep.KeptFeed;
 import io.gossamer.tracing.keep.LogFeed;
 import io.gossamer.tracing.keep.PinService;
 import io.gossamer.tracing.keep.Sampler;
@@ -111,6 +113,9 @@ public final class TracingModule implements NodeModule {
     private final DirectoryService directory;
     private final Sampler sampler;
     private final CopyService copies;
+    private final KeptFeed kept;
+    private final MergedCopy keptCopy;
+    private final MirrorModule mirror;
     private final Forwarder forwarder;
     private final CompletableFuture<IngestPipeline> registeredPipeline = new CompletableFuture<>();
     private final CompletableFuture<OtlpStore> metrics = new CompletableFuture<>();
@@ -139,8 +144,11 @@ public final class TracingModule implements NodeModule {
         router = new TraceRouter(context.self().toString(), decisions::add);
         directory = new DirectoryService(context.self().toString(), router, peers, config, context.clock());
         sampler = new Sampler(router, decisions, config, context.clock(), meters);
-        copies = new CopyService(peers, gate, context.clock(), mirror);
-        addFeeds(mirror);
+        copies = new CopyService(peers, gate);
+        this.mirror = mirror;
+        kept = new KeptFeed(copies, gate, mirror.presence());
+        keptCopy = mirror.merging(kept);
+        addFeeds();
         forwarder = new Forwarder(config, context.clock(), meters);
         AccessLogs access = new AccessLogs(context.clock());
         spans.subscribe(access::addSpans);
@@ -151,12 +159,12 @@ public final class TracingModule implements NodeModule {
                 .ifPresent(loggedRequests::publish));
     }
 
-    private void addFeeds(MirrorModule mirror) {
+    private void addFeeds() {
         Supplier<Optional<Duration>> everythingFor =
                 () -> mirror.config().everything() ? Optional.of(limits().retention()) : Optional.empty();
         mirror.add(new SpanFeed(stores, everythingFor));
         for (boolean errors : List.of(true, false)) {
-            LogFeed feed = new LogFeed(errors, stores, everythingFor, context.clock(), copies::noteAdopted);
+            LogFeed feed = new LogFeed(errors, stores, everythingFor, context.clock(), kept::noteAdopted);
             sentLogs.subscribe(feed::noteArrival);
             hostLogs.subscribe(feed::noteArrival);
             mirror.add(feed);
@@ -308,7 +316,7 @@ public final class TracingModule implements NodeModule {
         new PinService(peers, stores, context.scheduler().readers()).register(registry.rpcs());
         directory.register(registry.rpcs());
         copies.register(registry.rpcs());
-        new TransferService(copies, gate, context.scheduler().readers()).register(registry.rpcs());
+        new TransferService(copies, mirror, gate, context.scheduler().readers()).register(registry.rpcs());
         registry.rpcs()
                 .async(
                         TraceIngestGrpc.getIngestStatusMethod(),
@@ -357,7 +365,10 @@ public final class TracingModule implements NodeModule {
         directory.refresh();
         repeat(SECOND, "Trace log sync", TraceStore::sync);
         repeat(SECOND, "Trace sampling", sampler::run);
-        repeat(SECOND, "Copying kept traces", copies::run);
+        repeat(SECOND, "Copying kept traces", store -> {
+            kept.adoptOrphans(store);
+            keptCopy.run();
+        });
         repeat(SECOND, "Span summaries", store -> store.summaries().update());
         repeat(
                 Duration.ofSeconds(5),
@@ -426,7 +437,9 @@ public final class TracingModule implements NodeModule {
         return Stream.of(
                         stores.problem().or(() -> loss().map(loss -> "Telemetry is dropped: " + loss)),
                         damage,
-                        copies.problem(),
+                        keptCopy.obstacle()
+                                .map(reason -> "Kept traces have no second copy: " + reason
+                                        + "; check `gossamer traces status` on the other nodes"),
                         forwarder.problem())
                 .flatMap(Optional::stream)
                 .toList();

@@ -1,5 +1,6 @@
 package io.gossamer.mirror;
 
+import com.google.protobuf.ByteString;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
@@ -48,6 +49,8 @@ public final class SimulatedMesh implements AutoCloseable {
         public Presence presence;
         public CopyHolder holder;
         public CopySender sender;
+        final List<Object> parcels = new ArrayList<>();
+        boolean refusesParcels;
         private final NodeProfile profile;
         private Member member;
         private MembershipView view;
@@ -137,6 +140,15 @@ public final class SimulatedMesh implements AutoCloseable {
                 throw new CallFailure(CallFailure.Kind.UNAVAILABLE, "the connection was lost", "");
             }
             return receipt;
+        }
+
+        @Override
+        public <Q, A> A deliver(NodeId node, Parcel<Q, A> parcel) {
+            if (call(node).refusesParcels) {
+                throw new CallFailure(CallFailure.Kind.CONFLICT, "refused", "");
+            }
+            find(node).parcels.add(parcel.request());
+            return parcel.method().parseResponse(ByteString.EMPTY.newInput());
         }
 
         @Override

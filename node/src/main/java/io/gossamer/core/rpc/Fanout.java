@@ -64,6 +64,15 @@ public final class Fanout {
                 channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)), request, answer);
     }
 
+    /** The same with a compressed request. */
+    public static <Q, A> Call<A> compressed(MethodDescriptor<Q, A> method, Q request) {
+        return (channel, deadline, answer) -> ClientCalls.asyncUnaryCall(
+                channel.newCall(
+                        method, CallOptions.DEFAULT.withDeadline(deadline).withCompression("gzip")),
+                request,
+                answer);
+    }
+
     Duration timeout() {
         return timeout;
     }

@@ -1,43 +1,32 @@
 package io.gossamer.metrics.series;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.model.Member;
+import io.gossamer.mirror.Parcel;
+import io.gossamer.mirror.Recipients;
+import io.gossamer.model.Capability;
 import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.BackupRequest;
 import io.gossamer.proto.HandOverSeriesReply;
-import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.PromQlGrpc;
 import io.gossamer.proto.PromQlShardGrpc;
 import io.gossamer.proto.RestoreReply;
 import io.gossamer.proto.SeriesUsageReply;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.SeriesStore;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The RPCs that describe this node's series and move them: into a backup and back, or to another node before this one leaves. */
 public final class SeriesService {
-    private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(50);
-
     private final LocalSeries series;
-    private final MembershipModule membership;
     private final WorkerPool disk;
-    private final Supplier<List<Member>> recipients;
+    private final Recipients recipients;
 
-    public SeriesService(
-            LocalSeries series, MembershipModule membership, WorkerPool disk, Supplier<List<Member>> recipients) {
+    public SeriesService(LocalSeries series, WorkerPool disk, Recipients recipients) {
         this.recipients = recipients;
         this.series = series;
-        this.membership = membership;
         this.disk = disk;
     }
 
@@ -55,9 +44,10 @@ public final class SeriesService {
                 PromQlShardGrpc.getAcceptSeriesMethod(),
                 Permission.PEER,
                 (page, caller) -> disk.submit(() -> restore(page)));
-        rpcs.async(PromQlGrpc.getHandOverSeriesMethod(), Permission.ADMIN, (request, caller) -> disk.submit(
-                        () -> page(request))
-                .thenCompose(this::handOver));
+        rpcs.async(
+                PromQlGrpc.getHandOverSeriesMethod(),
+                Permission.ADMIN,
+                (request, caller) -> disk.submit(() -> handOver(page(request))));
     }
 
     private SeriesUsageReply usage() {
@@ -93,35 +83,23 @@ public final class SeriesService {
     }
 
     /** The partner is tried first, so that adopting its copy adds no sample twice. */
-    private CompletableFuture<HandOverSeriesReply> handOver(BackupPage page) {
-        HandOverSeriesReply reply = HandOverSeriesReply.newBuilder()
+    private HandOverSeriesReply handOver(BackupPage page) {
+        try {
+            Parcel<BackupPage, RestoreReply> parcel =
+                    new Parcel<>(Capability.SCRAPING, PromQlShardGrpc.getAcceptSeriesMethod(), page);
+            if (page.getRowsCount() > 0 && recipients.deliver(parcel).reply().getRows() != page.getRowsCount()) {
+                throw CallFailure.invalid("some chunks were unreadable", "");
+            }
+        } catch (CallFailure refused) {
+            throw new CallFailure(
+                    CallFailure.Kind.UNAVAILABLE,
+                    "no other node took this node's metrics (" + refused.getMessage() + ")",
+                    "save them with `gossamer backup --metrics`, and leave without --hand-over",
+                    refused);
+        }
+        return HandOverSeriesReply.newBuilder()
                 .setChunks(page.getRowsCount())
                 .setNextCursor(page.getNextCursor())
                 .build();
-        if (page.getRowsCount() == 0) {
-            return CompletableFuture.completedFuture(reply);
-        }
-        List<NodeRef> candidates = recipients.get().stream()
-                .map(member -> membership.directory().ref(member.id()))
-                .limit(5)
-                .toList();
-        return membership
-                .fanout()
-                .withTimeout(HAND_OVER_TIMEOUT)
-                .anyOf(candidates, Fanout.call(PromQlShardGrpc.getAcceptSeriesMethod(), page))
-                .thenApply(asked -> {
-                    if (asked.answer()
-                            .filter(answer -> answer.getRows() == page.getRowsCount())
-                            .isEmpty()) {
-                        String reasons = asked.unreached().stream()
-                                .map(node -> " (" + node.getNode().getName() + ": " + node.getReason() + ")")
-                                .collect(Collectors.joining());
-                        throw new CallFailure(
-                                CallFailure.Kind.UNAVAILABLE,
-                                "no other node took this node's metrics" + reasons,
-                                "save them with `gossamer backup --metrics`, and leave without --hand-over");
-                    }
-                    return reply;
-                });
     }
 }

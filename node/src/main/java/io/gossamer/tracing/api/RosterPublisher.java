@@ -3,6 +3,11 @@ package io.gossamer.tracing.api;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.mirror.Parcel;
+import io.gossamer.mirror.Recipients;
+import io.gossamer.model.Capability;
+import io.gossamer.proto.ShardRequest;
+import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanName;
 import io.gossamer.storage.trace.TraceStore;
@@ -19,19 +24,22 @@ import org.slf4j.LoggerFactory;
 /** Publishes this node's roster of services every minute, and sooner when its services or the members change. */
 final class RosterPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(RosterPublisher.class);
+    private static final int HOLDERS = 3;
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(3);
     private static final long REFRESH_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final NodeContext context;
     private final TracingModule tracing;
     private final Shards shards;
+    private final Recipients recipients;
     /** Whoever sets this owns the fields below. */
     private final AtomicBoolean running = new AtomicBoolean();
 
     private int publishedState;
     private long publishedNanos;
 
-    RosterPublisher(NodeContext context, TracingModule tracing, Shards shards) {
+    RosterPublisher(NodeContext context, TracingModule tracing, Shards shards, Recipients recipients) {
+        this.recipients = recipients;
         this.context = context;
         this.tracing = tracing;
         this.shards = shards;
@@ -52,13 +60,17 @@ final class RosterPublisher {
                     store.names().stream().map(SpanName::service).collect(Collectors.toSet()), shards.nodes());
             long now = context.clock().monotonicNanos();
             if (state != publishedState || now - publishedNanos >= REFRESH_NANOS) {
-                Rosters.publish(
-                        shards,
-                        context.config().node().name(),
-                        store,
-                        context.clock().wallMillis());
                 publishedState = state;
                 publishedNanos = now;
+                if (shards.nodes().size() > 1) {
+                    ShardRequest request = Rosters.holdRequest(
+                            context.config().node().name(),
+                            store,
+                            context.clock().wallMillis());
+                    recipients.spread(
+                            new Parcel<>(Capability.TRACE_QUERY, TraceShardGrpc.getReadShardMethod(), request),
+                            HOLDERS);
+                }
             }
         } catch (StorageException | CallFailure e) {
             // The store reports its own problems in the node's status.

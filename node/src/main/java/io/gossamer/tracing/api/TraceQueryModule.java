@@ -79,7 +79,7 @@ public final class TraceQueryModule implements NodeModule {
                         .orElse(""));
         copies = new CopyShards(mirror, tracing, context.clock());
         MeshShards shards = new MeshShards(membership, shard, copies, tracing::holders);
-        rosters = new RosterPublisher(context, tracing, shards);
+        rosters = new RosterPublisher(context, tracing, shards, mirror.recipients());
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
         coordinators =

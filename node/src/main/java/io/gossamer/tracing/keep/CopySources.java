@@ -2,10 +2,9 @@ package io.gossamer.tracing.keep;
 
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Remembers which node holds the other copy of the records that this node stores for others. When that node stays away, this node adopts
@@ -22,8 +21,6 @@ final class CopySources {
     private static final String PENDING = "pending";
     private static final String COPIED = "copied";
 
-    private final Map<String, Long> absentSinceNanos = new HashMap<>();
-
     /** Only the origin itself takes its records back, or two nodes that adopted different parts would each rely on the other. */
     synchronized void received(TraceStore store, String origin, String sender) throws StorageException {
         String state = store.state(PREFIX).get(origin);
@@ -32,25 +29,20 @@ final class CopySources {
         }
     }
 
-    /** Adopts the records of holders that have been absent too long, and returns the origins whose records are still to be copied. */
-    synchronized Set<String> adopt(TraceStore store, Set<String> alive, long nowNanos, long absenceNanosMax)
-            throws StorageException {
-        absentSinceNanos.keySet().removeAll(alive);
-        Set<String> pending = new HashSet<>();
-        for (Map.Entry<String, String> source : store.state(PREFIX).entrySet()) {
-            if (source.getValue().startsWith(HELD_BY)) {
-                String holder = source.getValue().substring(HELD_BY.length());
-                if (!alive.contains(holder)
-                        && nowNanos - absentSinceNanos.computeIfAbsent(holder, name -> nowNanos) > absenceNanosMax) {
-                    Positions.save(store, POSITION, 0);
-                    store.putState(PREFIX + source.getKey(), PENDING);
-                    pending.add(source.getKey());
-                }
-            } else if (source.getValue().equals(PENDING)) {
-                pending.add(source.getKey());
-            }
-        }
-        return pending;
+    /** The nodes that this one relies on for the other copy. */
+    Set<String> holders(TraceStore store) throws StorageException {
+        return store.state(PREFIX).values().stream()
+                .filter(state -> state.startsWith(HELD_BY))
+                .map(state -> state.substring(HELD_BY.length()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The origins whose adopted records are still to be copied. */
+    Set<String> pending(TraceStore store) throws StorageException {
+        return store.state(PREFIX).entrySet().stream()
+                .filter(source -> source.getValue().equals(PENDING))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Has the records of an origin copied again, whoever held them. */
@@ -59,7 +51,7 @@ final class CopySources {
         store.putState(PREFIX + origin, PENDING);
     }
 
-    /** Adopts without waiting, because the holder will not return. */
+    /** Adopts the records whose other holder is lost. */
     synchronized void adoptFrom(TraceStore store, String holder) throws StorageException {
         for (Map.Entry<String, String> source : store.state(PREFIX).entrySet()) {
             if (source.getValue().equals(HELD_BY + holder)) {
@@ -72,7 +64,7 @@ final class CopySources {
         replace(store, PENDING, COPIED);
     }
 
-    /** Called when the partner that held the new copies is replaced. */
+    /** Called when a holder of the new copies is lost. */
     synchronized void copyAgain(TraceStore store) throws StorageException {
         Positions.save(store, POSITION, 0);
         replace(store, COPIED, PENDING);

@@ -8,9 +8,7 @@ import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.Unreached;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
-import io.grpc.stub.ClientCalls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +41,7 @@ public final class TracePeers {
     }
 
     <Q, A> CompletableFuture<A> call(String nodeId, MethodDescriptor<Q, A> method, Q request) {
-        return membership.fanout().one(ref(nodeId), compressed(method, request));
+        return membership.fanout().one(ref(nodeId), Fanout.compressed(method, request));
     }
 
     /** Calls nodes with bounded concurrency, and completes with those that failed. */
@@ -56,7 +54,7 @@ public final class TracePeers {
                 .fanout()
                 .each(
                         nodeIds.stream().map(this::ref).toList(),
-                        node -> compressed(method, requests.apply(node.getId())),
+                        node -> Fanout.compressed(method, requests.apply(node.getId())),
                         (node, reply) -> onReply.accept(node.getId(), reply));
     }
 
@@ -75,13 +73,5 @@ public final class TracePeers {
 
     private NodeRef ref(String nodeId) {
         return membership.directory().ref(NodeId.parse(nodeId));
-    }
-
-    private static <Q, A> Fanout.Call<A> compressed(MethodDescriptor<Q, A> method, Q request) {
-        return (channel, deadline, answer) -> ClientCalls.asyncUnaryCall(
-                channel.newCall(
-                        method, CallOptions.DEFAULT.withDeadline(deadline).withCompression("gzip")),
-                request,
-                answer);
     }
 }

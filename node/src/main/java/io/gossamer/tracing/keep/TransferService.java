@@ -5,6 +5,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.proto.HandOverTracesReply;
 import io.gossamer.proto.HandOverTracesRequest;
 import io.gossamer.proto.TraceBackupPage;
@@ -25,10 +26,12 @@ public final class TransferService {
     private record Step(TraceCopies copies, int records, ByteString nextCursor) {}
 
     private final CopyService copies;
+    private final MirrorModule mirror;
     private final IngestGate gate;
     private final WorkerPool disk;
 
-    public TransferService(CopyService copies, IngestGate gate, WorkerPool disk) {
+    public TransferService(CopyService copies, MirrorModule mirror, IngestGate gate, WorkerPool disk) {
+        this.mirror = mirror;
         this.copies = copies;
         this.gate = gate;
         this.disk = disk;
@@ -57,10 +60,10 @@ public final class TransferService {
                 .query(store -> {
                     Step step = read(store, request.getCursor());
                     if (step.records() > 0) {
-                        copies.handOver(store, step.copies());
+                        deliver(step.copies());
                     }
                     if (step.nextCursor().isEmpty()) {
-                        copies.markHandedOver();
+                        mirror.markHandedOver();
                     }
                     return HandOverTracesReply.newBuilder()
                             .setRecords(step.records())
@@ -68,6 +71,18 @@ public final class TransferService {
                             .build();
                 })
                 .orElse(HandOverTracesReply.getDefaultInstance());
+    }
+
+    private void deliver(TraceCopies page) {
+        try {
+            mirror.recipients().deliver(CopyService.parcel(page));
+        } catch (CallFailure refused) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "the traces could not be handed over: " + refused.getMessage(),
+                    "try again, or save them with `gossamer backup --traces`",
+                    refused);
+        }
     }
 
     private TraceBackupPage backup(HandOverTracesRequest request) {

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -23,10 +22,6 @@ import java.util.TreeMap;
  * rosters that this node was given, in memory. Thread-safe.
  */
 public final class Rosters {
-    private static final int HOLDERS = 3;
-    /** Nodes that are down or run release 0.2.0 cannot hold a roster. */
-    private static final int ATTEMPTS_MAX = 12;
-
     private static final int MINUTES = 60;
     private static final int PEERS_MAX = 50;
     private static final int SERVICES_MAX = 1_000;
@@ -71,30 +66,11 @@ public final class Rosters {
         return List.copyOf(newest.values());
     }
 
-    /** Gives the services of the last hour to the same few nodes each time, as far as they answer. */
-    public static void publish(Shards shards, String self, TraceStore store, long nowMillis) throws StorageException {
-        List<String> candidates = shards.nodes().stream()
-                .filter(node -> !node.equals(self))
-                .sorted(Comparator.comparingLong(node -> rank(self, node)))
-                .limit(ATTEMPTS_MAX)
-                .toList();
-        if (candidates.isEmpty()) {
-            return;
-        }
+    /** The request that makes another node hold this one's services of the last hour. */
+    public static ShardRequest holdRequest(String self, TraceStore store, long nowMillis) throws StorageException {
         ShardRequest.Builder request = ShardRequest.newBuilder();
         request.getRostersBuilder().setHold(roster(self, store, nowMillis));
-        int holders = 0;
-        for (int next = 0; holders < HOLDERS && next < candidates.size(); ) {
-            List<String> nodes = candidates.subList(next, Math.min(candidates.size(), next + HOLDERS - holders));
-            holders += shards.ask(Set.copyOf(nodes), request.build()).answers().size();
-            next += nodes.size();
-        }
-    }
-
-    /** Rendezvous hashing. */
-    private static long rank(String self, String node) {
-        long hash = ((long) self.hashCode() << 32 ^ node.hashCode()) * 0x9E3779B97F4A7C15L;
-        return (hash ^ hash >>> 32) * 0xC2B2AE3D27D4EB4FL;
+        return request.build();
     }
 
     private static ServiceRoster roster(String self, TraceStore store, long nowMillis) throws StorageException {

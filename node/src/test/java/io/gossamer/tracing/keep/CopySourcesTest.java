@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
 import java.nio.file.Path;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,22 +14,21 @@ class CopySourcesTest {
         try (TraceStore store = TraceStore.open(directory, StoreLimits.DEFAULT, () -> 1)) {
             CopySources sources = new CopySources();
             sources.received(store, "origin", "holder");
-            assertThat(sources.adopt(store, Set.of(), 0, 10)).isEmpty();
-            assertThat(sources.adopt(store, Set.of("holder"), 20, 10)).isEmpty();
-            assertThat(sources.adopt(store, Set.of(), 30, 10)).isEmpty();
-            assertThat(sources.adopt(store, Set.of(), 41, 10)).containsExactly("origin");
+            assertThat(sources.holders(store)).containsExactly("holder");
+            sources.adoptFrom(store, "origin");
+            assertThat(sources.pending(store)).isEmpty();
+            sources.adoptFrom(store, "holder");
+            assertThat(sources.pending(store)).containsExactly("origin");
 
             sources.received(store, "origin", "third");
-            assertThat(new CopySources().adopt(store, Set.of("third"), 0, 10))
-                    .as("after a restart")
-                    .containsExactly("origin");
+            assertThat(new CopySources().pending(store)).as("after a restart").containsExactly("origin");
             sources.markCopied(store);
-            assertThat(sources.adopt(store, Set.of(), 100, 10)).isEmpty();
+            assertThat(sources.pending(store)).isEmpty();
             sources.copyAgain(store);
-            assertThat(sources.adopt(store, Set.of(), 100, 10)).containsExactly("origin");
+            assertThat(sources.pending(store)).containsExactly("origin");
 
             sources.received(store, "origin", "origin");
-            assertThat(sources.adopt(store, Set.of("origin"), 200, 10)).isEmpty();
+            assertThat(sources.pending(store)).isEmpty();
         }
     }
 }

@@ -25,6 +25,7 @@ import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.Tier;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -251,7 +252,7 @@ final class ServiceMapTest {
         send("n2", new TestSpan(1, 6, 3, "cart", SPAN_KIND_CLIENT).with("server.address", "stock"));
         send("n3", new TestSpan(1, 7, 6, "stock", SPAN_KIND_SERVER));
         send("n2", new TestSpan(2, 1, 0, "web", SPAN_KIND_SERVER));
-        Rosters.publish(mesh, "n2", mesh.stores.get("n2"), SummaryMesh.NOW_MILLIS);
+        mesh.ask(Set.of("n1", "n3"), Rosters.holdRequest("n2", mesh.stores.get("n2"), SummaryMesh.NOW_MILLIS));
         mesh.down.put("n2", "dead");
         send(
                 "n1",
@@ -286,7 +287,7 @@ final class ServiceMapTest {
         SpanRecord copy =
                 new TestSpan(1, 3, 2, "cart", SPAN_KIND_SERVER).copiedFrom("n2").build();
         mesh.stores.get("n1").append(Tier.KEPT, List.of(copy), duplicate -> {});
-        Rosters.publish(mesh, "n2", mesh.stores.get("n2"), SummaryMesh.NOW_MILLIS);
+        mesh.ask(Set.of("n1", "n3"), Rosters.holdRequest("n2", mesh.stores.get("n2"), SummaryMesh.NOW_MILLIS));
         mesh.down.put("n2", "dead");
 
         assertThat(mesh.stats(all(), EXACT).getUnavailableList())
