@@ -199,13 +199,14 @@ final class MeshConfigService {
         if (!given.sections().contains(RECEIVERS_SECTION)) {
             return;
         }
-        if (given.get(HostView.RECEIVERS).isEmpty()
-                && inForce.get(HostView.RECEIVERS).orElse(null) instanceof RawValue.Sequence receivers
-                && !receivers.items().isEmpty()) {
+        if (given.get(HostView.RECEIVERS).isEmpty() && hasReceivers(inForce)) {
             throw CallFailure.invalid(
                     source
                             + " would remove every receiver, because receivers, route and time_intervals are replaced together",
                     "edit the output of `gossamer config show --with-local`, or write `receivers: []` to remove them");
+        }
+        if (hasReceivers(inForce) && !hasReceivers(given)) {
+            warnings.add(source + " removes every receiver, so alerts will reach nobody");
         }
         if (given.get(ROUTE).isEmpty()
                 && inForce.get(ROUTE).orElse(null) instanceof RawValue.Mapping route
@@ -213,6 +214,11 @@ final class MeshConfigService {
             warnings.add(source + " has no " + ROUTE
                     + ", so the current route is removed and every receiver gets every alert");
         }
+    }
+
+    private static boolean hasReceivers(SharedConfig config) {
+        return config.get(HostView.RECEIVERS).orElse(null) instanceof RawValue.Sequence receivers
+                && !receivers.items().isEmpty();
     }
 
     private CompletableFuture<ApplyConfigReply> rollBack(RollbackConfigRequest request, Caller caller) {

@@ -116,7 +116,8 @@ class MeshConfigApiTest {
             assertThat(receivers(node)).containsExactly("a");
             assertThat(api.applyConfig(alerting("receivers: [{name: b}]")).getWarningsList())
                     .anyMatch(warning -> warning.contains("the current route is removed"));
-            api.applyConfig(alerting("receivers: []"));
+            assertThat(api.applyConfig(alerting("receivers: []")).getWarningsList())
+                    .anyMatch(warning -> warning.contains("removes every receiver"));
             assertThat(receivers(node)).isEmpty();
         }
     }
