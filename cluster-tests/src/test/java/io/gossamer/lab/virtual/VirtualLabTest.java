@@ -3,6 +3,7 @@ package io.gossamer.lab.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
 
+import java.nio.file.Files;
 import io.gossamer.config.ConfigException;
 import io.gossamer.lab.Scenarios;
 import io.gossamer.lab.script.Scenario;
@@ -123,6 +124,22 @@ final class VirtualLabTest {
     @CsvSource({"25ms, 25s", "14ms, 50s"})
     void aPassingRiseStaysQuiet(String delay, String length) throws ConfigException {
         passes(SITES + "delay zone1<->zone2 %s\nwait %s\nheal\nwait 90s".formatted(delay, length));
+    }
+
+    /** The jitter lifts the median to the threshold of link_rtt, so that each window is slow by chance. */
+    @Test
+    void aMinuteOfJitterAtTheThresholdStaysQuiet() throws ConfigException, IOException {
+        Scenario scenario = Scenario.parse("jitter", Files.readString(Path.of("scenarios/jitter.lab")));
+        for (int seed = 1; seed <= 30; seed++) {
+            VirtualLab lab = new VirtualLab(scenario, seed, Map.of("analysis.anomaly_scores", "false"));
+            assertThat(lab.run().extra()).as("seed %d", seed).isEmpty();
+        }
+    }
+
+    @Test
+    void lastingJitterOnOnePairPagesOnce() throws ConfigException {
+        Scenario scenario = Scenario.parse("test", "age 90s\nbase delay * 2ms\ndelay n1->n5 9ms uniform 9ms\nwait 120s");
+        assertThat(new VirtualLab(scenario, 1, Map.of()).run().extra()).hasSize(1);
     }
 
     /** A window that is half slow has a slow median on only some links. One of these starts and ends falls in the middle of a window. */

@@ -1,5 +1,6 @@
 package io.gossamer.detect.link;
 
+import java.util.stream.IntStream;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.aggregate.link.Medians;
@@ -27,6 +28,16 @@ public record SlowLink(double factor, long floorNanos, int windows) {
             }
         }
         return true;
+    }
+
+    /**
+     * Whether a slow link is over its threshold by more than chance. A window has only about ten probes, so jitter moves its median. An
+     * excess smaller than the jitter must show in every window that is kept.
+     */
+    boolean isBeyondJitter(LinkEvidence slow, double jitterNanos) {
+        Medians recent = slow.recentRtt();
+        double mean = IntStream.range(0, windows).mapToLong(recent::nanos).average().orElse(0);
+        return mean - thresholdNanos(slow) > jitterNanos || IntStream.range(0, recent.size()).allMatch(age -> isOver(slow, age));
     }
 
     /** Its newest window is slow, but not yet enough of them. */
@@ -78,8 +89,11 @@ public record SlowLink(double factor, long floorNanos, int windows) {
     }
 
     private boolean isOver(LinkEvidence evidence, int age) {
+        return evidence.recentRtt().nanos(age) > thresholdNanos(evidence);
+    }
+
+    private double thresholdNanos(LinkEvidence evidence) {
         long baselineNanos = evidence.baselineRttNanos().getAsLong();
-        Medians recent = evidence.recentRtt();
-        return recent.nanos(age) > Math.max(baselineNanos * factor, (double) baselineNanos + floorNanos);
+        return Math.max(baselineNanos * factor, (double) baselineNanos + floorNanos);
     }
 }
