@@ -1,5 +1,10 @@
 package io.gossamer.cli.host;
 
+import java.time.Duration;
+import io.gossamer.proto.TraceQueryGrpc;
+import io.gossamer.proto.ServiceStatsRequest;
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.SharedConfig;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.ReadVerb;
@@ -122,8 +127,19 @@ public final class MeshConfigCommands {
                     }
                 });
             }
-            return mesh.call(MeshConfigurationGrpc.getApplyConfigMethod(), request.build());
-        }
+            return mesh.call(MeshConfigurationGrpc.getApplyConfigMethod(), request.build()).toBuilder()
+ .addAllWarnings(limitWarnings(mesh, request.build())).build();
+}
+
+private static List<String> limitWarnings(MeshClient mesh, ApplyConfigRequest applied) {
+ try {
+  ServiceLimitCheck check = new ServiceLimitCheck(SharedConfig.parse(applied.getDocument(), applied.getSource(), applied.getVariablesMap(), new ArrayList<>()));
+  ServiceStatsRequest lastHour = ServiceStatsRequest.newBuilder().setLookbackSeconds(3600).build();
+  return check.isEmpty() ? List.of() : check.warnings(mesh.call(TraceQueryGrpc.getServiceStatsMethod(), lastHour, Duration.ofSeconds(3)).getServicesList());
+ } catch (ConfigException | CommandException unchecked) {
+  return List.of(); // The daemon has accepted the document, so the command must succeed.
+ }
+}
     }
 
     /** {@code config unset}. */
