@@ -58,6 +58,10 @@ public enum Product {
 
     public static final int DNS_PORT = 53;
 
+    private static final Pattern RUNTIME = Pattern.compile(
+            "(java|node|nodejs|MainThread|python|ruby|perl|php|dotnet|bun|deno|beam\\.smp|gunicorn|uvicorn|uwsgi)[0-9.]*");
+
+
     private final Role role;
     private final int port;
     private final Pattern programs;
@@ -81,7 +85,10 @@ public enum Product {
                 .findFirst();
     }
 
-    public static Optional<Product> atPort(int port) {
+    /** Whether a command only runs other code, so that it is a poor name for a program. */
+public static boolean isRuntime(String command) { return RUNTIME.matcher(command).matches(); }
+
+public static Optional<Product> atPort(int port) {
         return Stream.of(values())
                 .filter(product -> port > 0 && product.port == port)
                 .findFirst();

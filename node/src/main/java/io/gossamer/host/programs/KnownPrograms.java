@@ -1,11 +1,11 @@
 package io.gossamer.host.programs;
 
+import io.gossamer.topology.Product;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What is known about common commands. It gives names and breaks ties; any other program is discovered too. */
 public final class KnownPrograms {
@@ -19,9 +19,6 @@ public final class KnownPrograms {
             "sh bash dash ash zsh fish sleep sudo su runuser setpriv nohup timeout env time tini docker-init dumb-init"
                     + " catatonit pause cron crond atd agetty login tail cat tee less watch logger tmux screen unshare nsenter runsv runsvdir s6-supervise (sd-pam)");
 
-    /** A program that runs on one of these is better named by its unit. */
-    private static final Pattern RUNTIME = Pattern.compile(
-            "(java|node|nodejs|MainThread|python|ruby|perl|php|dotnet|bun|deno|beam\\.smp|gunicorn|uvicorn|uwsgi)[0-9.]*");
 
     static {
         add("postgres postmaster", "PostgreSQL", "database", 5432, 5433);
@@ -85,7 +82,7 @@ public final class KnownPrograms {
     }
 
     static boolean isRuntime(String command) {
-        return RUNTIME.matcher(command).matches();
+        return Product.isRuntime(command);
     }
 
     static String name(String command, Scope scope) {

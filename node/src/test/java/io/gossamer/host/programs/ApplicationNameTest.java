@@ -18,6 +18,10 @@ class ApplicationNameTest {
             python3 -c print(1) hunter2.py | ''
             java -Dpassword=hunter2 Main hunter2 | ''
             java -cp | ''
+            /usr/lib/erlang/erts-13/bin/beam.smp -W w -- -noshell -s rabbit boot -boot start_sasl | RabbitMQ
+            beam.smp -- -setcookie hunter2 -s ejabberd | ejabberd
+            beam.smp -- -s elixir start_cli -boot /opt/chat/releases/1.2.0/start | chat
+            beam.smp -- -setcookie hunter2 -s | ''
             """)
     void namesTheCodeAndNeverItsArguments(String commandLine, String name) {
         assertThat(ApplicationName.of(commandLine.replace(' ', '\0') + '\0')).isEqualTo(name);
