@@ -178,7 +178,12 @@ public final class CauseDetector implements Detector {
                         alert.hasClearSince() ? now - alert.getClearSince().getStateNanos() : 0)
                 .min()
                 .orElse(0);
-        return Verdict.clearedFor("it no longer affects any service", clearNanos);
+        // A symptom that has returned and cleared again resolves later, and would page if it came back without its incident.
+if (!lasting.isEmpty() && open.get().hasClearSince() && isAboutToResolve(open.get())
+ && now - open.get().getClearSince().getStateNanos() - clearNanos > config.step().toNanos()) {
+ return Verdict.blind();
+}
+return Verdict.clearedFor("it no longer affects any service", clearNanos);
     }
 
     /** A symptom that returns waits for an analysis. If its incident resolved meanwhile, it would page again. */

@@ -154,7 +154,7 @@ final class Triggers {
                 load.amplification(true).filter(each -> each.caller().equals(service));
         boolean contrasting =
                 contrasts.stream().anyMatch(contrast -> contrast.attribute().equals(attribute));
-        if (!own && !contrasting && !dependsOnRequest() && !(amplified.isPresent() && hypothesis.isWaiting())) {
+        if (!own && !contrasting && !dependsOnRequest() && !(hypothesis.isWaiting() && (amplified.isPresent() || load.isMultipliedBy(service)))) {
             return Optional.empty();
         }
         String name = entities.name(service);
