@@ -290,11 +290,18 @@ final class FaultSearch {
                 .orElseGet(() -> Fault.of(callee, Mechanism.NO_ANSWER, pointer).weighing(weight));
         boolean mayWaitItself = fault.mechanism().isWaiting()
                 && fault.culprit().is(Entity.Kind.INSTANCE)
-                && !isSampled(fault.culprit());
+                && (!isSampled(fault.culprit()) || waitsForUnsampled(fault.culprit()));
         return fault.weighing(mayWaitItself ? Mechanism.WARNING.weight : Math.max(fault.weight(), weight));
     }
 
-    /** Tells a blocked path from a server that has moved or restarted, and from a caller that has the wrong address. */
+    /** A host takes its quick samples only once it is asked, so the next analysis will know more. */
+private boolean waitsForUnsampled(Entity caller) {
+ return Stream.concat(view.about(caller), likelyOwn(caller).stream()).filter(each -> each.is(Kind.WAITS))
+  .flatMap(each -> each.pointsAt().stream()).flatMap(other -> topology.resolve(caller, other).stream())
+  .anyMatch(callee -> callee.is(Entity.Kind.INSTANCE) && !isSampled(callee));
+}
+
+/** Tells a blocked path from a server that has moved or restarted, and from a caller that has the wrong address. */
     private Fault notReached(Entity caller, Observation pointer, Entity callee) {
         Entity endpoint = pointer.pointsAt().orElseThrow();
         if (!callee.is(Entity.Kind.INSTANCE)) {
