@@ -30,7 +30,10 @@ final class CauseLinks {
     /** Service alerts look back over a window, so they outlast a link or host that has recovered. */
     static final long OUTLAST_NANOS = Duration.ofMinutes(2).toNanos();
 
-    /** Most rules look back over five minutes. */
+    /** A flapping alert stays open while it is clear. Trouble that returns after this long is not that of its former cause. */
+private static final long RECOVERED_NANOS = Duration.ofMinutes(1).toNanos();
+
+/** Most rules look back over five minutes. */
     static final long RULE_OUTLAST_NANOS = Duration.ofMinutes(6).toNanos();
 
     /** The critical burn rates of an objective fall within half an hour of a repair. */
@@ -71,9 +74,9 @@ final class CauseLinks {
     /** Records the alert's cause, or its diagnosis if it is one. A link stays while the analysis is silent. */
     void link(ControlView view, AlertRecord.Builder alert, StateMoment now) {
         boolean settled = alert.hasClearSince() || alert.getPhase() == AlertPhase.PHASE_RESOLVED;
-        String inhibitedBefore = view.open()
-                .getOrDefault(alert.getId(), AlertRecord.getDefaultInstance())
-                .getInhibitedBy();
+        AlertRecord before = view.open().getOrDefault(alert.getId(), AlertRecord.getDefaultInstance());
+String inhibitedBefore = before.getInhibitedBy();
+boolean anew = before.hasClearSince() && before.getFlapping() && now.getStateNanos() - before.getClearSince().getStateNanos() >= RECOVERED_NANOS;
         // A link that only mirrors an inhibition ends with it, so that it withholds nothing.
         String kept = !settled && alert.getCauseId().equals(inhibitedBefore) ? "" : alert.getCauseId();
         String causeId = plan.causes()
@@ -81,7 +84,7 @@ final class CauseLinks {
                         alert.getId(),
                         plan.causes().getOrDefault(CausePlan.trouble(alert.getRule(), alert.getKey()), kept));
         alert.setCauseId(find(view, causeId)
-                .filter(cause -> settled || !isOver(cause, alert, now))
+                .filter(cause -> settled || !(isOver(cause, alert, now) || (anew && cause.hasResolvedAt())))
                 .or(() -> find(view, alert.getInhibitedBy()))
                 .map(AlertRecord::getId)
                 .orElse(""));
@@ -140,7 +143,10 @@ final class CauseLinks {
                         incident -> incident.getRule().equals(CausePlan.RULE)
                                 && !incident.getCauseId().equals(incident.getInhibitedBy()))
                 .flatMap(incident -> find(view, incident.getCauseId()));
-        boolean waits = plan.held().contains(CausePlan.trouble(alert.getRule(), alert.getKey()));
+        // A service alert that has just outlasted its cause is about to get an incident of its own.
+boolean orphaned = cause.isEmpty() && alert.getRule().startsWith("service_") && plan.causes().containsKey(alert.getId())
+ && !view.open().getOrDefault(alert.getId(), AlertRecord.getDefaultInstance()).getCauseId().isEmpty();
+boolean waits = orphaned || plan.held().contains(CausePlan.trouble(alert.getRule(), alert.getKey()));
         Set<String> coveredRoutes = new HashSet<>();
         for (int i = added; i < alert.getNotificationsCount(); i++) {
             NotificationRecord record = alert.getNotifications(i);

@@ -101,8 +101,9 @@ public final class CauseDetector implements Detector {
         List<AlertRecord> symptoms = picture.raft().isLeader() ? SymptomAlerts.withSigns(picture.control()) : List.of();
         analyst.watch(sinceRelapse(symptoms, picture));
         long now = stateNanos.getAsLong();
-        Set<String> due = symptoms.stream()
-                .filter(SymptomAlerts::isDue)
+        // One that outlasts a resolved cause begins to wait for an analysis only when that link ends.
+Set<String> due = symptoms.stream()
+                .filter(SymptomAlerts::isDue).filter(alert -> alert.getCauseId().isEmpty() || picture.control().open().containsKey(alert.getCauseId()))
                 .map(AlertRecord::getId)
                 .collect(Collectors.toSet());
         dueNanos.keySet().retainAll(due);
