@@ -61,7 +61,6 @@ public enum Product {
     private static final Pattern RUNTIME = Pattern.compile(
             "(java|node|nodejs|MainThread|python|ruby|perl|php|dotnet|bun|deno|beam\\.smp|gunicorn|uvicorn|uwsgi)[0-9.]*");
 
-
     private final Role role;
     private final int port;
     private final Pattern programs;
@@ -86,9 +85,11 @@ public enum Product {
     }
 
     /** Whether a command only runs other code, so that it is a poor name for a program. */
-public static boolean isRuntime(String command) { return RUNTIME.matcher(command).matches(); }
+    public static boolean isRuntime(String command) {
+        return RUNTIME.matcher(command).matches();
+    }
 
-public static Optional<Product> atPort(int port) {
+    public static Optional<Product> atPort(int port) {
         return Stream.of(values())
                 .filter(product -> port > 0 && product.port == port)
                 .findFirst();

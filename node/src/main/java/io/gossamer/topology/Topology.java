@@ -191,7 +191,8 @@ public final class Topology {
                         ends(entity, Edge.Kind.RESOLVES_TO).stream()
                                 .flatMap(other -> resolve(other).stream())
                                 .toList();
-                    case ENDPOINT -> List.of(listener(entity).or(() -> namesake(entity)).orElseGet(() -> canonical(entity)));
+                    case ENDPOINT ->
+                        List.of(listener(entity).or(() -> namesake(entity)).orElseGet(() -> canonical(entity)));
                     case PRODUCT -> ofProduct(entity, instancesOn(entity.node()));
                     case INSTANCE ->
                         instances.contains(entity)
@@ -205,15 +206,20 @@ public final class Topology {
     }
 
     /** A name that no host has may be that of the only program which listens on the port, or of its service. */
-private Optional<Entity> namesake(Entity endpoint) {
- if (endpoint.port() == 0 || hostOf(endpoint).isPresent()) { return Optional.empty(); }
- Entity service = Entity.service(serviceAddresses.resolve(endpoint.name()).orElse(endpoint.name()));
- List<Entity> named = serversAt(endpoint.port()).stream()
-   .filter(server -> server.name().equalsIgnoreCase(service.name()) || instancesOf(service).contains(server)).toList();
- return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
-}
+    private Optional<Entity> namesake(Entity endpoint) {
+        if (endpoint.port() == 0 || hostOf(endpoint).isPresent()) {
+            return Optional.empty();
+        }
+        Entity service =
+                Entity.service(serviceAddresses.resolve(endpoint.name()).orElse(endpoint.name()));
+        List<Entity> named = serversAt(endpoint.port()).stream()
+                .filter(server -> server.name().equalsIgnoreCase(service.name())
+                        || instancesOf(service).contains(server))
+                .toList();
+        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+    }
 
-/** The same endpoint for all of its callers and spellings. */
+    /** The same endpoint for all of its callers and spellings. */
     private Entity canonical(Entity endpoint) {
         return endpoint.port() == 0 || HostDirectory.isLocal(endpoint.name())
                 ? endpoint

@@ -45,13 +45,14 @@ class TopologyTest {
         assertThat(hosts.nodeAt("api.example.org")).isEmpty();
     }
 
-@Test
-void aProgramIsFoundByItsOwnNameAndPort() {
- Entity payments = Entity.instance("n3", "payments");
- facts.add(payments, Edge.Kind.LISTENS_ON, Entity.endpoint("n3", "0.0.0.0", 50051), 0);
- Topology topology = new Topology(facts);
- assertThat(topology.resolve(Entity.endpoint("n2", "payments", 50051))).containsExactly(payments);
- assertThat(topology.resolve(Entity.endpoint("n2", "payments", 443))).doesNotContain(payments);
- assertThat(topology.resolve(Entity.endpoint("n2", "payments.example.org", 50051))).doesNotContain(payments);
-}
+    @Test
+    void aProgramIsFoundByItsOwnNameAndPort() {
+        Entity payments = Entity.instance("n3", "payments");
+        facts.add(payments, Edge.Kind.LISTENS_ON, Entity.endpoint("n3", "0.0.0.0", 50051), 0);
+        Topology topology = new Topology(facts);
+        assertThat(topology.resolve(Entity.endpoint("n2", "payments", 50051))).containsExactly(payments);
+        assertThat(topology.resolve(Entity.endpoint("n2", "payments", 443))).doesNotContain(payments);
+        assertThat(topology.resolve(Entity.endpoint("n2", "payments.example.org", 50051)))
+                .doesNotContain(payments);
+    }
 }

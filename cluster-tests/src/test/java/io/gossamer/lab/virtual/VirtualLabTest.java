@@ -3,13 +3,13 @@ package io.gossamer.lab.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
 
-import java.nio.file.Files;
 import io.gossamer.config.ConfigException;
 import io.gossamer.lab.Scenarios;
 import io.gossamer.lab.script.Scenario;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.LikelyCause;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -138,7 +138,8 @@ final class VirtualLabTest {
 
     @Test
     void lastingJitterOnOnePairPagesOnce() throws ConfigException {
-        Scenario scenario = Scenario.parse("test", "age 90s\nbase delay * 2ms\ndelay n1->n5 9ms uniform 9ms\nwait 120s");
+        Scenario scenario =
+                Scenario.parse("test", "age 90s\nbase delay * 2ms\ndelay n1->n5 9ms uniform 9ms\nwait 120s");
         assertThat(new VirtualLab(scenario, 1, Map.of()).run().extra()).hasSize(1);
     }
 

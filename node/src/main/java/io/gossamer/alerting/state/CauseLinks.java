@@ -31,9 +31,9 @@ final class CauseLinks {
     static final long OUTLAST_NANOS = Duration.ofMinutes(2).toNanos();
 
     /** A flapping alert stays open while it is clear. Trouble that returns after this long is not that of its former cause. */
-private static final long RECOVERED_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long RECOVERED_NANOS = Duration.ofMinutes(1).toNanos();
 
-/** Most rules look back over five minutes. */
+    /** Most rules look back over five minutes. */
     static final long RULE_OUTLAST_NANOS = Duration.ofMinutes(6).toNanos();
 
     /** The critical burn rates of an objective fall within half an hour of a repair. */
@@ -75,8 +75,10 @@ private static final long RECOVERED_NANOS = Duration.ofMinutes(1).toNanos();
     void link(ControlView view, AlertRecord.Builder alert, StateMoment now) {
         boolean settled = alert.hasClearSince() || alert.getPhase() == AlertPhase.PHASE_RESOLVED;
         AlertRecord before = view.open().getOrDefault(alert.getId(), AlertRecord.getDefaultInstance());
-String inhibitedBefore = before.getInhibitedBy();
-boolean anew = before.hasClearSince() && before.getFlapping() && now.getStateNanos() - before.getClearSince().getStateNanos() >= RECOVERED_NANOS;
+        String inhibitedBefore = before.getInhibitedBy();
+        boolean anew = before.hasClearSince()
+                && before.getFlapping()
+                && now.getStateNanos() - before.getClearSince().getStateNanos() >= RECOVERED_NANOS;
         // A link that only mirrors an inhibition ends with it, so that it withholds nothing.
         String kept = !settled && alert.getCauseId().equals(inhibitedBefore) ? "" : alert.getCauseId();
         String causeId = plan.causes()
@@ -144,9 +146,14 @@ boolean anew = before.hasClearSince() && before.getFlapping() && now.getStateNan
                                 && !incident.getCauseId().equals(incident.getInhibitedBy()))
                 .flatMap(incident -> find(view, incident.getCauseId()));
         // A service alert that has just outlasted its cause is about to get an incident of its own.
-boolean orphaned = cause.isEmpty() && alert.getRule().startsWith("service_") && plan.causes().containsKey(alert.getId())
- && !view.open().getOrDefault(alert.getId(), AlertRecord.getDefaultInstance()).getCauseId().isEmpty();
-boolean waits = orphaned || plan.held().contains(CausePlan.trouble(alert.getRule(), alert.getKey()));
+        boolean orphaned = cause.isEmpty()
+                && alert.getRule().startsWith("service_")
+                && plan.causes().containsKey(alert.getId())
+                && !view.open()
+                        .getOrDefault(alert.getId(), AlertRecord.getDefaultInstance())
+                        .getCauseId()
+                        .isEmpty();
+        boolean waits = orphaned || plan.held().contains(CausePlan.trouble(alert.getRule(), alert.getKey()));
         Set<String> coveredRoutes = new HashSet<>();
         for (int i = added; i < alert.getNotificationsCount(); i++) {
             NotificationRecord record = alert.getNotifications(i);

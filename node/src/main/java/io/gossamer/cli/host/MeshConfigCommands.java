@@ -1,10 +1,5 @@
 package io.gossamer.cli.host;
 
-import java.time.Duration;
-import io.gossamer.proto.TraceQueryGrpc;
-import io.gossamer.proto.ServiceStatsRequest;
-import io.gossamer.config.ConfigException;
-import io.gossamer.config.SharedConfig;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.ReadVerb;
@@ -14,6 +9,8 @@ import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.SharedConfig;
 import io.gossamer.proto.ApplyConfigReply;
 import io.gossamer.proto.ApplyConfigRequest;
 import io.gossamer.proto.ConfigHistoryReply;
@@ -23,10 +20,13 @@ import io.gossamer.proto.MeshConfigReply;
 import io.gossamer.proto.MeshConfigRequest;
 import io.gossamer.proto.MeshConfigurationGrpc;
 import io.gossamer.proto.RollbackConfigRequest;
+import io.gossamer.proto.ServiceStatsRequest;
+import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.text.Escape;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -128,18 +128,26 @@ public final class MeshConfigCommands {
                 });
             }
             return mesh.call(MeshConfigurationGrpc.getApplyConfigMethod(), request.build()).toBuilder()
- .addAllWarnings(limitWarnings(mesh, request.build())).build();
-}
+                    .addAllWarnings(limitWarnings(mesh, request.build()))
+                    .build();
+        }
 
-private static List<String> limitWarnings(MeshClient mesh, ApplyConfigRequest applied) {
- try {
-  ServiceLimitCheck check = new ServiceLimitCheck(SharedConfig.parse(applied.getDocument(), applied.getSource(), applied.getVariablesMap(), new ArrayList<>()));
-  ServiceStatsRequest lastHour = ServiceStatsRequest.newBuilder().setLookbackSeconds(3600).build();
-  return check.isEmpty() ? List.of() : check.warnings(mesh.call(TraceQueryGrpc.getServiceStatsMethod(), lastHour, Duration.ofSeconds(3)).getServicesList());
- } catch (ConfigException | CommandException unchecked) {
-  return List.of(); // The daemon has accepted the document, so the command must succeed.
- }
-}
+        private static List<String> limitWarnings(MeshClient mesh, ApplyConfigRequest applied) {
+            try {
+                ServiceLimitCheck check = new ServiceLimitCheck(SharedConfig.parse(
+                        applied.getDocument(), applied.getSource(), applied.getVariablesMap(), new ArrayList<>()));
+                ServiceStatsRequest lastHour = ServiceStatsRequest.newBuilder()
+                        .setLookbackSeconds(3600)
+                        .build();
+                return check.isEmpty()
+                        ? List.of()
+                        : check.warnings(
+                                mesh.call(TraceQueryGrpc.getServiceStatsMethod(), lastHour, Duration.ofSeconds(3))
+                                        .getServicesList());
+            } catch (ConfigException | CommandException unchecked) {
+                return List.of(); // The daemon has accepted the document, so the command must succeed.
+            }
+        }
     }
 
     /** {@code config unset}. */

@@ -1,13 +1,15 @@
 package io.gossamer.cli.host;
 
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.List;
-import io.gossamer.proto.RequestStats;
-import io.gossamer.config.value.Nearest;
-import io.gossamer.config.value.RawValue;
 import io.gossamer.config.RuleFiles;
 import io.gossamer.config.SharedConfig;
+import io.gossamer.config.value.Nearest;
+import io.gossamer.config.value.RawValue;
+import io.gossamer.proto.RequestStats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
 /** Finds the limits and objectives in a document that are valid but cannot alert, as when a service's name is mistyped. */
 @NullMarked
 final class ServiceLimitCheck {
@@ -27,7 +29,8 @@ final class ServiceLimitCheck {
         }
         if (document.get(RuleFiles.OBJECTIVES_KEY).orElse(null) instanceof RawValue.Sequence objectives) {
             for (RawValue item : objectives.items()) {
-                if (item instanceof RawValue.Mapping objective && objective.fields().get("service") instanceof RawValue.Scalar name) {
+                if (item instanceof RawValue.Mapping objective
+                        && objective.fields().get("service") instanceof RawValue.Scalar name) {
                     limits.add(new Limit(RuleFiles.OBJECTIVES_KEY, name.text(), objective.fields()));
                 }
             }
@@ -45,17 +48,22 @@ final class ServiceLimitCheck {
         for (Limit limit : limits) {
             String subject = limit.key() + ": '" + limit.service() + "'";
             List<RequestStats> matches = services.stream()
-                    .filter(each -> limit.key().equals(SERVICES_KEY) ? each.getService().equalsIgnoreCase(limit.service()) : each.getService().equals(limit.service()))
+                    .filter(each -> limit.key().equals(SERVICES_KEY)
+                            ? each.getService().equalsIgnoreCase(limit.service())
+                            : each.getService().equals(limit.service()))
                     .toList();
             String hint = matches.isEmpty() ? Nearest.hint(limit.service(), names) : "";
             if (!hint.isEmpty()) {
                 warnings.add(subject + " has had no requests in the last hour" + hint);
             }
-            if (limit.fields().containsKey("latency") && !matches.isEmpty() && matches.stream().allMatch(RequestStats::getUntimed)) {
+            if (limit.fields().containsKey("latency")
+                    && !matches.isEmpty()
+                    && matches.stream().allMatch(RequestStats::getUntimed)) {
                 warnings.add(subject + " logs no durations, so its latency cannot alert; see `gossamer programs`");
             }
             for (String ratio : List.of("error_ratio", "slow_ratio")) {
-                if (limit.fields().get(ratio) instanceof RawValue.Scalar value && value.text().equals("1")) {
+                if (limit.fields().get(ratio) instanceof RawValue.Scalar value
+                        && value.text().equals("1")) {
                     warnings.add(subject + " has " + ratio + " 1, which never alerts; write 1% or 100%");
                 }
             }

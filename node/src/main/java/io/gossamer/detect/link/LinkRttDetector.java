@@ -1,6 +1,5 @@
 package io.gossamer.detect.link;
 
-import io.gossamer.proto.SeriesReport;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.detect.Detection;
@@ -14,6 +13,7 @@ import io.gossamer.model.Finding;
 import io.gossamer.model.Finding.Evidence;
 import io.gossamer.model.LinkId;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.SeriesReport;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -75,19 +75,25 @@ public final class LinkRttDetector implements Detector {
         }
         List<Detection> found = new ArrayList<>();
         for (Map.Entry<Pair, List<LinkEvidence>> entry : byPair.entrySet()) {
-            boolean certain = entry.getValue().stream().anyMatch(slow -> slowness.isBeyondJitter(slow, jitterNanos(picture, slow)));
-found.add(new Detection(finding(picture, entry.getKey(), entry.getValue()), certain)
+            boolean certain = entry.getValue().stream()
+                    .anyMatch(slow -> slowness.isBeyondJitter(slow, jitterNanos(picture, slow)));
+            found.add(new Detection(finding(picture, entry.getKey(), entry.getValue()), certain)
                     .lasted(provenAloneNanos.applyAsLong(entry.getValue().get(0).link())));
         }
         return found;
     }
 
     /** 0 unless the measuring node reports that the jitter has risen. */
-private static double jitterNanos(MeshPicture picture, LinkEvidence evidence) {
-return 1e9 * picture.analysis().links().getOrDefault(evidence.link(), SeriesReport.getDefaultInstance()).getJitter().getNowSeconds();
-}
+    private static double jitterNanos(MeshPicture picture, LinkEvidence evidence) {
+        return 1e9
+                * picture.analysis()
+                        .links()
+                        .getOrDefault(evidence.link(), SeriesReport.getDefaultInstance())
+                        .getJitter()
+                        .getNowSeconds();
+    }
 
-private Finding finding(MeshPicture picture, Pair pair, List<LinkEvidence> slow) {
+    private Finding finding(MeshPicture picture, Pair pair, List<LinkEvidence> slow) {
         List<Evidence> evidence =
                 slow.stream().map(link -> SlowLink.said(picture, link)).toList();
         Direction direction = direction(pair, slow);

@@ -1,6 +1,5 @@
 package io.gossamer.detect.link;
 
-import java.util.stream.IntStream;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.aggregate.link.Medians;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * When a link takes longer than it used to: the medians of several windows in a row are over the measuring node's own baseline by a
@@ -36,8 +36,10 @@ public record SlowLink(double factor, long floorNanos, int windows) {
      */
     boolean isBeyondJitter(LinkEvidence slow, double jitterNanos) {
         Medians recent = slow.recentRtt();
-        double mean = IntStream.range(0, windows).mapToLong(recent::nanos).average().orElse(0);
-        return mean - thresholdNanos(slow) > jitterNanos || IntStream.range(0, recent.size()).allMatch(age -> isOver(slow, age));
+        double mean =
+                IntStream.range(0, windows).mapToLong(recent::nanos).average().orElse(0);
+        return mean - thresholdNanos(slow) > jitterNanos
+                || IntStream.range(0, recent.size()).allMatch(age -> isOver(slow, age));
     }
 
     /** Its newest window is slow, but not yet enough of them. */

@@ -295,13 +295,15 @@ final class FaultSearch {
     }
 
     /** A host takes its quick samples only once it is asked, so the next analysis will know more. */
-private boolean waitsForUnsampled(Entity caller) {
- return Stream.concat(view.about(caller), likelyOwn(caller).stream()).filter(each -> each.is(Kind.WAITS))
-  .flatMap(each -> each.pointsAt().stream()).flatMap(other -> topology.resolve(caller, other).stream())
-  .anyMatch(callee -> callee.is(Entity.Kind.INSTANCE) && !isSampled(callee));
-}
+    private boolean waitsForUnsampled(Entity caller) {
+        return Stream.concat(view.about(caller), likelyOwn(caller).stream())
+                .filter(each -> each.is(Kind.WAITS))
+                .flatMap(each -> each.pointsAt().stream())
+                .flatMap(other -> topology.resolve(caller, other).stream())
+                .anyMatch(callee -> callee.is(Entity.Kind.INSTANCE) && !isSampled(callee));
+    }
 
-/** Tells a blocked path from a server that has moved or restarted, and from a caller that has the wrong address. */
+    /** Tells a blocked path from a server that has moved or restarted, and from a caller that has the wrong address. */
     private Fault notReached(Entity caller, Observation pointer, Entity callee) {
         Entity endpoint = pointer.pointsAt().orElseThrow();
         if (!callee.is(Entity.Kind.INSTANCE)) {

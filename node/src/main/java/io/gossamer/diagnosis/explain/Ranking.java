@@ -141,10 +141,14 @@ public final class Ranking {
     /** Whether a fault gives the reason that a charged cause lacks. */
     private boolean explains(Fault fault, Cause charged) {
         List<Entity> there = topology.resolve(Entity.host(""), charged.locus().entity());
-        if (charged.locus().nature() == Locus.Nature.UNREACHED && charged.isConfident() && fault.mechanism() == Mechanism.STOPPED && there.contains(fault.culprit()) && Product.isRuntime(fault.culprit().name())) {
- return false; // its callers have the better name for it
-}
-boolean onPath = !Collections.disjoint(there, fault.path());
+        if (charged.locus().nature() == Locus.Nature.UNREACHED
+                && charged.isConfident()
+                && fault.mechanism() == Mechanism.STOPPED
+                && there.contains(fault.culprit())
+                && Product.isRuntime(fault.culprit().name())) {
+            return false; // its callers have the better name for it
+        }
+        boolean onPath = !Collections.disjoint(there, fault.path());
         boolean hard = fault.mechanism().isHard();
         boolean fallback = hard && isSlow(charged) && fault.culprit().role() == Product.Role.STORE;
         return fault.weight() >= CauseThresholds.CONFIDENT_WEIGHT

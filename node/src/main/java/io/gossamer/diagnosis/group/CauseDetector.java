@@ -102,8 +102,10 @@ public final class CauseDetector implements Detector {
         analyst.watch(sinceRelapse(symptoms, picture));
         long now = stateNanos.getAsLong();
         // One that outlasts a resolved cause begins to wait for an analysis only when that link ends.
-Set<String> due = symptoms.stream()
-                .filter(SymptomAlerts::isDue).filter(alert -> alert.getCauseId().isEmpty() || picture.control().open().containsKey(alert.getCauseId()))
+        Set<String> due = symptoms.stream()
+                .filter(SymptomAlerts::isDue)
+                .filter(alert ->
+                        alert.getCauseId().isEmpty() || picture.control().open().containsKey(alert.getCauseId()))
                 .map(AlertRecord::getId)
                 .collect(Collectors.toSet());
         dueNanos.keySet().retainAll(due);
@@ -179,12 +181,16 @@ Set<String> due = symptoms.stream()
                         alert.hasClearSince() ? now - alert.getClearSince().getStateNanos() : 0)
                 .min()
                 .orElse(0);
-        // A symptom that has returned and cleared again resolves later, and would page if it came back without its incident.
-if (!lasting.isEmpty() && open.get().hasClearSince() && isAboutToResolve(open.get())
- && now - open.get().getClearSince().getStateNanos() - clearNanos > config.step().toNanos()) {
- return Verdict.blind();
-}
-return Verdict.clearedFor("it no longer affects any service", clearNanos);
+        // A symptom that has returned and cleared again resolves later, and would page if it came back without its
+        // incident.
+        if (!lasting.isEmpty()
+                && open.get().hasClearSince()
+                && isAboutToResolve(open.get())
+                && now - open.get().getClearSince().getStateNanos() - clearNanos
+                        > config.step().toNanos()) {
+            return Verdict.blind();
+        }
+        return Verdict.clearedFor("it no longer affects any service", clearNanos);
     }
 
     /** A symptom that returns waits for an analysis. If its incident resolved meanwhile, it would page again. */

@@ -218,18 +218,24 @@ final class SymptomGroups {
                         .isPresent())
                 || incidents.stream().anyMatch(other -> isConnected(other, cause.service()));
         return explained.stream().anyMatch(SymptomAlerts::isDue)
- && !explained.stream().allMatch(symptom -> mesh.leadOf(symptom).filter(lead -> retells(cause, lead)).isPresent()) && (!beside || (findings.isConfirmed(cause) && cause.alarming() && cause.ongoing()));
+                && !explained.stream().allMatch(symptom -> mesh.leadOf(symptom)
+                        .filter(lead -> retells(cause, lead))
+                        .isPresent())
+                && (!beside || (findings.isConfirmed(cause) && cause.alarming() && cause.ongoing()));
     }
 
     /** Sockets and logs do not count requests. What they show of a victim since the same onset is the same trouble under another name. */
-private static boolean retells(Cause cause, AlertRecord lead) {
- CauseSuspect told = lead.getCause();
- return !lead.hasClearSince() && !cause.suspect().getMechanism().isEmpty() && cause.suspect().getKind().equals(Cause.DEPENDENCY)
-  && told.getAffectedServicesList().contains(cause.service().name())
-  && Math.abs(Timestamps.toNanos(cause.suspect().getOnset()) - Timestamps.toNanos(told.getOnset())) <= CauseThresholds.SLACK_NANOS;
-}
+    private static boolean retells(Cause cause, AlertRecord lead) {
+        CauseSuspect told = lead.getCause();
+        return !lead.hasClearSince()
+                && !cause.suspect().getMechanism().isEmpty()
+                && cause.suspect().getKind().equals(Cause.DEPENDENCY)
+                && told.getAffectedServicesList().contains(cause.service().name())
+                && Math.abs(Timestamps.toNanos(cause.suspect().getOnset()) - Timestamps.toNanos(told.getOnset()))
+                        <= CauseThresholds.SLACK_NANOS;
+    }
 
-private boolean isConnected(OpenIncident incident, ServiceId service) {
+    private boolean isConnected(OpenIncident incident, ServiceId service) {
         return incident.services.stream().anyMatch(other -> findings.areConnected(other, service));
     }
 

@@ -78,20 +78,22 @@ final class Load {
     }
 
     /** Whether the place's requests have multiplied, and the caller's have not. That shows before the requests that retry have ended. */
-boolean isMultipliedBy(Entity caller) {
- return hypothesis.place.isService() && all.entities.calledBy(caller).contains(hypothesis.place)
-   && growth(hypothesis.place) >= CauseThresholds.AMPLIFICATION_FACTOR
-   && all.entities.callersOf(hypothesis.place).stream().allMatch(each -> growth(each) < CauseThresholds.PEAK_FACTOR);
-}
+    boolean isMultipliedBy(Entity caller) {
+        return hypothesis.place.isService()
+                && all.entities.calledBy(caller).contains(hypothesis.place)
+                && growth(hypothesis.place) >= CauseThresholds.AMPLIFICATION_FACTOR
+                && all.entities.callersOf(hypothesis.place).stream()
+                        .allMatch(each -> growth(each) < CauseThresholds.PEAK_FACTOR);
+    }
 
-/** A service's rate as a multiple of its usual one, or 0 if either is unknown. */
-private double growth(Entity service) {
- double usual = baseline.requestsOf(service).perSecond();
- List<SampledSpan> requests = since(service);
- return usual == 0 || requests.size() < CauseThresholds.TRACES_MIN ? 0 : profile.rate(service, requests) / usual;
-}
+    /** A service's rate as a multiple of its usual one, or 0 if either is unknown. */
+    private double growth(Entity service) {
+        double usual = baseline.requestsOf(service).perSecond();
+        List<SampledSpan> requests = since(service);
+        return usual == 0 || requests.size() < CauseThresholds.TRACES_MIN ? 0 : profile.rate(service, requests) / usual;
+    }
 
-/** Whether single requests repeat one call more often than any did before. */
+    /** Whether single requests repeat one call more often than any did before. */
     private boolean repeats(List<SampledSpan> requests, Entity callee, boolean retries) {
         return requests.stream()
                         .filter(request -> profile.request(request).calls.entrySet().stream()

@@ -154,7 +154,10 @@ final class Triggers {
                 load.amplification(true).filter(each -> each.caller().equals(service));
         boolean contrasting =
                 contrasts.stream().anyMatch(contrast -> contrast.attribute().equals(attribute));
-        if (!own && !contrasting && !dependsOnRequest() && !(hypothesis.isWaiting() && (amplified.isPresent() || load.isMultipliedBy(service)))) {
+        if (!own
+                && !contrasting
+                && !dependsOnRequest()
+                && !(hypothesis.isWaiting() && (amplified.isPresent() || load.isMultipliedBy(service)))) {
             return Optional.empty();
         }
         String name = entities.name(service);

@@ -25,9 +25,9 @@ final class ApplicationName {
     static String of(String commandLine) {
         String[] arguments = commandLine.split("\0", -1);
         if (arguments[0].endsWith("beam.smp")) {
- return ofErlang(List.of(arguments));
-}
-for (int i = 1; i < arguments.length; i++) {
+            return ofErlang(List.of(arguments));
+        }
+        for (int i = 1; i < arguments.length; i++) {
             String argument = arguments[i];
             if (CLASS_PATH.contains(arguments[i - 1])) {
                 // The first entry is often a library, so only its directory counts.
@@ -42,21 +42,21 @@ for (int i = 1; i < arguments.length; i++) {
     }
 
     /** A system package starts a module with -s. A release has a boot script in its own directory. */
-private static String ofErlang(List<String> arguments) {
- String module = valueOf("-s", arguments);
- String boot = valueOf("-boot", arguments);
- if (boot.contains("/releases/")) {
-  return ofPath(boot.substring(0, boot.lastIndexOf("/releases/")));
- }
- return module.equals("rabbit") ? "RabbitMQ" : ofPath(module);
-}
+    private static String ofErlang(List<String> arguments) {
+        String module = valueOf("-s", arguments);
+        String boot = valueOf("-boot", arguments);
+        if (boot.contains("/releases/")) {
+            return ofPath(boot.substring(0, boot.lastIndexOf("/releases/")));
+        }
+        return module.equals("rabbit") ? "RabbitMQ" : ofPath(module);
+    }
 
-private static String valueOf(String option, List<String> arguments) {
- int index = arguments.indexOf(option);
- return index < 0 || index + 1 == arguments.size() ? "" : arguments.get(index + 1);
-}
+    private static String valueOf(String option, List<String> arguments) {
+        int index = arguments.indexOf(option);
+        return index < 0 || index + 1 == arguments.size() ? "" : arguments.get(index + 1);
+    }
 
-private static String ofPath(String path) {
+    private static String ofPath(String path) {
         String[] parts = path.replaceFirst("^/home/[^/]+", "").split("/", -1);
         for (int i = parts.length - 1; i >= 0 && !SYSTEM.contains(parts[i]); i--) {
             String name = VERSION_OR_TYPE.matcher(parts[i]).replaceFirst("");

@@ -19,7 +19,6 @@ public final class KnownPrograms {
             "sh bash dash ash zsh fish sleep sudo su runuser setpriv nohup timeout env time tini docker-init dumb-init"
                     + " catatonit pause cron crond atd agetty login tail cat tee less watch logger tmux screen unshare nsenter runsv runsvdir s6-supervise (sd-pam)");
 
-
     static {
         add("postgres postmaster", "PostgreSQL", "database", 5432, 5433);
         add("mysqld", "MySQL", "database", 3306, 33060);

@@ -162,13 +162,16 @@ final class BadShare {
     }
 
     /** Whether the run began in the newer half of the series, with a rise that is beyond chance. */
-boolean isSudden() {
- int all = bad.length - 1;
- return first >= 0 && 2 * runPeriods() <= all
-  && Surprise.natsBetween(runShare(), runSpans(), share(runPeriods(), all), sampled * total(runPeriods(), all)) >= 2 * SymptomLimits.SUSPICION;
-}
+    boolean isSudden() {
+        int all = bad.length - 1;
+        return first >= 0
+                && 2 * runPeriods() <= all
+                && Surprise.natsBetween(
+                                runShare(), runSpans(), share(runPeriods(), all), sampled * total(runPeriods(), all))
+                        >= 2 * SymptomLimits.SUSPICION;
+    }
 
-boolean hasEnoughBad() {
+    boolean hasEnoughBad() {
         return sampled * bad(0, runPeriods()) >= scale.badMin;
     }
 

@@ -137,6 +137,8 @@ final class ServiceDetector implements Detector {
     private boolean isAboutToResolve(AlertRecord alert, MeshPicture picture) {
         long leftMillis = config.holdFor().toMillis()
                 - (picture.wallUnixMillis() - alert.getClearSince().getWallUnixMillis());
-        return alert.hasClearSince() && !alert.getFlapping() && Math.abs(leftMillis) <= 2 * config.step().toMillis();
+        return alert.hasClearSince()
+                && !alert.getFlapping()
+                && Math.abs(leftMillis) <= 2 * config.step().toMillis();
     }
 }

@@ -85,8 +85,8 @@ final class ShareEvidence {
         Level lasting = judge(slots);
         if (lasting.compareTo(recent) > 0 && !steps.refutes(slots)) {
             level = lasting;
-// Earlier trouble may complete the evidence of a new fault, but must not date it.
-run = steps.isSudden() ? steps : slots;
+            // Earlier trouble may complete the evidence of a new fault, but must not date it.
+            run = steps.isSudden() ? steps : slots;
         } else {
             level = recent;
             run = steps;

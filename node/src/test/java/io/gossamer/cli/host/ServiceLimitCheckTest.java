@@ -2,13 +2,14 @@ package io.gossamer.cli.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.gossamer.proto.RequestStats;
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.SharedConfig;
+import io.gossamer.proto.RequestStats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
 class ServiceLimitCheckTest {
     @Test
     void namesEachLimitThatCannotAlert() throws ConfigException {
@@ -28,7 +29,8 @@ class ServiceLimitCheckTest {
         List<RequestStats> services = List.of(
                 RequestStats.newBuilder().setService("checkout").build(),
                 RequestStats.newBuilder().setService("shop").setUntimed(true).build());
-        assertThat(new ServiceLimitCheck(SharedConfig.parse(document, "file", Map.of(), new ArrayList<>())).warnings(services))
+        assertThat(new ServiceLimitCheck(SharedConfig.parse(document, "file", Map.of(), new ArrayList<>()))
+                        .warnings(services))
                 .containsExactlyInAnyOrder(
                         "tracing.alerts.services: 'chekout' has had no requests in the last hour (did you mean 'checkout'?)",
                         "tracing.alerts.services: 'Checkout' has error_ratio 1, which never alerts; write 1% or 100%",

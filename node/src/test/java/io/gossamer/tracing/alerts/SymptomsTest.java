@@ -51,24 +51,26 @@ class SymptomsTest {
     }
 
     @Test
-void anOutageIsNotDatedByEarlierFailures() throws Exception {
- start(2);
- for (int burst = 0; burst < 2; burst++) {
-  users.failedShare = 0.1;
-  services.run(60);
-  users.failedShare = 0;
-  services.run(150);
- }
- long began = services.clock.wallMillis();
- users.failedShare = 1;
- for (int second = 0; second < 30; second++) {
-  if (services.run(1) > 0) { break; }
- }
- assertThat(symptom().ripe()).isTrue();
- assertThat(symptom().onsetUnixMillis()).isCloseTo(began, within(15_000L));
-}
+    void anOutageIsNotDatedByEarlierFailures() throws Exception {
+        start(2);
+        for (int burst = 0; burst < 2; burst++) {
+            users.failedShare = 0.1;
+            services.run(60);
+            users.failedShare = 0;
+            services.run(150);
+        }
+        long began = services.clock.wallMillis();
+        users.failedShare = 1;
+        for (int second = 0; second < 30; second++) {
+            if (services.run(1) > 0) {
+                break;
+            }
+        }
+        assertThat(symptom().ripe()).isTrue();
+        assertThat(symptom().onsetUnixMillis()).isCloseTo(began, within(15_000L));
+    }
 
-@Test
+    @Test
     void restartsOfAFewSecondsStayQuiet() throws Exception {
         start(50);
         for (int restart = 0; restart < 4; restart++) {
