@@ -2,13 +2,13 @@ package io.gossamer.lab.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.gossamer.lab.stock.Notification;
 import io.gossamer.lab.stock.OutageJudge;
 import io.gossamer.lab.stock.Recording;
 import io.gossamer.lab.stock.Truth;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What stock applications really sent during outages, through detection, grouping and explanation. Times are virtual. */
 @Tag("slow")
 class OutageReplayTest {
-/** Misses of the target, which must not get worse. HAProxy logs no request while all hang, so this page waits for the silence. */
-private static final Map<String, Integer> LATE_SECONDS = Map.of("alter-table-blocks", 28);
+    /** Misses of the target, which must not get worse. HAProxy logs no request while all hang, so this page waits for the silence. */
+    private static final Map<String, Integer> LATE_SECONDS = Map.of("alter-table-blocks", 28);
 
     @ParameterizedTest
     @ValueSource(strings = {"node", "python", "spring", "wordpress", "redmine", "keycloak", "mediawiki"})
@@ -35,7 +35,8 @@ private static final Map<String, Integer> LATE_SECONDS = Map.of("alter-table-blo
                     .isTrue();
             assertThat(verdict.secondsToPage().orElse(0.0))
                     .as(scenario.name())
-                    .isLessThanOrEqualTo(LATE_SECONDS.getOrDefault(scenario.name(), scenario.outage() == Truth.Outage.TOTAL ? 25 : 45));
+                    .isLessThanOrEqualTo(LATE_SECONDS.getOrDefault(
+                            scenario.name(), scenario.outage() == Truth.Outage.TOTAL ? 25 : 45));
             if (scenario.outage() == Truth.Outage.TOTAL) {
                 assertThat(verdict.pages().get(0).alert().getSeverity()).isEqualTo("critical");
             }

@@ -55,7 +55,9 @@ final class IncidentPlan {
         }
         for (AlertRecord symptom : groups.symptoms) {
             boolean overdue = mesh.waitedNanos().applyAsLong(symptom.getId()) > waitNanos + SymptomGroups.OPENING_NANOS;
-            if (alerts.links.containsKey(symptom.getId()) || overdue || standsAlone(symptom)) {
+            if ((alerts.links.containsKey(symptom.getId()) && !awaitsItsLead(symptom))
+                    || overdue
+                    || standsAlone(symptom)) {
                 held.remove(SymptomAlerts.id(symptom));
             } else {
                 held.add(SymptomAlerts.id(symptom));
@@ -67,6 +69,15 @@ final class IncidentPlan {
                         QueryAlerts.owns(finding.key()) || finding.kind().equals(Rules.CERTIFICATE_EXPIRING))
                 .forEach(finding -> joinRuleAlert(finding, held));
         return new CausePlan(true, held, alerts.links, alerts.diagnoses, alerts.severities);
+    }
+
+    /** A sign that leads an incident may itself be waiting for an analysis, and must not be overtaken. */
+    private boolean awaitsItsLead(AlertRecord symptom) {
+        return mesh.find(alerts.links.getOrDefault(symptom.getId(), ""))
+                .filter(lead -> SymptomAlerts.isSign(lead)
+                        && lead.getNotificationsList().stream()
+                                .allMatch(record -> record.getReceiver().equals("log")))
+                .isPresent();
     }
 
     /** A sign may be a victim, so it waits for one analysis. That has usually ended before the sign fires. */
