@@ -71,6 +71,7 @@ final class OperationBaseline {
     static OperationBaseline of(ServiceBaseline.Operation stored, long unixMillis) {
         OperationBaseline baseline = new OperationBaseline(stored.getName());
         baseline.levelMillis = stored.getP95Millis();
+        baseline.hasSucceeded = stored.getP95Millis() > 0;
         baseline.levels = WeekHistory.of(stored.getLevels());
         baseline.peaks = WeekHistory.of(stored.getPeaks());
         baseline.tailMillis = stored.getTailMillis();

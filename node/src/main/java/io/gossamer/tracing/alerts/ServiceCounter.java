@@ -121,6 +121,9 @@ final class ServiceCounter implements ShareEvidence.Counts {
         setUpUntilMillis = Long.MIN_VALUE;
         seenUnixMillis = Math.max(seenUnixMillis, stored.getSeenUnixMillis());
         troubledSinceUnixMillis = stored.getTroubledSinceUnixMillis();
+        if (troubledSinceUnixMillis > 0) {
+            failures.resume(movedMillis);
+        }
     }
 
     ServiceBaseline.Builder stored() {

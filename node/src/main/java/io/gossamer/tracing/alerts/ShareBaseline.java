@@ -26,6 +26,8 @@ final class ShareBaseline {
     /** Long trouble that has returned within a day is likely to return again, so it is held this many times as long. */
     private static final int RELAPSE_FACTOR = 4;
 
+    private static final int RESUMED_STEPS = 2 * SymptomLimits.WINDOW_STEPS;
+
     final Defect defect;
 
     private final long stepMillis;
@@ -73,6 +75,12 @@ final class ShareBaseline {
         squares = stored.getSquares();
         bursts = WeekHistory.of(stored.getBursts());
         burstHour = 0;
+    }
+
+    /** A restart loses the evidence of the current trouble, which is not over until there has been time to find it again. */
+    void resume(long nowMillis) {
+        episode = new Episode(nowMillis);
+        episode.heldUntilMillis = nowMillis + RESUMED_STEPS * stepMillis;
     }
 
     ServiceBaseline.Share stored() {

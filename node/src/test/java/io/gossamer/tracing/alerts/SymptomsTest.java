@@ -136,6 +136,26 @@ class SymptomsTest {
     }
 
     @Test
+    void aRestartDoesNotEndTheFailureOfARareOperation() throws Exception {
+        start(4);
+        Services.Traffic pay = services.add(0.14);
+        pay.operation = "POST /pay";
+        services.run(300);
+        pay.failedShare = 1;
+        assertThat(services.run(300)).isPositive();
+        services.restart();
+        for (int second = 0; second < 300; second++) {
+            services.run(1);
+            assertThat(services.assessment(ServiceRule.ERRORS))
+                    .as("second %d", second)
+                    .isNotInstanceOf(Assessment.Healthy.class);
+        }
+        pay.failedShare = 0;
+        services.run(300);
+        assertThat(services.assessment(ServiceRule.ERRORS)).isInstanceOf(Assessment.Healthy.class);
+    }
+
+    @Test
     void aDayOfSlownessIsAdoptedVisibly() throws Exception {
         start(1, Map.of("tracing.alerts.interval", "1m"));
         users.millis = 500;
