@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * in an error message and a listener all lead to the same instance. Not thread-safe.
  */
 public final class Topology {
+    private static final List<String> UNOWNED_WEB_PORTS = List.of("port 80", "port 443");
 
     private final Map<Edge.Kind, Map<Entity, List<Edge>>> outgoing = new EnumMap<>(Edge.Kind.class);
     private final HostDirectory hosts = new HostDirectory();
@@ -309,6 +310,10 @@ public final class Topology {
     /** What it calls, resolved. Connections that were too short to be attributed count for each program of their host that could have made them. */
     public List<Entity> calledBy(Entity caller) {
         return callees.computeIfAbsent(caller, first -> {
+            List<Entity> owners = possibleOwners(caller);
+            if (!owners.isEmpty()) {
+                return owners;
+            }
             Stream<Entity> known = Stream.concat(Stream.of(caller), servicesOf(caller).stream())
                     .flatMap(this::resolvedCalls);
             Stream<Entity> likely = resolvedCalls(Entity.host(caller.node()))
@@ -318,6 +323,16 @@ public final class Topology {
                     .distinct()
                     .toList();
         });
+    }
+
+    /** A web port whose owner is in doubt stands for the web servers of its host that have no known port. Empty for anything else. */
+    public List<Entity> possibleOwners(Entity instance) {
+        return instance.is(Entity.Kind.INSTANCE) && UNOWNED_WEB_PORTS.contains(instance.name())
+                ? instancesOn(instance.node()).stream()
+                        .filter(each -> each.role() == Product.Role.PROXY || each.role() == Product.Role.WEB_SERVER)
+                        .filter(each -> listenedOn(each).stream().noneMatch(endpoint -> endpoint.port() > 0))
+                        .toList()
+                : List.of();
     }
 
     private Stream<Entity> resolvedCalls(Entity caller) {

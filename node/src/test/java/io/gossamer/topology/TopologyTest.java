@@ -55,4 +55,15 @@ class TopologyTest {
         assertThat(topology.resolve(Entity.endpoint("n2", "payments.example.org", 50051)))
                 .doesNotContain(payments);
     }
+
+    @Test
+    void aWebPortWithoutAnOwnerLeadsToTheWebServersAndNotToAStore() {
+        Entity port = Entity.instance("n1", "port 80");
+        Entity nginx = Entity.instance("n1", "nginx");
+        facts.add(port, Edge.Kind.LISTENS_ON, Entity.endpoint("n1", "0.0.0.0", 80), 0);
+        facts.add(nginx, Edge.Kind.RUNS_ON, Entity.host("n1"), 0);
+        facts.add(Entity.instance("n1", "PostgreSQL"), Edge.Kind.LISTENS_ON, Entity.endpoint("n1", "0.0.0.0", 5432), 0);
+        facts.add(Entity.host("n1"), Edge.Kind.CALLS, Entity.endpoint("n1", "127.0.0.1", 5432), 0);
+        assertThat(new Topology(facts).calledBy(port)).containsExactly(nginx);
+    }
 }

@@ -80,6 +80,7 @@ final class FaultSearch {
                 .forEach(found::add));
         crowding(entity).ifPresent(holder -> found.add(Fault.of(entity, Mechanism.CROWDED, holder)));
         boolean relays = entity.is(Entity.Kind.TARGET)
+                || !topology.possibleOwners(entity).isEmpty()
                 || entity.role() == Product.Role.PROXY
                 || entity.role() == Product.Role.WEB_SERVER;
         for (Entity callee : view.calledBy(entity)) {

@@ -131,6 +131,7 @@ final class SymptomGroups {
     private Optional<AlertRecord> superseded(Cause cause, List<AlertRecord> explained) {
         return Stream.concat(
                         explained.stream().flatMap(symptom -> mesh.leadOf(symptom).stream()), opening(cause.service()))
+                .filter(lead -> !isUnrelated(lead, cause))
                 .filter(lead -> lead.getRule().equals(CausePlan.RULE)
                         && (!lead.hasClearSince() || lead.getCause().getKind().equals(Cause.UNKNOWN))
                         && find(lead)
@@ -141,6 +142,15 @@ final class SymptomGroups {
                                 || (cause.mayFollow(lead.getCause()) && !lead.hasAcknowledged())
                                 || explained.stream().noneMatch(symptom -> isNewFailure(symptom, lead))))
                 .findFirst();
+    }
+
+    /** Before a leader's first analysis, a symptom may have joined an incident with which it has no calls in common. */
+    private boolean isUnrelated(AlertRecord lead, Cause cause) {
+        return !lead.containsLabels("target")
+                && lead.getCause().getMechanism().isEmpty()
+                && cause.suspect().getMechanism().isEmpty()
+                && !lead.getCause().getKind().equals(Cause.UNKNOWN)
+                && !findings.areConnected(SymptomAlerts.service(lead), cause.service());
     }
 
     /** The connected incidents that have only just opened, so that no symptom is linked to them yet. */

@@ -206,6 +206,25 @@ class IncidentPlanTest {
     }
 
     @Test
+    void anUnrelatedOutageDoesNotTakeOverAnIncident() throws Exception {
+        incident("blog");
+        slow("shop").setCauseId("incident blog");
+        components.putAll(Map.of(ServiceId.of("blog"), 1, ServiceId.of("shop"), 2));
+        assertThat(evaluate(90, twice(cause("shop", 0, "shop")))).containsExactly("blog", "shop");
+    }
+
+    @Test
+    void aSymptomDoesNotOvertakeTheStuckProgramThatLeadsIt() throws Exception {
+        alert("frozen", "program_stuck").putLabels("node", "n2").putLabels("program", "db");
+        slow("shop");
+        evaluate(1, once(cause("db", 0, "shop")));
+        assertThat(links.held()).containsExactly("service_latency shop");
+        alert("frozen", "").addNotificationsBuilder().setReceiver("ops");
+        evaluate(2, once(cause("db", 0, "shop")));
+        assertThat(links.held()).isEmpty();
+    }
+
+    @Test
     void aCriticalTargetWaitsForItsIncidentToRise() throws Exception {
         incident("db");
         target();
