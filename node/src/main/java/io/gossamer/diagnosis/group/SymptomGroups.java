@@ -289,6 +289,9 @@ final class SymptomGroups {
     }
 
     private void joinOrOpen(AlertRecord symptom) {
+        if (findings.equals(Findings.NONE) && !hasWaited(symptom)) {
+            return; // until the first analysis, all services seem connected
+        }
         if (symptom.getRule().equals(ServiceRule.ABSENT.ruleName)
                 && findings.lacks(SymptomAlerts.service(symptom))
                 && !findings.examined().contains(symptom.getId())

@@ -206,6 +206,16 @@ class IncidentPlanTest {
     }
 
     @Test
+    void aNewLeaderJoinsNoSymptomToAnIncidentBeforeItsFirstAnalysis() throws Exception {
+        incident("blog");
+        slow("blog").setCauseId("incident blog");
+        slow("shop");
+        evaluate(90, 5, Findings.NONE);
+        assertThat(links.causes()).containsOnlyKeys("blog");
+        assertThat(links.held()).containsExactly("service_latency shop");
+    }
+
+    @Test
     void anUnrelatedOutageDoesNotTakeOverAnIncident() throws Exception {
         incident("blog");
         slow("shop").setCauseId("incident blog");
