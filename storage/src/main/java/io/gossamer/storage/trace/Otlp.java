@@ -78,11 +78,16 @@ public final class Otlp {
         return records.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
+    @SuppressWarnings("ReferenceEquality") // neighbours usually share one object, and comparing contents is slow
     private static <T extends Telemetry> Collection<List<T>> byOrigin(List<T> records) {
         Map<Map.Entry<Origin, String>, List<T>> groups = new LinkedHashMap<>();
+        List<T> group = new ArrayList<>();
         for (T record : records) {
-            groups.computeIfAbsent(Map.entry(record.origin(), record.origin().node()), key -> new ArrayList<>())
-                    .add(record);
+            Origin origin = record.origin();
+            if (group.isEmpty() || group.get(group.size() - 1).origin() != origin) {
+                group = groups.computeIfAbsent(Map.entry(origin, origin.node()), key -> new ArrayList<>());
+            }
+            group.add(record);
         }
         return groups.values();
     }
