@@ -55,8 +55,8 @@ public final class StripNatives {
                             || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
                     .collect(Collectors.toSet());
         }
-        // The generated classes of the protocol repeat each other, so they gain most from being compressed together.
-        if (unused.isEmpty() && !jar.getFileName().toString().startsWith("gossamer-protocol")) {
+        // Our classes repeat each other's names, so they gain most from being compressed together.
+        if (unused.isEmpty() && !jar.getFileName().toString().startsWith("gossamer-")) {
             return;
         }
         FileTime modified = Files.getLastModifiedTime(jar);
