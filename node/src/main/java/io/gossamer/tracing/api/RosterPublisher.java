@@ -38,6 +38,8 @@ final class RosterPublisher {
     private int publishedState;
     private long publishedNanos;
 
+    private long changedNanos;
+
     RosterPublisher(NodeContext context, TracingModule tracing, Shards shards, Recipients recipients) {
         this.recipients = recipients;
         this.context = context;
@@ -59,7 +61,10 @@ final class RosterPublisher {
             int state = Objects.hash(
                     store.names().stream().map(SpanName::service).collect(Collectors.toSet()), shards.nodes());
             long now = context.clock().monotonicNanos();
-            if (state != publishedState || now - publishedNanos >= REFRESH_NANOS) {
+            // A new service's calls show only after its name, so the intervals start short and double.
+            if (state != publishedState
+                    || now - publishedNanos >= Math.min(REFRESH_NANOS, publishedNanos - changedNanos)) {
+                changedNanos = state == publishedState ? changedNanos : now;
                 publishedState = state;
                 publishedNanos = now;
                 if (shards.nodes().size() > 1) {
