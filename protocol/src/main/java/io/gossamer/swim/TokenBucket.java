@@ -2,8 +2,8 @@ package io.gossamer.swim;
 
 /** A rate with a burst: what exceeds it is the caller's to drop and count. */
 public final class TokenBucket {
-    private final double perNano;
-    private final double burst;
+    private double perNano;
+    private double burst;
     private double tokens;
     private long refilledNanos;
 
@@ -12,6 +12,12 @@ public final class TokenBucket {
         this.burst = burst;
         this.tokens = burst;
         this.refilledNanos = nowNanos;
+    }
+
+    /** Changes the limits without refilling the bucket. */
+    public void resize(double perSecond, double burst) {
+        this.perNano = perSecond / 1e9;
+        this.burst = burst;
     }
 
     public boolean take(long nowNanos, double amount) {
@@ -34,7 +40,7 @@ public final class TokenBucket {
         return tokens + Math.max(0, nowNanos - refilledNanos) * perNano >= burst;
     }
 
-    double available(long nowNanos) {
+    public double available(long nowNanos) {
         take(nowNanos, 0);
         return tokens;
     }

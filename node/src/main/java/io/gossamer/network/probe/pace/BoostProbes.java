@@ -4,6 +4,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.network.probe.trial.Answer;
 import io.gossamer.network.probe.trial.TrialSession;
+import io.gossamer.swim.TokenBucket;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -154,8 +155,8 @@ public final class BoostProbes {
 
     private boolean send(InetSocketAddress to, int sessionId, int number, int question) {
         boolean taken = question == BoostSearch.FOR_LOSS
-                ? testBudget.tryTake(nowNanos) && bucket.tryTake(nowNanos, RESERVE)
-                : bucket.tryTake(nowNanos);
+                ? testBudget.take(nowNanos, 1) && bucket.available(nowNanos) >= 1 + RESERVE && bucket.take(nowNanos, 1)
+                : bucket.take(nowNanos, 1);
         tally.count("boost_probes", taken ? "sent" : "refused");
         if (taken) {
             wire.send(to, sessionId, number);

@@ -1,6 +1,6 @@
 package io.gossamer.network.probe.reflector;
 
-import io.gossamer.network.probe.pace.TokenBucket;
+import io.gossamer.swim.TokenBucket;
 import io.gossamer.wire.stamp.StampExtensions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -57,7 +57,7 @@ final class ReflectorSessions {
 
         /** One session may have half of what its source may: another behind the same address is still answered. */
         boolean admits(long nowNanos) {
-            return bucket.tryTake(nowNanos);
+            return bucket.take(nowNanos, 1);
         }
 
         /** Of an authenticated request only, whose HMAC is good. False: it was seen before. */

@@ -1,6 +1,6 @@
 package io.gossamer.network.probe.reflector;
 
-import io.gossamer.network.probe.pace.TokenBucket;
+import io.gossamer.swim.TokenBucket;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class SourceLimiter {
             sources.put(source, bucket);
         }
         // its own bucket first: one loud source must not use up what belongs to all
-        return bucket.tryTake(nowNanos) && total.tryTake(nowNanos);
+        return bucket.take(nowNanos, 1) && total.take(nowNanos, 1);
     }
 
     int size() {
