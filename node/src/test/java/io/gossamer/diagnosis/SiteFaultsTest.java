@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,12 +84,16 @@ class SiteFaultsTest {
 
     /** Five healthy minutes, and then 20 s with these sockets and lines of cart's log. */
     private List<CauseSuspect> explain(String faulty, String line) throws Exception {
+        return explain(() -> faulty, line);
+    }
+
+    private List<CauseSuspect> explain(Supplier<String> faulty, String line) throws Exception {
         SocketSource sockets = sources.add(new SocketSource("n1"));
         LogSource logs = sources.add(new LogSource("n1", clock));
         RequestSource requests = sources.add(new RequestSource("n1", clock));
         for (now = ONSET - 300_000; now < ONSET + 20_000; now += 2_000) {
-            sockets.add(
-                    TextFormat.parse("at_millis: " + now + " " + (now < ONSET ? healthy : faulty), SocketSample.class));
+            sockets.add(TextFormat.parse(
+                    "at_millis: " + now + " " + (now < ONSET ? healthy : faulty.get()), SocketSample.class));
             logs.add(List.of(error(chronicLine), error(now < ONSET ? "" : line)));
             requests.add(Collections.nCopies(
                     now < ONSET ? 10 : requestsInFault,
@@ -336,5 +341,16 @@ class SiteFaultsTest {
     void aProcessThatServedWellAfterItsStartIsNotBlamedForIt() throws Exception {
         assertThat(explain(HEALTHY.replace("name: 'cart'", "name: 'cart' started_millis: " + (ONSET - 40_000)), ""))
                 .isEmpty();
+    }
+
+    @Test
+    void aCrashLoopIsToldFromAStop() throws Exception {
+        Supplier<String> looping = () -> (now - ONSET) % 8_000 == 4_000
+                ? HEALTHY.replace("'Redis'", "'Redis' started_millis: " + now)
+                : HEALTHY.replaceFirst(".*Redis.*", "");
+
+        assertThat(explain(looping, ""))
+                .map(CauseSuspect::getDescription)
+                .containsExactly("Redis on n1 has stopped; it keeps restarting");
     }
 }

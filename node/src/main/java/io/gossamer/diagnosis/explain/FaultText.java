@@ -60,7 +60,18 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
     }
 
     String description() {
-        return condition() + holder().or(this::trigger).map(text -> "; " + text).orElse("");
+        return condition()
+                + restarts()
+                + holder().or(this::trigger).map(text -> "; " + text).orElse("");
+    }
+
+    /** The value of a stop counts the server's recent lives. */
+    private String restarts() {
+        double lives =
+                fault.proof().is(Kind.STOPPED, Kind.CLOSED) ? fault.proof().value() : 1;
+        return lives > CauseThresholds.RESTARTS_MIN
+                ? "; it keeps restarting"
+                : lives > 1 ? "; it had just restarted" : "";
     }
 
     private String condition() {

@@ -49,6 +49,7 @@ public final class SocketSource implements Source {
     private final String node;
     private final Deque<SocketSample> history = new ArrayDeque<>();
     private final Deque<SocketSample> recent = new ArrayDeque<>();
+    private final Restarts restarts = new Restarts();
 
     /** When each last held, the longest ago first. */
     private final Map<Relation, Long> relations = new LinkedHashMap<>(16, 0.75f, true);
@@ -62,6 +63,7 @@ public final class SocketSource implements Source {
         recent.removeIf(each -> now - each.getAtMillis() > RECENT_MILLIS || each.getAtMillis() > now);
         history.removeIf(each -> now - each.getAtMillis() > Inquiry.HISTORY_MILLIS || each.getAtMillis() > now);
         recent.add(sample);
+        restarts.add(sample);
         if (history.isEmpty() || now - history.getLast().getAtMillis() >= SPACING_MILLIS) {
             history.add(sample);
         }
@@ -137,6 +139,7 @@ public final class SocketSource implements Source {
             if (relation.kind() == Edge.Kind.LISTENS_ON && !open.contains(relation.to())) {
                 if (listening.contains(relation.from().name())) {
                     facts.add(Observation.of(relation.from(), Observation.Kind.CLOSED, millis, latest.getAtMillis())
+                            .measuring(1 + restarts.of(relation.from().name()), 0)
                             .pointingAt(relation.to()));
                 } else {
                     stopped.merge(relation.from(), millis, Math::max);
@@ -144,7 +147,8 @@ public final class SocketSource implements Source {
             }
         });
         stopped.forEach((instance, millis) ->
-                facts.add(Observation.of(instance, Observation.Kind.STOPPED, millis, latest.getAtMillis())));
+                facts.add(Observation.of(instance, Observation.Kind.STOPPED, millis, latest.getAtMillis())
+                        .measuring(1 + restarts.of(instance.name()), 0)));
     }
 
     private void observeProcess(SocketSample.Instance instance, Inquiry inquiry, Facts facts) {
