@@ -4,6 +4,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The one JSON form of the messages, for the HTTP face and for the command line's {@code -o json}.
@@ -13,8 +18,7 @@ import com.google.protobuf.util.JsonFormat;
  * empty or false, so that an absent number always means "not known". When reading, unknown fields are an error.
  */
 public final class MeshJson {
-    private static final JsonFormat.Printer PRINTER =
-            JsonFormat.printer().alwaysPrintFieldsWithNoPresence().omittingInsignificantWhitespace();
+
     private static final JsonFormat.Printer INDENTED = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
     private static final JsonFormat.Parser PARSER = JsonFormat.parser();
 
@@ -22,16 +26,23 @@ public final class MeshJson {
 
     /** On one line, without a line end. */
     public static String print(MessageOrBuilder message) {
-        return print(PRINTER, message);
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        write(message instanceof Message.Builder builder ? builder.build() : (Message) message, json);
+        return json.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Streams the same text as UTF-8. */
+    public static void write(Message message, OutputStream out) {
+        try {
+            JsonTranscoder.write(message, out);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     public static String printIndented(MessageOrBuilder message) {
-        return print(INDENTED, message);
-    }
-
-    private static String print(JsonFormat.Printer printer, MessageOrBuilder message) {
         try {
-            return printer.print(message);
+            return INDENTED.print(message);
         } catch (InvalidProtocolBufferException impossible) {
             // only an Any of an unknown type can fail, and no message here has one
             throw new IllegalStateException(impossible);

@@ -1,7 +1,6 @@
 package io.gossamer.tracing.api;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.gossamer.core.http.JsonApi;
 import io.gossamer.core.http.Operation;
 import io.gossamer.core.http.message.HttpCall;
@@ -9,6 +8,7 @@ import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.http.message.QueryParameters;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.MeshJson;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.tracing.query.ReadBudget;
@@ -18,13 +18,10 @@ import io.grpc.ServerCallHandler;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.netty.handler.codec.http.HttpMethod;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStreamWriter;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -121,12 +118,8 @@ public final class QueryRoutes {
     private static HttpReply json(HttpCall call, Message reply, ReadBudget budget) {
         boolean gzip = call.acceptsGzip() && reply.getSerializedSize() >= COMPRESS_FROM_BYTES;
         ChargedBuffer body = new ChargedBuffer(budget);
-        try (Writer text = new BufferedWriter(
-                new OutputStreamWriter(gzip ? new GZIPOutputStream(body) : body, StandardCharsets.UTF_8))) {
-            JsonFormat.printer()
-                    .alwaysPrintFieldsWithNoPresence()
-                    .omittingInsignificantWhitespace()
-                    .appendTo(reply, text);
+        try (OutputStream out = gzip ? new GZIPOutputStream(body) : body) {
+            MeshJson.write(reply, out);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
