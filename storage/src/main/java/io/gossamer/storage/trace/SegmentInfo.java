@@ -3,7 +3,7 @@ package io.gossamer.storage.trace;
 import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 
-/** What is kept in memory about a segment, so that most queries can skip it. Only its builder changes it. */
+/** What is kept in memory about a segment, so that most queries can skip it. Only its builder changes what is stored. */
 final class SegmentInfo {
     static final long MINUTE_NANOS = 60_000_000_000L;
 
@@ -16,6 +16,9 @@ final class SegmentInfo {
     long maxStart = Long.MIN_VALUE;
     long maxDuration;
     final LongIntMap spansPerMinute = new LongIntMap(2);
+
+    /** Set once the term filter is known to have {@link NestedTerms}, so that searches need not probe for their markers. Not stored. */
+    volatile boolean nestedTermsSeen;
 
     SegmentInfo(int id) {
         this.id = id;

@@ -262,6 +262,7 @@ final class SegmentLog {
             batch.put(database.state, rangeKey, range(firstId, id + 1));
         });
         terms.put(id, filter);
+        open.info.nestedTermsSeen = true;
         register(new SegmentRef(open.info, source(id), true), usage);
         addNames(id, open.shapes());
         open.startNext();

@@ -1,9 +1,7 @@
 package io.gossamer.storage.trace;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.UnsafeByteOperations;
+import io.gossamer.storage.trace.internal.Needle;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -60,11 +58,12 @@ final class SpanCursor implements SpanView {
      * none is left out.
      */
     void require(String key, List<String> texts, boolean nested) throws IOException {
-        if (key.isEmpty()
+        Needle name = new Needle(key, false, false, false);
+        if (name.length() == 0
                 || key.equals("error")
                 || key.equals(Attributes.SERVICE_NAME)
-                || contains(Part.ORIGINS, key)
-                || (nested && contains(Part.DETAILS, key))) {
+                || mayContain(Part.ORIGINS, name)
+                || (nested && mayContain(Part.DETAILS, name))) {
             return;
         }
         BitSet possible = column(key).rowsThatMayEqual(texts);
@@ -74,10 +73,10 @@ final class SpanCursor implements SpanView {
         candidates = possible;
     }
 
-    private boolean contains(int part, String text) throws IOException {
+    private boolean mayContain(int part, Needle text) throws IOException {
         ByteBuffer bytes = part(part);
-        return new String(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining(), ISO_8859_1)
-                .contains(new String(text.getBytes(UTF_8), ISO_8859_1));
+        int end = bytes.arrayOffset() + bytes.limit();
+        return text.find(bytes.array(), bytes.arrayOffset() + bytes.position(), end) < end;
     }
 
     void forEach(long from, long to, SpanScan.Visitor visitor) throws IOException {

@@ -118,9 +118,7 @@ public final class SpanScan {
     }
 
     private void read(SegmentRef ref) throws IOException {
-        if (ref.sealed()
-                && !(names.isEmpty() && attributes.isEmpty())
-                && !mayMatch(ref.source().load(Part.TERMS))) {
+        if (ref.sealed() && !(names.isEmpty() && attributes.isEmpty()) && !mayHaveTerms(ref)) {
             return;
         }
         try {
@@ -134,14 +132,18 @@ public final class SpanScan {
         }
     }
 
-    private boolean mayMatch(ByteBuffer filter) {
-        boolean nestedIndexed = NestedTerms.areIn(filter);
+    private boolean mayHaveTerms(SegmentRef ref) throws IOException {
+        ByteBuffer filter = ref.source().load(Part.TERMS);
+        if (!ref.info().nestedTermsSeen) {
+            ref.info().nestedTermsSeen = NestedTerms.areIn(filter);
+        }
+        boolean nestedIndexed = ref.info().nestedTermsSeen;
         for (AttributeTerms wanted : attributes) {
             if (wanted.nested() && !nestedIndexed) {
                 continue;
             }
-            if (!TermFilter.mayContain(filter, wanted.key())
-                    || (nestedIndexed && !wanted.values().isEmpty() && !mayContainAny(filter, wanted.values()))) {
+            if ((nestedIndexed && !wanted.values().isEmpty() && !mayContainAny(filter, wanted.values()))
+                    || !TermFilter.mayContain(filter, wanted.key())) {
                 return false;
             }
         }
