@@ -85,7 +85,11 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             of("@tcp|@tcp4|@tcp6|@unix", "(", CredentialRule::afterUser, "(\\S{1,256}?)@(?:tcp[46]?|unix)\\("),
             of("@/", "abcdefghijklmnopqrstuvwxyz0123456789_", CredentialRule::afterUser, "(\\S{1,256}?)@/\\w"),
             of("jdbc:oracle", ":", AFTER_WORD, ":\\w++:\\w++/([^@\\s]{1,256}+)@"),
-            of(":/", "/", AFTER_WORD, "/([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024}|(?<=https://)[\\w-]{20,256}+)@"),
+            of(
+                    ":/",
+                    "/",
+                    CredentialRule::beforeUserInfo,
+                    "/([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024}|(?<=https://)[\\w-]{20,256}+)@"),
             // Headers.
             of("authorization|cookie", ":", AFTER_WORD, ": ?+([^\\r\\n]++)"),
             of(
@@ -129,6 +133,16 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
     /** For other programs, {@code -u a:b} names a user and a group. */
     private static int afterCurlOption(String text, int start, int end) {
         return text.substring(Math.max(0, start - COMMAND_LENGTH_MAX), start).contains("curl") ? end : NOWHERE;
+    }
+
+    /** Most URLs have no {@code @} before their path. */
+    private static int beforeUserInfo(String text, int unusedStart, int end) {
+        for (int at = end + 1; at < text.length() && text.charAt(at) != '/'; at++) {
+            if (text.charAt(at) == '@') {
+                return end;
+            }
+        }
+        return NOWHERE;
     }
 
     private static int afterTagName(String text, int start, int end) {

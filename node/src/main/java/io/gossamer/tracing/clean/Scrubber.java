@@ -41,6 +41,9 @@ final class Scrubber implements SpanProcessor {
     /** Marks the encoded attributes that need no change under these rules. */
     private final Object cleanMark = new Object();
 
+    /** Span names that recently needed no change. */
+    private final @Nullable String[] cleanNames = new String[256];
+
     private boolean redacted;
     private boolean truncated;
     private boolean invalidUtf8;
@@ -87,9 +90,15 @@ final class Scrubber implements SpanProcessor {
 
     /** Whether {@link #process} would neither change the span nor report anything. */
     boolean accepts(FlatSpan span) {
-        text(span.name(), NAME_CHARS_MAX);
+        int slot = span.name().hashCode() & cleanNames.length - 1;
+        if (!span.name().equals(cleanNames[slot])) {
+            text(span.name(), NAME_CHARS_MAX);
+            cleanNames[slot] = foundNothing() ? span.name() : null;
+        }
         Span rest = span.rest();
-        if (rest.getSerializedSize() > 0) {
+        if (rest.hasStatus()
+                || rest.getEventsCount() + rest.getLinksCount() > 0
+                || !rest.getTraceState().isEmpty()) {
             text(rest.getTraceState(), VALUE_CHARS_MAX);
             text(rest.getStatus().getMessage(), VALUE_CHARS_MAX);
             limit(rest.getEventsList()).forEach(this::event);

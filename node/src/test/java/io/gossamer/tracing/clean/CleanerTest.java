@@ -3,6 +3,8 @@ package io.gossamer.tracing.clean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.EncodedAttribute;
+import io.gossamer.storage.trace.FlatSpan;
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.MetricSample;
@@ -69,6 +71,38 @@ class CleanerTest implements Cleaner.Listener {
                 .extracting(kept -> ((NumberDataPoint) kept.point()).getFlags())
                 .containsExactly(1);
         assertThat(reports).anyMatch(report -> report.endsWith("no_value"));
+    }
+
+    @Test
+    void aSecretInAnyTextOfAFlatSpanIsMaskedEachTime() {
+        String secret = "https://bob:hunter2@db/x";
+        List<SpanRecord> spans = List.of(
+                flat("GET", Span.newBuilder()),
+                flat(secret, Span.newBuilder()),
+                flat(secret, Span.newBuilder()),
+                flat("GET", Span.newBuilder().setTraceState(secret)),
+                flat("GET", Span.newBuilder().setStatus(Status.newBuilder().setMessage(secret))),
+                flat(
+                        "GET",
+                        Span.newBuilder()
+                                .addEvents(Span.Event.newBuilder()
+                                        .setTimeUnixNano(NOW)
+                                        .setName(secret))),
+                flat(
+                        "GET",
+                        Span.newBuilder()
+                                .addLinks(Span.Link.newBuilder()
+                                        .setTraceId(new TraceId(4, 5).bytes())
+                                        .setSpanId(Ids.toBytes(6))
+                                        .setTraceState(secret))));
+        assertThat(cleaner.spans(spans, NOW, this)).hasSameSizeAs(spans).noneMatch(record -> record.toString()
+                .contains("hunter2"));
+    }
+
+    private static SpanRecord flat(String name, Span.Builder rest) {
+        return new SpanRecord(
+                Origin.of("web"),
+                new FlatSpan(new TraceId(1, 2), 3, 0, name, 0, NOW, NOW + 5, new EncodedAttribute[0], rest.build()));
     }
 
     @Test
