@@ -5,6 +5,7 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.MeshJson;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
@@ -26,19 +27,29 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.TracingModule;
 import io.gossamer.tracing.query.LinkedTraces;
 import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.QueryWarmUp;
 import io.gossamer.tracing.query.ReadMemory;
 import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
+import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** Answers queries about traces and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
+    /** Ingest loads and compiles its own code first. */
+    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(10);
+
+    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(250);
+
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final NodeContext context;
     private final TracingModule tracing;
     private final InstrumentModule instruments;
@@ -149,6 +160,32 @@ public final class TraceQueryModule implements NodeModule {
     public void start() {
         rosters.start(coordinators);
         watchCapacities();
+        AtomicBoolean warmed = new AtomicBoolean();
+        tracing.spans().subscribe(spans -> {
+            if (!spans.isEmpty() && !warmed.getAndSet(true)) {
+                SpanRecord first = spans.get(0);
+                Niceness.threads("gossamer-warm-up")
+                        .newThread(() -> warmUp(first))
+                        .start();
+            }
+        });
+    }
+
+    private void warmUp(SpanRecord span) {
+        QueryWarmUp warmUp = new QueryWarmUp(
+                queries,
+                shard,
+                span,
+                reply -> MeshJson.write(reply, OutputStream.nullOutputStream()),
+                context.clock()::monotonicNanos);
+        try {
+            Duration pause = WARM_UP_DELAY;
+            while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS) && warmUp.round()) {
+                pause = WARM_UP_PAUSE;
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** The timer starts with the first span. */
@@ -201,6 +238,7 @@ public final class TraceQueryModule implements NodeModule {
 
     @Override
     public void close() {
+        closed.countDown();
         coordinators.close();
         readers.close();
         largeReader.close();

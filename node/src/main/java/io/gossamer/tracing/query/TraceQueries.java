@@ -53,14 +53,26 @@ public final class TraceQueries {
     private final LongSupplier wallMillis;
     private final LongSupplier nanoTime;
     private final ServiceQueries services = new ServiceQueries(ServiceQueries.PAIRED_SPANS_MAX);
-    private final ReadMemory memory = new ReadMemory();
+    private final ReadMemory memory;
     private volatile BiFunction<QueryRun, SearchLogsRequest, SearchLogsReply.Builder> logSearch =
             (run, request) -> SearchLogsReply.newBuilder();
 
     public TraceQueries(Shards shards, LongSupplier wallMillis, LongSupplier nanoTime) {
+        this(shards, wallMillis, nanoTime, new ReadMemory());
+    }
+
+    private TraceQueries(Shards shards, LongSupplier wallMillis, LongSupplier nanoTime, ReadMemory memory) {
+        this.memory = memory;
         this.shards = shards;
         this.wallMillis = wallMillis;
         this.nanoTime = nanoTime;
+    }
+
+    /** The same queries over other shards, within the same limits. */
+    TraceQueries over(Shards others) {
+        TraceQueries queries = new TraceQueries(others, wallMillis, nanoTime, memory);
+        queries.logSearch = logSearch;
+        return queries;
     }
 
     /** Runs one query under this node's concurrency and memory limits. */
