@@ -185,28 +185,39 @@ final class Parts {
     }
 
     private static Part traces() {
-        Figure lookupSpeed = figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
-                .atLeast(4);
+        String release = "0.4.0";
+        Figure lookupSpeed = figure("Speed of that lookup, relative to " + release, "lookup_speedup", TIMES)
+                .atLeast(3);
         return Part.of(
                 "traces",
                 "Tracing",
-                BENCH + "traces --against " + PREVIOUS,
-                3,
+                BENCH + "traces --against " + release,
+                4,
+                figure("Time of the first lookup by trace id", "current_first_lookup_ms", MILLIS),
+                figure("Speed of the first lookup, relative to " + release, "first_lookup_speedup", TIMES),
                 figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS)
                         .inReadme(
                                 "Time to find a trace by its id among two million spans",
                                 lookupSpeed,
-                                "the speed of " + PREVIOUS),
+                                "the speed of " + release),
                 lookupSpeed,
+                figure("Time of a warm lookup", "current_warm_lookup_ms", MILLIS),
+                figure("Speed of a warm lookup, relative to " + release, "warm_lookup_speedup", TIMES),
                 figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
-                figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
-                        .atLeast(4),
-                figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
-                figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES)
+                figure("Speed of that search, relative to " + release, "rare_attribute_speedup", TIMES)
+                        .atLeast(3),
+                figure("Time of a warm search", "current_warm_rare_attribute_ms", MILLIS),
+                figure("Speed of a warm search, relative to " + release, "warm_rare_attribute_speedup", TIMES),
+                figure("Time of the first service statistics", "current_statistics_ms", MILLIS),
+                figure("Speed of those statistics, relative to " + release, "statistics_speedup", TIMES)
                         .atLeast(2),
+                figure("Time of warm statistics", "current_warm_statistics_ms", MILLIS),
+                figure("Speed of warm statistics, relative to " + release, "warm_statistics_speedup", TIMES),
+                figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
+                figure("Speed of that quantile, relative to " + release, "quantile_speedup", TIMES),
                 figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
-                figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
-                        .atMost(1),
+                figure("Cost of that ingest, relative to " + release, "ingest_cost_ratio", TIMES)
+                        .atMost(0.7),
                 figure("Disk space per span", "current_disk_bytes_per_span", BYTES)
                         .inReadme("Disk space per span"),
                 figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));

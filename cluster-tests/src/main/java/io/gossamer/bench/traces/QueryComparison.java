@@ -13,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -20,18 +21,26 @@ import java.util.function.LongFunction;
 
 /**
  * One daemon of this build and one of another release receive the same {@link AgentWorkload}. Right afterwards, with no warm-up, they
- * answer the same queries. One is suspended while the other answers, so that neither competes with the other's compiler and background
- * work. Each lookup and search is for another trace, and each answer is checked.
+ * answer the same queries, and then again after many more. One is suspended while the other answers, so that neither competes with the
+ * other's compiler and background work. Each lookup and search is for a random trace, and each answer is checked.
  */
 final class QueryComparison {
     private static final List<String> SIDES = List.of("current", "released");
     private static final int LOOKUPS = 21;
+    private static final int WARMING_LOOKUPS = 500;
     private static final List<String> QUANTILE_KEYS = List.of("http.route", "server.address", "thread.name");
 
     /** A path, and a text that its reply must contain. */
     private record Query(String path, String expected) {}
 
+    /** Only the last {@link #LOOKUPS} queries count. A target of zero is none. */
     private record Kind(String name, double targetSpeedup, List<Query> queries) {}
+
+    private record Targets(double lookupSpeedup, double quantileSpeedup, double statisticsSpeedup, double ingestCost) {
+        static Targets against(String release) {
+            return release.equals("0.3.0") ? new Targets(4, 2, 0, 1) : new Targets(3, 0, 2, 0.7);
+        }
+    }
 
     private final Figures figures;
     private final List<DaemonProcess> daemons;
@@ -60,14 +69,14 @@ final class QueryComparison {
                             ours.add("n1", List.of(), Map.of()).start(),
                             theirs.add("n1", List.of(), Map.of()).start()),
                     Math.max(2, call.number("n", 2_000_000) / AgentWorkload.SPANS_PER_ROUND));
-            comparison.ingest();
-            comparison.queries();
+            comparison.ingest(Targets.against(release));
+            comparison.queries(Targets.against(release));
             comparison.size();
         }
     }
 
     /** The cost includes compilation and background work. */
-    private void ingest() throws IOException {
+    private void ingest(Targets targets) throws IOException {
         double[] before = servers.stream().mapToDouble(TraceServer::cpuSeconds).toArray();
         for (int round = 0; round < rounds; round++) {
             for (byte[] request : workload.round(round)) {
@@ -82,36 +91,38 @@ final class QueryComparison {
         double[] micros = new double[2];
         Arrays.setAll(micros, side -> (servers.get(side).cpuSeconds() - before[side]) * 1e6 / spans());
         put("ingest_cpu_us_per_span", micros);
-        figures.atMost("ingest_cost_ratio", micros[0] / micros[1], 1);
+        figures.atMost("ingest_cost_ratio", micros[0] / micros[1], targets.ingestCost());
     }
 
     private double spans() {
         return (double) rounds * AgentWorkload.SPANS_PER_ROUND;
     }
 
-    private void queries() throws IOException {
-        List<Kind> kinds = List.of(
-                new Kind(
-                        "lookup",
-                        4,
-                        ofRandomTraces(
-                                trace -> new Query("/api/v1/trace?trace_id=" + Workload.traceId(trace), "SELECT"))),
-                new Kind(
-                        "rare_attribute",
-                        4,
-                        ofRandomTraces(trace -> new Query(
-                                "/api/v1/traces?attributes=" + encoded("url.path=" + workload.entryPath(trace)),
-                                Workload.traceId(trace).toString()))),
-                new Kind(
-                        "quantile",
-                        2,
-                        QUANTILE_KEYS.stream()
-                                .map(key -> new Query(
-                                        "/api/v1/traceql?instant=true&q="
-                                                + encoded(
-                                                        "{} | quantile_over_time(duration, 0.99) by(span." + key + ")"),
-                                        "\"missing\":[],\"warnings\":[]"))
-                                .toList()));
+    private void queries(Targets targets) throws IOException {
+        LongFunction<Query> lookup = trace -> new Query("/api/v1/trace?trace_id=" + Workload.traceId(trace), "SELECT");
+        LongFunction<Query> search = trace -> new Query(
+                "/api/v1/traces?attributes=" + encoded("url.path=" + workload.entryPath(trace)),
+                Workload.traceId(trace).toString());
+        Query statistics =
+                new Query("/api/v1/services", "\"count\":\"" + rounds * AgentWorkload.TRACES_PER_ROUND + "\"");
+        List<Query> quantiles = QUANTILE_KEYS.stream()
+                .map(key -> new Query(
+                        "/api/v1/traceql?instant=true&q="
+                                + encoded("{} | quantile_over_time(duration, 0.99) by(span." + key + ")"),
+                        "\"missing\":[],\"warnings\":[]"))
+                .toList();
+        compare(List.of(
+                new Kind("lookup", targets.lookupSpeedup(), ofRandomTraces(LOOKUPS, lookup)),
+                new Kind("rare_attribute", targets.lookupSpeedup(), ofRandomTraces(LOOKUPS, search)),
+                new Kind("statistics", targets.statisticsSpeedup(), List.of(statistics)),
+                new Kind("quantile", targets.quantileSpeedup(), quantiles)));
+        compare(List.of(
+                new Kind("warm_lookup", 0, ofRandomTraces(WARMING_LOOKUPS + LOOKUPS, lookup)),
+                new Kind("warm_rare_attribute", 0, ofRandomTraces(WARMING_LOOKUPS + LOOKUPS, search)),
+                new Kind("warm_statistics", 0, Collections.nCopies(2 * LOOKUPS, statistics))));
+    }
+
+    private void compare(List<Kind> kinds) throws IOException {
         // This build goes second, so it has the disadvantage of timers that fell due while it was suspended.
         Signals.stop(servers.get(0).pid());
         List<double[]> released;
@@ -136,8 +147,8 @@ final class QueryComparison {
         return URLEncoder.encode(text, UTF_8);
     }
 
-    private List<Query> ofRandomTraces(LongFunction<Query> ofTrace) {
-        return random.longs(LOOKUPS, 0, (long) rounds * AgentWorkload.TRACES_PER_ROUND)
+    private List<Query> ofRandomTraces(int count, LongFunction<Query> ofTrace) {
+        return random.longs(count, 0, (long) rounds * AgentWorkload.TRACES_PER_ROUND)
                 .mapToObj(ofTrace)
                 .toList();
     }
@@ -156,15 +167,23 @@ final class QueryComparison {
                     throw new IOException("Wrong answer to " + query.path() + ": " + reply);
                 }
             }
-            times.add(millis);
+            times.add(Arrays.copyOfRange(millis, Math.max(0, millis.length - LOOKUPS), millis.length));
         }
         return times;
     }
 
     private void report(Kind kind, double[] current, double[] released) {
-        put("first_" + kind.name() + "_ms", current[0], released[0]);
+        if (kind.queries().size() <= LOOKUPS) {
+            put("first_" + kind.name() + "_ms", current[0], released[0]);
+            figures.put("first_" + kind.name() + "_speedup", released[0] / current[0]);
+        }
         put(kind.name() + "_ms", median(current), median(released));
-        figures.atLeast(kind.name() + "_speedup", median(released) / median(current), kind.targetSpeedup());
+        double speedup = median(released) / median(current);
+        if (kind.targetSpeedup() > 0) {
+            figures.atLeast(kind.name() + "_speedup", speedup, kind.targetSpeedup());
+        } else {
+            figures.put(kind.name() + "_speedup", speedup);
+        }
     }
 
     private static double median(double[] values) {
