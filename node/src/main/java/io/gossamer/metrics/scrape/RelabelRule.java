@@ -6,6 +6,7 @@ import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
+import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Replacement;
 import io.gossamer.storage.internal.series.SeriesLimits;
 import io.gossamer.text.Regexes;
@@ -87,6 +88,14 @@ public record RelabelRule(
             labels.values().removeIf(String::isEmpty);
         }
         return true;
+    }
+
+    /** Whether the first rules drop every series of a metric, whatever its labels. */
+    static boolean dropMetric(List<RelabelRule> rules, String metric) {
+        return rules.stream()
+                .takeWhile(rule ->
+                        List.of("keep", "drop").contains(rule.action) && rule.sources.equals(List.of(Labels.NAME)))
+                .anyMatch(rule -> !rule.apply(Map.of(Labels.NAME, metric)));
     }
 
     private boolean apply(Map<String, String> labels) {

@@ -18,7 +18,6 @@ import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -38,7 +37,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -235,12 +233,14 @@ final class ScrapeLoop {
                 if (response == null) {
                     throw new IOException(NetworkException.describe(Objects.requireNonNull(failure)));
                 }
-                recorder.record(
-                        body(response),
-                        response.header("Content-Type").orElse("").contains("openmetrics"),
-                        millis,
-                        seconds,
-                        appender);
+                try (BufferedReader body = body(response)) {
+                    recorder.record(
+                            body,
+                            response.header("Content-Type").orElse("").contains("openmetrics"),
+                            millis,
+                            seconds,
+                            appender);
+                }
             } catch (IOException failed) {
                 health = "down";
                 error = String.valueOf(failed.getMessage());
@@ -270,21 +270,10 @@ final class ScrapeLoop {
         if (response.status() != 200) {
             throw new IOException("the server answered with HTTP status " + response.status());
         }
-        InputStream in = response.body().newInput();
-        int length = response.body().size();
-        if (length < Response.LARGE_BODY_BYTES_MAX
-                && response.header("Content-Encoding").orElse("").equalsIgnoreCase("gzip")) {
-            try (InputStream zip = new GZIPInputStream(in)) {
-                byte[] plain = zip.readNBytes(Response.LARGE_BODY_BYTES_MAX);
-                in = new ByteArrayInputStream(plain);
-                length = plain.length;
-            } catch (IOException damaged) {
-                throw new IOException("the response is cut off, or not valid gzip", damaged);
-            }
-        }
-        if (length >= Response.LARGE_BODY_BYTES_MAX) {
-            throw new IOException("the response has " + (Response.LARGE_BODY_BYTES_MAX >> 20) + " MiB or more");
-        }
+        InflatedBody.checkSize(response.body().size());
+        InputStream in = response.header("Content-Encoding").orElse("").equalsIgnoreCase("gzip")
+                ? InflatedBody.of(response.body().newInput())
+                : response.body().newInput();
         return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
 

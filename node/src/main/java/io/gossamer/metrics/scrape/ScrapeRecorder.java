@@ -45,6 +45,18 @@ final class ScrapeRecorder {
         String type = "";
         int scraped;
         int added;
+        private String lastMetric = "";
+        private boolean lastDropped;
+
+        /** Series that are dropped by name are not remembered. They are most of what a kubelet sends. */
+        private boolean isDropped(String metric) {
+            if (!metric.equals(lastMetric)) {
+                lastMetric = metric;
+                lastDropped =
+                        !metric.isEmpty() && RelabelRule.dropMetric(target.job().metricRules(), metric);
+            }
+            return lastDropped;
+        }
 
         void read(String line, boolean openMetrics, long millis) {
             if (line.startsWith("#")) {
@@ -58,13 +70,16 @@ final class ScrapeRecorder {
                 return;
             }
             TextFormat.Sample sample = TextFormat.sample(line, openMetrics);
+            scraped++;
             Labels labels = known.get(sample.series());
             if (labels == null) {
+                if (isDropped(TextFormat.metric(sample.series()))) {
+                    return;
+                }
                 labels = relabel(TextFormat.labels(sample.series()), type);
                 added += labels.size() == 0 ? 0 : 1;
             }
             series.put(sample.series(), labels);
-            scraped++;
             boolean ownTime = sample.timeMillis().isPresent() && target.job().honorTimestamps();
             if (labels.size() > 0) {
                 readings.add(new Reading(labels, ownTime ? sample.timeMillis().getAsLong() : millis, sample.value()));

@@ -56,6 +56,11 @@ final class TextFormat {
                 line.substring(0, end), value, OptionalLong.of(Math.round(number(time) * (openMetrics ? 1000 : 1))));
     }
 
+    /** Empty if the name is quoted. */
+    static String metric(String series) {
+        return new TextFormat(series).name();
+    }
+
     private static double number(String word) {
         return Formats.parse(word).orElseThrow(() -> new IllegalArgumentException("expected a number"));
     }

@@ -238,4 +238,17 @@ class ScrapeRecorderTest {
 
         assertThat(lines()).containsExactly("ended{} stale @2000");
     }
+
+    @Test
+    void seriesThatAreDroppedByNameAreCountedButNotRemembered() throws Exception {
+        String keep = "{source_labels: [__name__], regex: a, action: keep}";
+        ScrapeRecorder recorder = new ScrapeRecorder(target("db:9187", "metric_relabel_configs: [" + keep + "]"));
+        assertThat(scrape(recorder, 1, "b{x=\"1\"} 1\nb 2\n{\"a\"} 3\n")).containsExactly("a{} 3 @1", "up{} 1 @1");
+        assertThat(sink.lines).anyMatch(line -> line.matches("scrape_samples_scraped.* 3 @1"));
+        assertThat(recorder.remembered()).isOne();
+
+        ScrapeTarget renaming =
+                target("db:9187", "metric_relabel_configs: [{target_label: __name__, replacement: a}, " + keep + "]");
+        assertThat(scrape(new ScrapeRecorder(renaming), 1, "b 2\n")).contains("a{} 2 @1");
+    }
 }
