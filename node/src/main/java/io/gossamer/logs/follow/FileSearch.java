@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,9 +18,29 @@ import java.util.stream.Stream;
 final class FileSearch {
     private static final int LISTED_MAX = 10_000;
 
+    /** Not every file system updates a directory's time, and a change of permissions never does. */
+    private static final int REPEATS_MAX = 9;
+
+    private static final long SETTLED_MILLIS = 10_000;
+
     private record Entry(Path path, String name) {}
 
-    private final Map<Path, List<Entry>> listings = new HashMap<>();
+    /** @param stamp identifies the directory and its last change; empty if it may change again within the same tick of the clock */
+    private record Listing(List<Entry> entries, List<Object> stamp) {}
+
+    private final Map<Path, Listing> listings = new HashMap<>();
+    private Map<Path, Listing> earlier = Map.of();
+    private int repeats;
+
+    /** The search after this one, which lists only the directories that have changed. */
+    FileSearch next() {
+        FileSearch next = new FileSearch();
+        if (repeats < REPEATS_MAX) {
+            next.earlier = listings;
+            next.repeats = repeats + 1;
+        }
+        return next;
+    }
 
     /** The paths that a pattern stands for. One whose last part has no wildcard need not exist. */
     List<Path> expand(String pattern, BiConsumer<Path, IOException> failures) {
@@ -60,14 +81,34 @@ final class FileSearch {
     }
 
     private List<Entry> list(Path directory) throws IOException {
-        List<Entry> found = listings.get(directory);
+        Listing found = listings.get(directory);
         if (found == null) {
-            found = children(directory).stream()
-                    .map(path -> new Entry(path, FileNames.name(path)))
-                    .toList();
+            List<Object> stamp = stamp(directory);
+            found = earlier.get(directory);
+            if (found == null || stamp.isEmpty() || !stamp.equals(found.stamp())) {
+                found = new Listing(
+                        children(directory).stream()
+                                .map(path -> new Entry(path, FileNames.name(path)))
+                                .toList(),
+                        stamp);
+            }
             listings.put(directory, found);
         }
-        return found;
+        return found.entries();
+    }
+
+    private static List<Object> stamp(Path directory) {
+        try {
+            BasicFileAttributes found = Files.readAttributes(directory, BasicFileAttributes.class);
+            return found.fileKey() != null
+                            && System.currentTimeMillis()
+                                            - found.lastModifiedTime().toMillis()
+                                    > SETTLED_MILLIS
+                    ? List.of(found.fileKey(), found.lastModifiedTime())
+                    : List.of();
+        } catch (IOException gone) {
+            return List.of();
+        }
     }
 
     /** Nothing, if it is not a directory. */

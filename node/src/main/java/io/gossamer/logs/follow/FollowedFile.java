@@ -252,6 +252,15 @@ final class FollowedFile implements Closeable {
         return position.getOffset() == size;
     }
 
+    /** Whether it is read and has kept its size. If it was overwritten all the same, the next search finds that. */
+    boolean isQuiet() {
+        try {
+            return isRead() && position.getPendingLength() == 0 && channel.size() == size;
+        } catch (IOException reportedByRefresh) {
+            return false;
+        }
+    }
+
     /** A rotated file is given up once it has been read and its writer has had time to reopen. */
     boolean isFinished(long nowNanos) {
         return rotated && size - position.getOffset() < encoding.width && nowNanos - grownNanos > LINE_WAIT_NANOS;

@@ -63,6 +63,7 @@ final class LogFiles implements Closeable {
     private final byte[] buffer = new byte[READ_BYTES];
     private final List<FollowedFile> pending = new ArrayList<>();
     private OptionalLong lastSearchNanos = OptionalLong.empty();
+    private FileSearch search = new FileSearch();
     private int turn;
     private boolean batchFull;
 
@@ -119,7 +120,7 @@ final class LogFiles implements Closeable {
         failures.clear();
         setSources(wanted);
         List.copyOf(files.values()).forEach(file -> refresh(file, nowNanos));
-        FileSearch search = new FileSearch();
+        search = search.next();
         Set<String> matched = new HashSet<>();
         for (FileSource source : sources.values()) {
             int failuresBefore = failures.size();
@@ -249,7 +250,7 @@ final class LogFiles implements Closeable {
     /** The next batch, from files in turn. Follow it with {@link #commit} once it is stored. */
     List<LogEntry> read(long wallNanos, long nowNanos) {
         pending.clear();
-        List.copyOf(files.values()).forEach(file -> refresh(file, nowNanos));
+        files.values().stream().filter(file -> !file.isQuiet()).toList().forEach(file -> refresh(file, nowNanos));
         List<FollowedFile> inTurn = new ArrayList<>(files.values());
         Collections.rotate(inTurn, turn++);
         // What is left of a rotated file is older than its successor's lines.

@@ -389,4 +389,20 @@ class LogFollowerTest {
                 .map(entry -> SkewedLogs.countedNanos(entry) == entry.timeNanos())
                 .containsExactly(false, true, true);
     }
+
+    @ParameterizedTest
+    @CsvSource({"true, 4", "false, 24"})
+    void aNewFileInAQuietDirectoryIsFound(boolean directoryTimeChanges, int seconds) throws Exception {
+        Files.setLastModifiedTime(directory, FileTime.fromMillis(0));
+        try (LogFollower follower = follower("*.log")) {
+            run(follower, 4);
+            append("app.log", "first\n");
+            if (!directoryTimeChanges) {
+                Files.setLastModifiedTime(directory, FileTime.fromMillis(0));
+            }
+            assertThat(run(follower, seconds)).containsExactly("first");
+            Files.writeString(directory.resolve("app.log"), "other\n");
+            assertThat(run(follower, 4)).containsExactly("first", "other");
+        }
+    }
 }
