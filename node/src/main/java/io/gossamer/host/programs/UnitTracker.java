@@ -213,7 +213,9 @@ final class UnitTracker {
 
     private void judge(Unit unit, ServerTracker.Scan scan) {
         UnitState state = unit.state;
-        if ((!unit.troubled && unit.raised == null) || unit.sinceMillis == 0) {
+        // A timer may start its unit again within the grace, which must not begin again with each failed run.
+        boolean retrying = state.isTimed() && !unit.trouble.isEmpty();
+        if ((!unit.troubled && unit.raised == null && !retrying) || unit.sinceMillis == 0) {
             unit.sinceNanos = scan.nanos();
             unit.sinceMillis = scan.millis();
         }

@@ -70,6 +70,16 @@ class UnitTrackerTest implements UnitTracker.Manager {
     }
 
     @Test
+    void aTimerThatFailsEveryFewSecondsAlerts() {
+        set("sync", FAILED + " TriggeredBy=sync.timer");
+        pass(8);
+        set("sync", ACTIVE + " TriggeredBy=sync.timer");
+        pass(4);
+        set("sync", FAILED + " TriggeredBy=sync.timer");
+        assertThat(pass(8)).extracting(HostCondition::getRule).containsExactly("unit_failed");
+    }
+
+    @Test
     void aBoundUnitIsPartOfTheFailureAndSpeaksForItselfIfItStaysDown() {
         set("db", FAILED);
         set("api", INACTIVE + " BindsTo=db.service");
