@@ -74,6 +74,12 @@ final class ClusterState {
                     .filter(node -> !node.isEmpty())
                     .findFirst()
                     .orElse(before.workloads.getOrDefault(workload.id, workload).lastNode);
+            if (workload.id.isJob()) {
+                workload.lastCrashed = workload.pods.stream()
+                        .filter(pod -> !pod.deleting() && pod.crashed().isPresent())
+                        .max(Comparator.comparingLong(Pod::createdMillis))
+                        .or(() -> before.workloads.getOrDefault(workload.id, workload).lastCrashed);
+            }
         }
         for (WarningEvent event : listing.events()) {
             WorkloadId id = event.kind().equals("ReplicaSet")

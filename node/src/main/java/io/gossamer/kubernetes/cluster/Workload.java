@@ -22,6 +22,9 @@ final class Workload {
     /** The run of a job that ended last. */
     Optional<JobRun> lastRun = Optional.empty();
 
+    /** A job's latest pod that crashed. It may be gone: with {@code restartPolicy: OnFailure}, a Job that gives up deletes it. */
+    Optional<Pod> lastCrashed = Optional.empty();
+
     /** One of its services that has no ready pod at all. */
     Optional<ClusterService> unserved = Optional.empty();
 

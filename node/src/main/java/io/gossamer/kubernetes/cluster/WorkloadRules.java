@@ -9,6 +9,7 @@ import io.gossamer.kubernetes.model.Controller;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.WarningEvent;
 import io.gossamer.proto.PodReport;
+import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +41,9 @@ record WorkloadRules(
 
     /** Time for a job's last lines to arrive. */
     private static final double LINES_SECONDS = 5;
+
+    /** Of a clean stop, SIGKILL and SIGTERM. */
+    private static final List<Integer> STOP_CODES = List.of(0, 137, 143);
 
     /** The most telling first. */
     List<Trouble> check(Workload workload) {
@@ -80,11 +84,11 @@ record WorkloadRules(
     private Optional<Trouble> crashLoop(Workload workload) {
         return workload.live()
                 .filter(pod -> !workload.id.isJob() && pod.restarts() > 0)
-                .flatMap(pod -> pod.crashed().flatMap(container -> crashLoop(pod, container)).stream())
+                .flatMap(pod -> pod.crashed().flatMap(container -> crashLoop(workload, pod, container)).stream())
                 .min(Comparator.comparingDouble(Trouble::patienceSeconds));
     }
 
-    private Optional<Trouble> crashLoop(Pod pod, Container container) {
+    private Optional<Trouble> crashLoop(Workload workload, Pod pod, Container container) {
         long lasted = container.crash().orElseThrow().lastedMillis();
         long outlived = container.isRunning() ? nowMillis - container.runningSinceMillis() - lasted : 0;
         if (container.exits() < 2 || lasted >= STABLE_MILLIS || outlived > Math.max(RECOVERY_MILLIS, lasted)) {
@@ -93,9 +97,26 @@ record WorkloadRules(
         // A program that crashed while its database was starting is well once it gets further than before.
         return Optional.of(new Trouble(
                 HostRule.WORKLOAD_CRASH_LOOP,
-                "crash-loops" + revisions.apply(pod) + ": " + ExitText.of(pod, container),
+                "crash-loops" + revisions.apply(pod) + ": " + ExitText.of(pod, container)
+                        + failedProbe(workload, pod, container),
                 Optional.of(pod),
                 outlived > 3_000 ? Trouble.FADING : sustain(HostRule.WORKLOAD_CRASH_LOOP)));
+    }
+
+    /** A container that the kubelet kills for a failed probe has only the exit code of that signal. */
+    private static String failedProbe(Workload workload, Pod pod, Container container) {
+        Container.Run run = container.crash().orElseThrow();
+        if (run.isOomKill() || !STOP_CODES.contains(run.exitCode())) {
+            return "";
+        }
+        return workload.latestEvents()
+                .filter(event ->
+                        event.object().equals(pod.name()) && event.atMillis() > run.endedMillis() - STABLE_MILLIS)
+                .map(WarningEvent::message)
+                .filter(message -> message.startsWith("Liveness probe") || message.startsWith("Startup probe"))
+                .findFirst()
+                .map(message -> " (" + Escape.truncate(message, 100) + ")")
+                .orElse("");
     }
 
     private Optional<Trouble> oomKill(Workload workload) {
@@ -207,7 +228,7 @@ record WorkloadRules(
 
     private Optional<Trouble> failedJob(Workload workload) {
         return workload.lastRun.filter(run -> !run.failure().isEmpty()).map(run -> {
-            Optional<Pod> pod = workload.pods.stream()
+            Optional<Pod> pod = Stream.concat(workload.lastCrashed.stream(), workload.pods.stream())
                     .filter(each -> run.name().equals(each.labels().get("job-name"))
                             && each.crashed().isPresent())
                     .max(Comparator.comparingLong(Pod::createdMillis));

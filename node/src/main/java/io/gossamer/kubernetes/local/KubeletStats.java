@@ -61,6 +61,12 @@ final class KubeletStats implements AutoCloseable {
                                 + ". Check its access, or turn off kubernetes.kubelet."));
     }
 
+    /** Without a kubelet to ask, neither a full volume nor a failure may linger. */
+    void clear() {
+        byUid = Map.of();
+        problem = Optional.empty();
+    }
+
     private void accept(Response response) {
         try {
             if (response.status() != 200) {

@@ -3,6 +3,7 @@ package io.gossamer.kubernetes.local;
 import io.gossamer.host.LastLines;
 import io.gossamer.host.Pods;
 import io.gossamer.kubernetes.model.ClusterService;
+import io.gossamer.kubernetes.model.Container;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.ServiceIndex;
 import io.gossamer.kubernetes.model.WorkloadId;
@@ -156,17 +157,37 @@ public final class LocalPods implements Pods {
         }
     }
 
-    /** Of the run that crashed, or else of the first container of a pod that is not ready. Each run has a file of its own. */
+    /** A Job that gives up deletes its pod, whose last lines are still needed for the page. */
+    List<Pod> toReport() {
+        return entries().stream()
+                .filter(entry -> entry.exists()
+                        || (entry.pod().workload().isJob()
+                                && !lastLines(entry.pod()).isEmpty()))
+                .map(Entry::pod)
+                .filter(pod -> !pod.phase().equals("Succeeded"))
+                .toList();
+    }
+
+    /** Of the run that crashed, or else of the first container of a pod that is not ready. */
     List<String> lastLines(Pod pod) {
-        Optional<String> file = pod.crashed()
-                .filter(container -> !pod.hasTurnedUnready())
-                .map(container -> container.name() + "/" + (container.exits() - 1))
-                .or(() -> pod.containers().stream()
-                        .filter(container -> !pod.ready() && container.isRunning())
-                        .findFirst()
-                        .map(container -> container.name() + "/" + container.restarts()));
-        return logs.flatMap(directory -> file.map(name -> lines.of(directory + "/"
-                        + pod.workload().namespace() + "_" + pod.name() + "_" + pod.uid() + "/" + name + ".log")))
+        Optional<Container> crashed = pod.crashed().filter(container -> !pod.hasTurnedUnready());
+        if (crashed.isPresent()) {
+            // The latest run's file may not have been found yet, or may have been deleted with its pod.
+            List<String> latest = linesOfRun(pod, crashed.get(), crashed.get().exits() - 1);
+            return latest.isEmpty()
+                    ? linesOfRun(pod, crashed.get(), crashed.get().exits() - 2)
+                    : latest;
+        }
+        return pod.containers().stream()
+                .filter(container -> !pod.ready() && container.isRunning())
+                .findFirst()
+                .map(container -> linesOfRun(pod, container, container.restarts()))
+                .orElse(List.of());
+    }
+
+    private List<String> linesOfRun(Pod pod, Container container, int run) {
+        return logs.map(directory -> lines.of(directory + "/" + pod.workload().namespace() + "_" + pod.name() + "_"
+                        + pod.uid() + "/" + container.name() + "/" + run + ".log"))
                 .orElse(List.of());
     }
 

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 public final class NodeWatcher implements AutoCloseable {
     private static final long PERIOD_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** The kubelet measures volumes no more often. */
+    private static final long STATS_NANOS = Duration.ofMinutes(1).toNanos();
+
     /** A crash's last lines are read and stored within this time. */
     private static final long LINES_NANOS = Duration.ofSeconds(6).toNanos();
 
@@ -43,6 +46,7 @@ public final class NodeWatcher implements AutoCloseable {
     private long serviceChanges;
     private long changedNanos;
     private long measuredNanos;
+    private long reportDueNanos;
     private long reportedTerm;
     private PodReports reported = PodReports.getDefaultInstance();
     private volatile long heardNanos;
@@ -56,7 +60,8 @@ public final class NodeWatcher implements AutoCloseable {
         pods = api.watch("api/v1/pods?fieldSelector=spec.nodeName%3D" + node, Pod::of);
         services = api.watch("api/v1/services", ClusterService::of);
         heardNanos = clock.monotonicNanos();
-        measuredNanos = heardNanos - PERIOD_NANOS;
+        measuredNanos = heardNanos - STATS_NANOS;
+        reportDueNanos = heardNanos;
     }
 
     /** @param term the leader's, because a new one knows nothing */
@@ -76,10 +81,17 @@ public final class NodeWatcher implements AutoCloseable {
             changedNanos = now;
             local.update(pods.values(), index);
         }
-        boolean due = now - measuredNanos >= PERIOD_NANOS;
+        boolean due = now - reportDueNanos >= 0;
         if (due) {
+            reportDueNanos = now + PERIOD_NANOS;
+        }
+        if (kubelet.isEmpty()) {
+            stats.clear();
+        } else if (now - measuredNanos >= STATS_NANOS) {
             measuredNanos = now;
-            kubelet.ifPresent(stats::refresh);
+            stats.refresh(kubelet.get());
+            // By then, the host's own sample also shows a local volume that has just filled.
+            reportDueNanos = now + PERIOD_NANOS / 2;
         }
         if (due || term != reportedTerm || now - changedNanos < LINES_NANOS) {
             PodReports reports = reports();
@@ -97,20 +109,18 @@ public final class NodeWatcher implements AutoCloseable {
 
     private PodReports reports() {
         PodReports.Builder reports = PodReports.newBuilder().setNode(node);
-        for (Pod pod : pods.values()) {
+        for (Pod pod : local.toReport()) {
             PodReport.Builder report = stats.of(pod.uid());
             List<PodReport.FullVolume> own = report.getVolumesList().stream()
                     .filter(volume -> !isOfHost(volume))
                     .toList();
-            if (!pod.phase().equals("Succeeded")) {
-                reports.putPods(
-                        pod.uid(),
-                        report.clearVolumes()
-                                .addAllVolumes(own)
-                                .addAllLastLines(local.lastLines(pod))
-                                .setService(local.serviceOf(pod.workload()))
-                                .build());
-            }
+            reports.putPods(
+                    pod.uid(),
+                    report.clearVolumes()
+                            .addAllVolumes(own)
+                            .addAllLastLines(local.lastLines(pod))
+                            .setService(local.serviceOf(pod.workload()))
+                            .build());
         }
         return reports.build();
     }

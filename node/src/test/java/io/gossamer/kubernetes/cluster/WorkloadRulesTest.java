@@ -10,6 +10,7 @@ import io.gossamer.kubernetes.model.Container;
 import io.gossamer.kubernetes.model.Controller;
 import io.gossamer.kubernetes.model.JobRun;
 import io.gossamer.kubernetes.model.Pod;
+import io.gossamer.kubernetes.model.WarningEvent;
 import io.gossamer.kubernetes.model.WorkloadId;
 import io.gossamer.proto.PodReport;
 import java.time.Instant;
@@ -26,9 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WorkloadRulesTest {
     private static final long NOW = Instant.parse("2026-03-01T12:00:00Z").toEpochMilli();
     private static final WorkloadId CART = new WorkloadId("shop", "Deployment", "cart");
-    private static final Map<String, String> LABELS = Map.of("app", "cart");
+    private static final Map<String, String> LABELS = Map.of("app", "cart", "job-name", "dump");
 
     private final List<JobRun> jobs = new ArrayList<>();
+    private final List<WarningEvent> events = new ArrayList<>();
     private Map<String, String> selector = LABELS;
     private ClusterState state = ClusterState.EMPTY;
     private int desired = 1;
@@ -70,7 +72,7 @@ class WorkloadRulesTest {
                         jobs,
                         List.of(new ClusterService("shop", "cart", List.of("10.96.0.9"), Map.of(), selector, Map.of())),
                         List.of(),
-                        List.of()),
+                        events),
                 state);
         Assessor assessor = new Assessor();
         for (long second = 0; second < 7_200; second += 10) {
@@ -185,5 +187,25 @@ class WorkloadRulesTest {
         assertThat(rules.check(state.workloads.get(CART)))
                 .extracting(Trouble::rule)
                 .containsExactly(HostRule.WORKLOAD_ROLLOUT_STUCK);
+    }
+
+    @Test
+    void aJobThatHasDeletedItsPodStillSaysHowThatEnded() throws Exception {
+        desired = 0;
+        WorkloadId dump = new WorkloadId("default", "Job", "dump");
+        assertThat(firstAlert(
+                        pod(dump, false, "", container(1, 0, Optional.of(new Container.Run("Error", 2, 1, NOW))))))
+                .isEmpty();
+        jobs.add(new JobRun(dump, "dump", NOW, "BackoffLimitExceeded"));
+        assertThat(firstAlert()).endsWith("(BackoffLimitExceeded): exit code 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"137, 137 (Liveness probe failed: 500)", "3, exit code 3"})
+    void aLoopNamesTheProbeThatKills(int code, String ending) throws Exception {
+        events.add(new WarningEvent("shop", "Pod", "cart-1", "Unhealthy", "Liveness probe failed: 500", NOW));
+        assertThat(firstAlert(pod(
+                        CART, false, "", container(1, 0, Optional.of(new Container.Run("Error", code, 30_000, NOW))))))
+                .endsWith(ending);
     }
 }
