@@ -188,6 +188,10 @@ spec:
             capabilities: { drop: [ALL], add: [CHOWN] }
           volumeMounts:
             - { name: data, mountPath: /var/lib/gossamer }
+            # This makes the kubelet create /run, which must exist to be covered.
+            - { name: hidden-0, mountPath: /hidden/0, readOnly: true }
+            # This makes the kubelet create /var/lib/kubelet/pods, which must exist to be covered.
+            - { name: hidden-1, mountPath: /hidden/1, readOnly: true }
       containers:
         - name: gossamer
           image: "gossamer:local"
@@ -213,6 +217,8 @@ spec:
             - { name: secrets, mountPath: /etc/gossamer/secrets, readOnly: true }
             - { name: sys, mountPath: /host/sys, readOnly: true }
             - { name: root, mountPath: /host/root, readOnly: true, mountPropagation: HostToContainer }
+            - { name: cover, mountPath: "/host/root/run", readOnly: true }
+            - { name: cover, mountPath: "/host/root/var/lib/kubelet/pods", readOnly: true }
             - { name: logs, mountPath: /var/log/pods, readOnly: true }
           env:
             - name: GOSSAMER_CONFIG
@@ -257,6 +263,12 @@ spec:
           hostPath: { path: /sys, type: Directory }
         - name: root
           hostPath: { path: /, type: Directory }
+        - name: cover
+          emptyDir: {}
+        - name: hidden-0
+          hostPath: { path: "/run", type: DirectoryOrCreate }
+        - name: hidden-1
+          hostPath: { path: "/var/lib/kubelet/pods", type: DirectoryOrCreate }
         - name: logs
           hostPath: { path: /var/log/pods }
 ---

@@ -1,5 +1,6 @@
 # Build the image from packaging/Dockerfile and push it to your registry.
 image: gossamer:local
+imagePullPolicy: ""
 imagePullSecrets: []
 
 # An existing Secret, mounted at /etc/gossamer/secrets. Its key `secret` is the mesh secret. The chart does not generate
@@ -42,13 +43,20 @@ access:
 # One daemon per node, on the host network. They never vote, so nodes may come and go.
 agents:
   hostPath: /var/lib/gossamer
+  # Directories of the node that access.fileSystems does not show: the container runtime's socket, and the pods' volumes with their Secrets.
+  hiddenPaths: [/run, /var/lib/kubelet/pods]
   # Listen on 4317, 4318 and 9411. Turn it off if a collector already uses these on the nodes.
   standardPorts: true
   nodeSelector:
     kubernetes.io/os: linux
   tolerations:
     - operator: Exists
+  # Set it, for example to system-node-critical, so that an agent also starts on a full node.
   priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  # Further variables, such as [{name: https_proxy, value: "http://proxy:3128"}].
+  env: []
   # No CPU limit: throttling delays probes.
   resources:
     requests: { cpu: 100m, memory: 384Mi }
@@ -63,6 +71,10 @@ voters:
     kubernetes.io/os: linux
   tolerations: []
   priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  # Further variables, such as [{name: https_proxy, value: "http://proxy:3128"}].
+  env: []
   resources:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 1536Mi }

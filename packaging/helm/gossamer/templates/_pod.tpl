@@ -32,6 +32,9 @@ tolerations: {{ toJson .role.tolerations }}
 {{- define "gossamer.container" -}}
 name: gossamer
 image: {{ quote .root.Values.image }}
+{{- with .root.Values.imagePullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
 startupProbe:
   httpGet: { path: /livez, port: http }
   failureThreshold: 30

@@ -2,6 +2,7 @@
 {{- $logs := and (include "gossamer.may" (list . "api")) (include "gossamer.may" (list . "logs")) }}
 {{- $fileSystems := include "gossamer.may" (list . "fileSystems") }}
 {{- $cgroups := include "gossamer.may" (list . "cgroups") }}
+{{- $hidden := ternary (dig "hiddenPaths" (list "/run" "/var/lib/kubelet/pods") .Values.agents) (list) (not (empty $fileSystems)) }}
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -19,7 +20,13 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ .Release.Name }}
+        {{- with .Values.agents.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       annotations:
+        {{- with .Values.agents.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         checksum/config: {{ toYaml .Values.config | sha256sum }}
         # A daemon that is stopped before its node is removed raises no alert.
         cluster-autoscaler.kubernetes.io/enable-ds-eviction: "true"
@@ -39,12 +46,19 @@ spec:
         # The kubelet creates the host directory as root.
         - name: data-owner
           image: {{ quote .Values.image }}
+          {{- with .Values.imagePullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
           command: [chown, "7401:7401", /var/lib/gossamer]
           securityContext:
             runAsUser: 0
             capabilities: { drop: [ALL], add: [CHOWN] }
           volumeMounts:
             - { name: data, mountPath: /var/lib/gossamer }
+            {{- range $i, $path := $hidden }}
+            # This makes the kubelet create {{ $path }}, which must exist to be covered.
+            - { name: hidden-{{ $i }}, mountPath: /hidden/{{ $i }}, readOnly: true }
+            {{- end }}
       containers:
         - {{ include "gossamer.container" $role | indent 10 | trim }}
             {{- if $cgroups }}
@@ -52,6 +66,9 @@ spec:
             {{- end }}
             {{- if $fileSystems }}
             - { name: root, mountPath: /host/root, readOnly: true, mountPropagation: HostToContainer }
+            {{- end }}
+            {{- range $hidden }}
+            - { name: cover, mountPath: {{ printf "/host/root%s" . | quote }}, readOnly: true }
             {{- end }}
             {{- if $logs }}
             - { name: logs, mountPath: /var/log/pods, readOnly: true }
@@ -79,6 +96,9 @@ spec:
             {{- end }}
             - name: GOSSAMER_TRACING__STANDARD_PORTS
               value: {{ quote .Values.agents.standardPorts }}
+            {{- with .Values.agents.env }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           ports:
             {{- include "gossamer.ports" . | nindent 12 }}
             {{- if .Values.agents.standardPorts }}
@@ -97,6 +117,12 @@ spec:
         {{- if $fileSystems }}
         - name: root
           hostPath: { path: /, type: Directory }
+        - name: cover
+          emptyDir: {}
+        {{- end }}
+        {{- range $i, $path := $hidden }}
+        - name: hidden-{{ $i }}
+          hostPath: { path: {{ quote $path }}, type: DirectoryOrCreate }
         {{- end }}
         {{- if $logs }}
         - name: logs

@@ -18,6 +18,9 @@ spec:
       containers:
         - name: shop
           image: {{ quote .Values.image }}
+          {{- with .Values.imagePullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
           command: [java, -Xmx64m, -cp, /opt/gossamer/lib/*, io.gossamer.cli.example.ExampleApplication]
           # Copy these variables to your own pods. On IPv6 nodes, write [$(HOST_IP)].
           env:

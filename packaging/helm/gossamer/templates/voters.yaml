@@ -18,7 +18,13 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ $name }}
+        {{- with .Values.voters.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       annotations:
+        {{- with .Values.voters.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         checksum/config: {{ toYaml .Values.config | sha256sum }}
     spec:
       {{- include "gossamer.pod" $role | nindent 6 }}
@@ -59,6 +65,9 @@ spec:
               value: "false"
             - name: GOSSAMER_RAFT__FOUNDERS
               value: {{ $name }}-0,{{ $name }}-1,{{ $name }}-2
+            {{- with .Values.voters.env }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           ports:
             {{- include "gossamer.ports" . | nindent 12 }}
       volumes:

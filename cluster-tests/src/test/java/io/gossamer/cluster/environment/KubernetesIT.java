@@ -123,7 +123,7 @@ class KubernetesIT {
         assertThat(render().text())
                 .doesNotContain("nodes/proxy", "privileged: true")
                 .doesNotContainPattern("resources: \\[.*secrets|verbs: \\[(?!list, watch]|get])");
-        assertThat(render("--set", "access=null").text())
+        assertThat(render("--set", "access=null,agents.hiddenPaths=null").text())
                 .as("with the values of 0.4")
                 .isEqualTo(render().text());
         assertThat(render(

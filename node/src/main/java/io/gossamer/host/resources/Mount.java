@@ -63,13 +63,26 @@ record Mount(String path, String device, String type, boolean readOnly, boolean 
         }
         Pattern prefix = Pattern.compile(
                 "^((?:\\S+ ){4})" + Pattern.quote(root.toString().replace(" ", "\\040")) + "(?:/|(?= ))");
+        // The Helm chart covers some of the node's directories with an empty one.
+        List<String> covered = mountinfo
+                .lines()
+                .filter(line -> line.contains("~empty-dir/cover "))
+                .map(Mount::pointOf)
+                .toList();
         return mountinfo
                 .lines()
+                .filter(line -> covered.stream().noneMatch(pointOf(line)::startsWith))
                 .filter(line -> !line.contains("/kubelet/pods/") && !line.contains("/kubelet/plugins/"))
                 .map(prefix::matcher)
                 .filter(Matcher::lookingAt)
                 .map(line -> line.replaceFirst("$1/"))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** With a final slash. */
+    private static String pointOf(String line) {
+        String[] words = line.split(" ", 6);
+        return words.length < 6 ? line : words[4] + "/";
     }
 
     /** Every mount point in a mountinfo file, whatever is mounted there. */

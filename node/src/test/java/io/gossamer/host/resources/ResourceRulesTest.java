@@ -342,4 +342,17 @@ class ResourceRulesTest {
                 .containsExactly("/", "/srv/data");
         assertThat(Mount.parse(mountinfo.lines().findFirst().orElseThrow())).isEmpty();
     }
+
+    @Test
+    void whatTheChartCoversIsNotMeasured() {
+        assertThat(Mount.parse(Mount.below(Path.of("/host"), """
+                1 0 8:1 / /host ro - ext4 /dev/sda1 rw
+                2 1 0:2 / /host/run rw - tmpfs tmpfs rw
+                3 2 0:3 / /host/run/lock rw - tmpfs tmpfs rw
+                4 1 8:2 / /host/runs rw - ext4 /dev/sda2 rw
+                5 2 8:1 /var/lib/kubelet/pods/u/volumes/kubernetes.io~empty-dir/cover /host/run ro - ext4 /dev/sda1 rw
+                """)))
+                .extracting(Mount::path)
+                .containsExactly("/", "/runs");
+    }
 }
