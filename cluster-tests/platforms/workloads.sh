@@ -69,13 +69,13 @@ spec: {selector: {app: $1}, ports: [{port: 80, targetPort: 8080}]}
 OBJECTS
 }
 
-# job NAME SCRIPT
+# job NAME SCRIPT [RESTART_POLICY RETRIES]
 job() {
     kubectl create -f - <<OBJECT
 apiVersion: batch/v1
 kind: Job
 metadata: {name: $1}
-spec: {backoffLimit: 1, template: {spec: {restartPolicy: Never, containers: [{name: app, image: "busybox:local", command: [sh, -c, "$2"]}]}}}
+spec: {backoffLimit: ${4:-1}, template: {spec: {restartPolicy: ${3:-Never}, containers: [{name: app, image: "busybox:local", command: [sh, -c, "$2"]}]}}}
 OBJECT
 }
 

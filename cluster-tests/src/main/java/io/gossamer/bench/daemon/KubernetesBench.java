@@ -11,13 +11,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code kubernetes [--n POD_OBJECTS] [--seconds S]}: the chart on a real node with 110 pods. An agent without the API and one with only
- * the API run beside the chart's, and a follower beside the leader, so each cost is a difference within one run. Needs root.
+ * {@code kubernetes [--n POD_OBJECTS] [--seconds S]}: the chart on a real node with 110 pods. Beside the chart's agent run one without the API,
+ * one with only the API and one with the API and logs. The leader is compared with a follower. So each cost is a difference within one run. Needs root.
  */
 @NullMarked
 public final class KubernetesBench {
@@ -29,6 +30,7 @@ public final class KubernetesBench {
             }
             agent control 750 access.api=false
             agent apionly 760 access.logs=false,access.kubelet=false
+            agent withlogs 770 access.kubelet=false
             """;
 
     private record Use(double percent, double megabytes) {}
@@ -43,15 +45,20 @@ public final class KubernetesBench {
             // A partner would pay for the copies of the agent, and might be the control.
             cluster.install("/share/gossamer --set config.mirror.enabled=false");
             cluster.sh(OTHER_AGENTS);
-            cluster.await(120, "api members", "control", "apionly");
+            cluster.await(120, "api members", "control", "apionly", "withlogs");
+            cluster.sh("deploy web \"$serve\"; kubectl scale deployment web --replicas 102");
+            cluster.await(600, "kubectl get deployment web", "102/102");
+            // Within a minute, the kubelet has been scraped with these pods.
+            long settled = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
             figures.atMost("crash_loop_page_seconds", crashLoopSeconds(cluster), 45);
-            cluster.sh(
-                    "kubectl delete deployment cart; deploy web \"$serve\"; kubectl scale deployment web --replicas 104");
-            cluster.await(600, "kubectl get deployment web", "104/104");
+            cluster.sh("kubectl delete deployment cart; kubectl scale deployment web --replicas 103");
+            cluster.await(120, "kubectl get deployment web", "103/103");
+            TimeUnit.NANOSECONDS.sleep(settled - System.nanoTime());
             measure(cluster, call, figures, "110_pods");
             int objects = call.number("n", 10_000);
             cluster.sh("pod_objects " + objects);
             cluster.await(120, "api workloads name=app-" + (objects - 1) / 10, "far-");
+            Thread.sleep(10_000);
             measure(cluster, call, figures, objects + "_objects");
         } finally {
             DaemonProcess.deleteTree(directory);
@@ -73,7 +80,7 @@ public final class KubernetesBench {
 
     private static void measure(TestCluster cluster, Call call, Figures figures, String phase) throws Exception {
         int seconds = call.number("seconds", 120);
-        Thread.sleep(500L * seconds);
+
         Map<String, Use> before = totals(cluster);
         Thread.sleep(1000L * seconds);
         Map<String, Use> after = totals(cluster);
@@ -84,7 +91,7 @@ public final class KubernetesBench {
                 Objects.requireNonNull(after.get(role)).megabytes());
         figures.put(phase + "_control_core_percent", use.apply("control").percent());
         figures.put(phase + "_control_megabytes", use.apply("control").megabytes());
-        for (String agent : List.of("agent", "apionly")) {
+        for (String agent : List.of("apionly", "withlogs", "agent")) {
             figures.atMost(
                     phase + "_" + agent + "_added_core_percent",
                     use.apply(agent).percent() - use.apply("control").percent(),
@@ -108,7 +115,7 @@ public final class KubernetesBench {
         return cluster.sh("""
                 for pid in $(pgrep -x java); do
                   case $(cat /proc/$pid/task/*/comm 2>/dev/null | grep -c k8s-ap) in 0) role=control ;; 1) role=follower ;; 3) role=agent ;; *) role=leader ;; esac
-                  if grep -q apionly /proc/$pid/cmdline; then role=apionly; fi
+                  for name in apionly withlogs; do if grep -q $name /proc/$pid/cmdline; then role=$name; fi; done
                   read -ra stat </proc/$pid/stat
                   echo $role $((stat[13] + stat[14])) $(ps -o rss= $pid)
                 done

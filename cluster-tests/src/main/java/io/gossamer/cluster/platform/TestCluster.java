@@ -15,6 +15,10 @@ public record TestCluster(Path checkout, Path directory) implements AutoCloseabl
 
     /** Starts the nodes, and prepares what the chart needs. The last node has one voter's volume, and the first has the others. */
     public void start(int nodes) throws IOException {
+        start(nodes, 1);
+    }
+
+    public void start(int nodes, int votersOnLast) throws IOException {
         Path cache = SystemdHost.prepare(checkout);
         for (String name : List.of("template", "tools")) {
             Files.createSymbolicLink(directory.resolve(name), cache.resolve(name));
@@ -29,7 +33,7 @@ public record TestCluster(Path checkout, Path directory) implements AutoCloseabl
                 directory + "/share");
         node(1).receivePages();
         for (int i = 0; i < 3; i++) {
-            int node = i == 2 ? nodes : 1;
+            int node = i >= 3 - votersOnLast ? nodes : 1;
             node(node).sh("mkdir /srv/voter-" + i);
             sh("volume gossamer data-gossamer-voter-%d node-%d /srv/voter-%d".formatted(i, node, i));
         }

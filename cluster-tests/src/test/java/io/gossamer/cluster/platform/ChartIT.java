@@ -2,11 +2,15 @@ package io.gossamer.cluster.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.Needs;
 import io.gossamer.cluster.environment.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -46,12 +50,9 @@ class ChartIT {
         }
     }
 
-    /** All nodes share the machine's counter of OOM kills, so the second node also sees those on the first. */
-    private void expect(int seconds, String... pages) {
+    private List<String> expect(int seconds, String... pages) {
         expected.addAll(List.of(pages));
-        assertThat(cluster.node(1).awaitPages(seconds, expected))
-                .filteredOn(line -> !line.matches("host_oom_kill: .* on node-2 .*"))
-                .isEmpty();
+        return cluster.node(1).awaitPages(seconds, expected);
     }
 
     @Test
@@ -62,6 +63,11 @@ class ChartIT {
         cluster.await(120, "api workloads", "web");
         cluster.sh("deploy cart 'echo no such table; exit 3'");
         cluster.await(60, "api members", "eu/eu-a");
+        assertThat(
+                        cluster.sh(
+                                "kubectl -n gossamer exec daemonset/gossamer -c gossamer -- find /host/root/run /host/root/var/lib/kubelet/pods -mindepth 1"))
+                .as("the runtime's socket and other pods' Secrets")
+                .isEmpty();
         cluster.await(60, "api logs attributes=k8s.workload.name=cart", "no such table");
         cluster.await(120, "promql 'orders_total{workload=\"web\"}'", "kubernetes-pods");
         assertThat(
@@ -143,7 +149,7 @@ class ChartIT {
         cluster.await(90, "api alerts", "with all pods of lonely");
         cluster.await(480, "api alerts", "lonely has no ready endpoint");
         Thread.sleep(15_000);
-        expect(1);
+
         assertThat(cluster.node(1).pages("resolved"))
                 .extracting(SystemdHost.Page::line)
                 .allMatch(line -> line.contains("oom_kill") || line.contains("kube-apiserver"));
@@ -151,6 +157,11 @@ class ChartIT {
                 .containsPattern("cart crash[^\"]*OOMKilled at its 128 MiB limit")
                 .contains("checkout")
                 .doesNotContain("hunter2secret");
+        // All nodes share the machine's counter of OOM kills, so the second node also sees those on the first.
+        assertThat(expect(1))
+                .as("all other pages since the installation")
+                .filteredOn(line -> !line.matches("host_oom_kill: .* on node-2 .*"))
+                .isEmpty();
     }
 
     private void injectFaults() throws IOException {
@@ -237,5 +248,76 @@ class ChartIT {
         assertThat(cluster.node(1).awaitPages(1, List.of()))
                 .as("pages, except for the machine's other OOM kills")
                 .allMatch(line -> line.startsWith("host_oom_kill"));
+    }
+
+    @Test
+    @Tag("soak")
+    void serviceTargetsFollowTheLeaderAndLosingTwoVotersPagesOnce() throws Exception {
+        cluster.start(2, 2);
+        cluster.install(CHART);
+        cluster.await(120, "api workloads", "gossamer-voter");
+        cluster.sh("""
+                deploy web "$serve" "$probe" "$(on 1)"
+                job sync 'echo no such bucket; exit 4' OnFailure 2
+                gossamer config apply - <<<'metrics: {scrape_configs: [{job_name: services, scrape_interval: 10s,
+                  kubernetes_sd_configs: [{role: service, selectors: [{role: service, field: metadata.name=web}]}]}]}'
+                """);
+        cluster.await(120, "promql orders_total", "web.default.svc:80");
+        long began = Instant.now().getEpochSecond() + 1;
+        expect(120, "workload_job_failed: sync failed .*exit code 4; last line: \"no such bucket\"");
+
+        String frozen = leader();
+        signal(frozen, "STOP");
+        awaitSuccessor(frozen);
+        signal(frozen, "CONT");
+        awaitOneScraper();
+        String deleted = leader();
+        cluster.sh("kubectl -n gossamer delete pod " + deleted);
+        awaitSuccessor(deleted);
+        cluster.await(180, "kubectl -n gossamer get statefulset", "3/3");
+        awaitOneScraper();
+        assertThat(cluster.sh("promql 'absent(orders_total)[" + (Instant.now().getEpochSecond() - began) + "s:250ms]'"))
+                .as("moments without the series")
+                .contains("\"result\":[]");
+
+        List<String> earlier = expect(1);
+        cluster.cutPower(2);
+        expect(180, "no_quorum: .*1 of 3 voters.*node-2.*");
+        Thread.sleep(45_000);
+        assertThat(expect(1)).isEqualTo(earlier);
+    }
+
+    /** Empty during an election. */
+    private String leader() throws IOException {
+        return JsonParser.parseString(cluster.sh("api raft"))
+                .getAsJsonObject()
+                .getAsJsonArray("voters")
+                .asList()
+                .stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(voter -> voter.get("leader").getAsBoolean())
+                .map(voter -> voter.getAsJsonObject("node").get("name").getAsString())
+                .findFirst()
+                .orElse("");
+    }
+
+    private void signal(String voter, String signal) throws IOException {
+        cluster.node(voter.endsWith("0") ? 1 : 2)
+                .sh(
+                        "for pid in $(pgrep -x java); do if grep -qzx HOSTNAME=%s /proc/$pid/environ; then kill -%s $pid; fi; done"
+                                .formatted(voter, signal));
+    }
+
+    private void awaitSuccessor(String voter) {
+        Await.until(
+                "another leader than " + voter, 90, () -> !List.of("", voter).contains(leader()));
+    }
+
+    private void awaitOneScraper() throws IOException {
+        cluster.await(
+                90,
+                "promql 'timestamp(orders_total) > " + (Instant.now().getEpochSecond() + 10) + "'",
+                "web.default.svc:80");
+        cluster.await(60, "api ../../prometheus/api/v1/targets | grep -o '\"scrapePool\":\"services\"' | wc -l", "1");
     }
 }
