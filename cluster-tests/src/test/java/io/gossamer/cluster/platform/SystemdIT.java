@@ -115,6 +115,8 @@ class SystemdIT {
                 unit cart 'exec busybox httpd -f -p 8004'
                 unit web 'exec busybox httpd -f -p 8004'
                 unit flaky 'echo bad message; sleep 8; exit 4' Restart=always
+                unit backup 'exec sleep inf' Type=oneshot
+                systemctl start --no-block backup
                 systemctl start api polite cart
                 systemctl enable --now redis-server
                 for port in 8001 8002 8003 8004; do client $port; done
@@ -125,7 +127,7 @@ class SystemdIT {
         host.await(180, "gossamer programs | grep -cE 'established +800'", "4");
         host.await(60, "gossamer jobs", "30 2 * * * Europe/Berlin");
         host.await(60, "gossamer programs -o json", "/var/log/redis/redis-server.log");
-        host.sh("systemctl stop polite; systemctl kill -s SEGV store cart; systemctl start flaky");
+        host.sh("systemctl stop polite backup; systemctl kill -s SEGV store cart; systemctl start flaky");
         List<String> expected = new ArrayList<>(List.of(
                 "job_failed: Job warm failed.*",
                 "program_down: .*8001.* exited" + AT

@@ -11,6 +11,7 @@ import java.util.Set;
  */
 record Exit(Kind kind, String detail) {
     static final Exit UNKNOWN = new Exit(Kind.UNKNOWN, "");
+    static final String UNIT_FAILED = "its unit failed";
     static final Exit PLANNED = new Exit(Kind.PLANNED, "");
     static final Exit KILLED = new Exit(Kind.CRASH, "signal 9");
     static final Exit OUT_OF_MEMORY = new Exit(Kind.CRASH, "out of memory");
@@ -63,8 +64,8 @@ record Exit(Kind kind, String detail) {
             case "exit-code" ->
                 status.matches("\\d{1,3}") && !status.equals("0")
                         ? ofStatus(Integer.parseInt(status) << 8)
-                        : new Exit(Kind.CRASH, "its unit failed");
-            default -> new Exit(Kind.CRASH, "its unit failed: " + Escape.truncate(result, 40));
+                        : new Exit(Kind.CRASH, UNIT_FAILED);
+            default -> new Exit(Kind.CRASH, UNIT_FAILED + ": " + Escape.truncate(result, 40));
         };
     }
 }

@@ -16,6 +16,7 @@ public final class UnitJournal {
     private static final String STARTING = "7d4958e842da4a758f6c1cdc7b36dcc5";
     private static final String STARTED = "39f53479d3a045ac8e11786248231fbf";
     static final String STOPPING = "de5b426a63be47a7b6ac3eaac82e2f6f";
+    static final String STOPPED = "9d1aaa27d60140bd96365438aad20286";
     static final String FAILED = "d9b373ed55a64feb8242e02dbe79a49c";
 
     private static final long BURST_MILLIS = 10_000;
@@ -25,6 +26,7 @@ public final class UnitJournal {
 
     private final LastLines lines = new LastLines();
     private final Set<String> stopped = new LinkedHashSet<>();
+    private final Set<String> cancelled = new LinkedHashSet<>();
     private final Deque<Failure> failures = new ArrayDeque<>();
 
     public synchronized void add(List<LogEntry> entries) {
@@ -53,6 +55,14 @@ public final class UnitJournal {
         } else if (messageId.equals(FAILED) && !stopped.contains(unit)) {
             failures.add(new Failure(unit, atMillis));
         }
+        if (messageId.equals(STOPPED)) {
+            cancelled.add(unit);
+        } else if (List.of(STARTING, STARTED, FAILED).contains(messageId)) {
+            cancelled.remove(unit);
+        }
+        if (cancelled.size() > REMEMBERED_MAX) {
+            cancelled.remove(cancelled.iterator().next());
+        }
         if (stopped.size() > REMEMBERED_MAX) {
             stopped.remove(stopped.iterator().next());
         }
@@ -64,6 +74,11 @@ public final class UnitJournal {
     /** Whether systemd was told to stop it since it last started. How its processes then ended does not matter. */
     synchronized boolean wasStopped(String unit) {
         return stopped.contains(unit);
+    }
+
+    /** Whether a stop ended its last run. For a unit that was still starting, systemd logs the failure first, and only then the stop. */
+    synchronized boolean wasCancelled(String unit) {
+        return cancelled.contains(unit);
     }
 
     synchronized long failuresSince(String unit, long millis) {

@@ -266,6 +266,7 @@ final class UnitTracker {
     private boolean hasCrashed(Unit unit) {
         return unit.state.hasFailed()
                 && !journal.wasStopped(unit.name)
+                && (unit.state.isDaemon() || !journal.wasCancelled(unit.name))
                 && !(unit.state.isDaemon() && Exit.ofUnit(unit.state).kind() == Exit.Kind.PLANNED);
     }
 
@@ -274,7 +275,10 @@ final class UnitTracker {
         String at = Phrases.at(unit.sinceMillis, scan.millis());
         boolean crashed = hasCrashed(unit);
         unit.exit = crashed ? Exit.ofUnit(state) : unit.exit;
-        String how = unit.exit.detail().isEmpty() ? "" : " (" + unit.exit.detail() + ")";
+        String detail = unit.exit.detail().startsWith(Exit.UNIT_FAILED)
+                ? unit.exit.detail().replaceFirst("^[^:]*(: )?", "")
+                : unit.exit.detail();
+        String how = detail.isEmpty() ? "" : " (" + detail + ")";
         long failures = journal.failuresSince(unit.name, scan.millis() - LOOP_WINDOW_MILLIS);
         // A burst of failed starts is over once the unit runs. It is a loop only if it fails again later.
         unit.looping = state.isDaemon()
@@ -366,7 +370,7 @@ final class UnitTracker {
                         + (others.isEmpty() ? "" : "; " + others + " stopped with it")
                         + LastLines.ending(lines))
                 .clearEvidence()
-                .addAllEvidence(lines)
+                .addAllEvidence(lines.stream().distinct().toList())
                 .build();
     }
 

@@ -80,6 +80,19 @@ class UnitTrackerTest implements UnitTracker.Manager {
     }
 
     @Test
+    void aCancelledRunIsQuietButTheNextFailureIsNot() {
+        journal.addEvent("backup.service", UnitJournal.FAILED, seconds * 1000);
+        journal.addEvent("backup.service", UnitJournal.STOPPED, seconds * 1000);
+        set("backup", "ActiveState=failed Result=signal ExecMainStatus=15 Type=oneshot");
+        assertThat(pass(60)).isEmpty();
+        journal.addEvent("backup.service", UnitJournal.FAILED, seconds * 1000);
+        set("backup", "ActiveState=failed Result=timeout Type=oneshot");
+        assertThat(pass(20))
+                .extracting(HostCondition::getSummary)
+                .containsExactly("backup.service on db-1 failed at 00:11 UTC (timeout)");
+    }
+
+    @Test
     void aBoundUnitIsPartOfTheFailureAndSpeaksForItselfIfItStaysDown() {
         set("db", FAILED);
         set("api", INACTIVE + " BindsTo=db.service");
