@@ -33,6 +33,7 @@ final class IncidentAlerts {
     private final Findings findings;
     private final ServiceAlertConfig config;
     private final SymptomGroups groups;
+    private int opened;
 
     IncidentAlerts(Mesh mesh, Findings findings, ServiceAlertConfig config, SymptomGroups groups) {
         this.mesh = mesh;
@@ -60,8 +61,7 @@ final class IncidentAlerts {
         Optional<AlertRecord> open = incident.lead;
         CauseSuspect suspect = Headline.addTo(suspect(incident));
         ServiceId service = incident.cause.map(Cause::service).orElseGet(() -> SymptomAlerts.service(worst(incident)));
-        String key = open.map(AlertRecord::getKey)
-                .orElseGet(() -> "cause:" + Digest.of(suspect.getSubject() + mesh.stateNanos()));
+        String key = open.map(AlertRecord::getKey).orElseGet(this::newKey);
         // An incident that only a target shows is routed like that target's alerts.
         Map<String, String> labels = service.labels();
         List<AlertRecord> signs = incident.symptoms.stream()
@@ -99,6 +99,21 @@ final class IncidentAlerts {
                         .map(AlertRecord::getSeverity)
                         .reduce(Severity.of(loss, sent, config), Severity::max));
         signs.forEach(sign -> link(sign, incident));
+    }
+
+    /** The same until the replicated state shows the incident. If its commit is slow, the next evaluation's attempt to open it is then refused. */
+    private String newKey() {
+        Comparator<AlertRecord> byStart = Comparator.comparingLong(
+                        (AlertRecord alert) -> alert.getPendingAt().getStateNanos())
+                .thenComparing(AlertRecord::getId);
+        String lastIncident = Stream.concat(mesh.control().open().values().stream(), mesh.control().resolved().stream())
+                .filter(alert -> alert.getRule().equals(CausePlan.RULE))
+                .max(byStart)
+                .map(AlertRecord::getId)
+                .orElse("");
+        String firstSymptom =
+                groups.symptoms.stream().min(byStart).map(AlertRecord::getId).orElse("");
+        return "cause:" + Digest.of(lastIncident + " " + firstSymptom + " " + opened++);
     }
 
     /** An alert that has paged before its incident opens stays on top of it, so that its receivers get an update and no second page. */

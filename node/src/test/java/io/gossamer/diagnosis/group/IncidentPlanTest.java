@@ -701,4 +701,17 @@ class IncidentPlanTest {
         evaluate(400, Findings.NONE, open(burn, 400));
         assertThat(links.causes()).isEmpty();
     }
+
+    @Test
+    void anIncidentKeepsItsKeyWhileItsCommitIsSlow() throws Exception {
+        slow("shop");
+        evaluate(10, once(cause("10.96.0.9", 0, "shop")));
+        String key = plan.detections.get(0).finding().key();
+        evaluate(14, once(cause("db", 0, "shop")));
+        assertThat(plan.detections).extracting(each -> each.finding().key()).containsExactly(key);
+
+        incident("db").setKey(key).setPhase(AlertPhase.PHASE_RESOLVED);
+        evaluate(600, once(cause("db", 0, "shop")));
+        assertThat(plan.detections.get(0).finding().key()).isNotEqualTo(key);
+    }
 }
