@@ -21,7 +21,7 @@ public final class LastLines {
     /** Of a stack trace it keeps both ends, because Java puts the error first and Python last. */
     public synchronized void add(String writer, LogEntry entry) {
         String text = Attributes.text(entry.log().getBody()).strip();
-        if (text.isEmpty()) {
+        if (text.isEmpty() || isGoFrame(text)) {
             return;
         }
         Deque<String> own = lines.computeIfAbsent(writer, first -> new ArrayDeque<>(LINES_MAX + 2));
@@ -39,6 +39,16 @@ public final class LastLines {
         if (lines.size() > WRITERS_MAX) {
             lines.remove(lines.keySet().iterator().next());
         }
+    }
+
+    /** Go prints a panic's message first, and each frame after it becomes a record. */
+    private static boolean isGoFrame(String text) {
+        int second = text.indexOf('\n');
+        return second < 0
+                ? text.startsWith("goroutine ") && text.endsWith("]:")
+                : text.startsWith("\t", second + 1)
+                        && text.indexOf(".go:", second) > 0
+                        && (text.startsWith(")", second - 1) || text.startsWith("created by "));
     }
 
     /** Oldest first. */

@@ -156,7 +156,13 @@ public final class KubernetesModule implements NodeModule {
         }
         ownNode = Optional.of(api.watch("api/v1/nodes?fieldSelector=metadata.name%3D" + node, ClusterNode::of));
         if (watchesPods) {
-            local = Optional.of(new NodeWatcher(api, node, context.clock(), pods, service::send));
+            local = Optional.of(new NodeWatcher(
+                    api,
+                    node,
+                    context.config().section(HostWatchConfig.SECTION).root(),
+                    context.clock(),
+                    pods,
+                    service::send));
         }
         context.scheduler().every(thread, PERIOD, "Kubernetes node check", this::checkNode);
         context.scheduler().every(thread, CLUSTER_PERIOD, "Kubernetes cluster check", this::checkCluster);

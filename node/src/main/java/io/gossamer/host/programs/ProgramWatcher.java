@@ -408,7 +408,9 @@ public final class ProgramWatcher implements AutoCloseable {
     public Optional<Usage> largestEnded() {
         return table.largestGone()
                 .map(process -> new Usage(
-                        Escape.line(KnownPrograms.name(process.command, process.scope)),
+                        Escape.line(pods.find(process.scope.pod())
+                                .map(Pods.Identity::service)
+                                .orElseGet(() -> KnownPrograms.name(process.command, process.scope))),
                         (double) process.residentPages * table.pageBytes()));
     }
 

@@ -49,7 +49,7 @@ record WorkloadRules(
     List<Trouble> check(Workload workload) {
         return Stream.of(
                         fullVolume(workload),
-                        crashLoop(workload),
+                        evictionLoop(workload).or(() -> crashLoop(workload)),
                         unavailable(workload),
                         failedJob(workload),
                         missingImage(workload),
@@ -68,6 +68,7 @@ record WorkloadRules(
     private Optional<Trouble> fullVolume(Workload workload) {
         return workload.live()
                 .flatMap(pod -> reports.apply(pod).getVolumesList().stream()
+                        .filter(volume -> !pod.readOnlyClaims().contains(volume.getClaim()))
                         .map(volume -> new Trouble(
                                 HostRule.WORKLOAD_VOLUME_FULL,
                                 "has filled its volume " + volume.getClaim()
@@ -101,6 +102,24 @@ record WorkloadRules(
                         + failedProbe(workload, pod, container),
                 Optional.of(pod),
                 outlived > 3_000 ? Trouble.FADING : sustain(HostRule.WORKLOAD_CRASH_LOOP)));
+    }
+
+    /** An evicted pod is replaced, so no restart is counted. */
+    private Optional<Trouble> evictionLoop(Workload workload) {
+        List<Pod> evicted = workload.pods.stream()
+                .filter(pod -> !pod.eviction().isEmpty() && nowMillis - pod.readyChangedMillis() < STABLE_MILLIS)
+                .sorted(Comparator.comparingLong(pod -> -pod.createdMillis()))
+                .toList();
+        if (evicted.size() < 2 || workload.id.isJob() || workload.desired() == 0) {
+            return Optional.empty();
+        }
+        Pod latest = evicted.get(0);
+        return Optional.of(new Trouble(
+                HostRule.WORKLOAD_CRASH_LOOP,
+                "keeps being evicted" + revisions.apply(latest) + ": "
+                        + latest.eviction().replaceFirst("\\.$", ""),
+                Optional.of(latest),
+                sustain(HostRule.WORKLOAD_CRASH_LOOP)));
     }
 
     /** A container that the kubelet kills for a failed probe has only the exit code of that signal. */

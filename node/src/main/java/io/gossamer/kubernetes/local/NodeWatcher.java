@@ -1,5 +1,6 @@
 package io.gossamer.kubernetes.local;
 
+import io.gossamer.host.ProcFiles;
 import io.gossamer.kubernetes.api.ApiServer;
 import io.gossamer.kubernetes.api.Feed;
 import io.gossamer.kubernetes.model.ClusterService;
@@ -10,6 +11,7 @@ import io.gossamer.proto.MountSample;
 import io.gossamer.proto.PodReport;
 import io.gossamer.proto.PodReports;
 import io.gossamer.time.Clock;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,7 @@ public final class NodeWatcher implements AutoCloseable {
     }
 
     private final String node;
+    private final Path root;
     private final Clock clock;
     private final LocalPods local;
     private final Leader leader;
@@ -52,8 +55,9 @@ public final class NodeWatcher implements AutoCloseable {
     private volatile long heardNanos;
     private volatile List<MountSample> mounts = List.of();
 
-    public NodeWatcher(ApiServer api, String node, Clock clock, LocalPods local, Leader leader) {
+    public NodeWatcher(ApiServer api, String node, Path root, Clock clock, LocalPods local, Leader leader) {
         this.node = node;
+        this.root = root;
         this.clock = clock;
         this.local = local;
         this.leader = leader;
@@ -112,7 +116,7 @@ public final class NodeWatcher implements AutoCloseable {
         for (Pod pod : local.toReport()) {
             PodReport.Builder report = stats.of(pod.uid());
             List<PodReport.FullVolume> own = report.getVolumesList().stream()
-                    .filter(volume -> !isOfHost(volume))
+                    .filter(volume -> !isOfHost(pod, volume))
                     .toList();
             reports.putPods(
                     pod.uid(),
@@ -125,12 +129,14 @@ public final class NodeWatcher implements AutoCloseable {
         return reports.build();
     }
 
-    /** A local volume lies on a file system that has an alert of its own. Only their sizes tie the two together. */
-    private boolean isOfHost(PodReport.FullVolume volume) {
+    /** A local volume lies on a file system that has an alert of its own. The size tells it from the pod's other volumes. */
+    private boolean isOfHost(Pod pod, PodReport.FullVolume volume) {
         return mounts.stream()
                 .anyMatch(mount -> Math.max(mount.getSpaceUsed(), mount.getInodesUsed()) > 0.95
                         && Math.abs(mount.getUsedBytes() + mount.getAvailableBytes() - volume.getSizeBytes())
-                                <= volume.getSizeBytes() / 100);
+                                <= volume.getSizeBytes() / 100
+                        && new PodMounts(root, new ProcFiles(Path.of("/proc")).text("self/mountinfo"))
+                                .mayUse(pod.uid(), mount.getPath()));
     }
 
     /** Any thread. */

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * @param scrape its {@code prometheus.io} annotations, without that prefix
  * @param ports the declared TCP ports, by name or else by number
  * @param unschedulable the scheduler's explanation, or empty
+ * @param eviction the kubelet's explanation if it evicted the pod for exceeding a limit of its own, or empty
+ * @param readOnlyClaims those that none of its containers can write to
  */
 public record Pod(
         String uid,
@@ -33,6 +35,8 @@ public record Pod(
         long readyChangedMillis,
         long createdMillis,
         String unschedulable,
+        String eviction,
+        List<String> readOnlyClaims,
         List<Container> containers) {
 
     public static Pod of(Fields pod) {
@@ -62,6 +66,11 @@ public record Pod(
                 pod.condition("Ready").millis("lastTransitionTime"),
                 metadata.millis("creationTimestamp"),
                 scheduled.text("reason").equals("Unschedulable") ? scheduled.message() : "",
+                pod.text("status", "reason").equals("Evicted")
+                                && pod.text("status", "message").contains("limit")
+                        ? pod.at("status").message()
+                        : "",
+                readOnlyClaims(pod.at("spec")),
                 Stream.concat(
                                 pod.items("spec", "initContainers")
                                         .map(spec ->
@@ -69,6 +78,18 @@ public record Pod(
                                 pod.items("spec", "containers")
                                         .map(spec -> Container.of(spec, pod.at("status", "containerStatuses"), false)))
                         .toList());
+    }
+
+    private static List<String> readOnlyClaims(Fields spec) {
+        return spec.items("volumes")
+                .filter(volume -> volume.has("persistentVolumeClaim"))
+                .filter(volume -> volume.isTrue("persistentVolumeClaim", "readOnly")
+                        || Stream.concat(spec.items("initContainers"), spec.items("containers"))
+                                .flatMap(container -> container.items("volumeMounts"))
+                                .filter(mount -> mount.text("name").equals(volume.text("name")))
+                                .allMatch(mount -> mount.isTrue("readOnly")))
+                .map(volume -> volume.text("persistentVolumeClaim", "claimName"))
+                .collect(Collectors.toUnmodifiableList());
     }
 
     public boolean hasEnded() {

@@ -8,6 +8,7 @@ import io.gossamer.host.alerts.HostRule;
 import io.gossamer.kubernetes.model.ClusterService;
 import io.gossamer.kubernetes.model.Container;
 import io.gossamer.kubernetes.model.Controller;
+import io.gossamer.kubernetes.model.Fields;
 import io.gossamer.kubernetes.model.JobRun;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.WarningEvent;
@@ -55,6 +56,8 @@ class WorkloadRulesTest {
                 NOW,
                 NOW,
                 unschedulable,
+                "",
+                List.of(),
                 List.of(containers));
     }
 
@@ -207,5 +210,16 @@ class WorkloadRulesTest {
         assertThat(firstAlert(pod(
                         CART, false, "", container(1, 0, Optional.of(new Container.Run("Error", code, 30_000, NOW))))))
                 .endsWith(ending);
+    }
+
+    @Test
+    void aSecondEvictionForItsOwnLimitIsALoop() throws Exception {
+        Pod evicted = Pod.of(Fields.parse("""
+                {metadata: {name: cart-0, namespace: shop, ownerReferences: [{controller: true, kind: Deployment, name: cart}]},
+                 status: {phase: Failed, reason: Evicted, message: 'Usage exceeds the limit. ', conditions: [{type: Ready, lastTransitionTime: '2026-03-01T11:59:00Z'}]}}
+                """));
+        assertThat(firstAlert(pod(CART, true, ""), evicted)).isEmpty();
+        assertThat(firstAlert(pod(CART, true, ""), evicted, evicted))
+                .isEqualTo("20 shop/cart keeps being evicted: Usage exceeds the limit");
     }
 }

@@ -3,6 +3,7 @@ package io.gossamer.kubernetes.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.core.rpc.Caller;
+import io.gossamer.host.LastLines;
 import io.gossamer.kubernetes.model.ClusterService;
 import io.gossamer.kubernetes.model.Fields;
 import io.gossamer.kubernetes.model.Pod;
@@ -20,10 +21,12 @@ import io.gossamer.topology.Topology;
 import io.gossamer.tracing.requests.AccessLogs;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -86,5 +89,27 @@ class LocalPodsTest {
         log.getBodyBuilder().setStringValue("\"GET /ready\" 503 " + agent);
         assertThat(new AccessLogs(clock).requests(List.of(new LogEntry(enriched("10.1.0.5", ""), log.build()))))
                 .hasSize(requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"u1, /mnt/disk, true", "u1, /, false", "u2, /mnt/disk, false", "unseen, /, true"})
+    void aVolumeIsOfTheHostOnlyOnTheSameDevice(String uid, String path, boolean same) {
+        assertThat(new PodMounts(Path.of("/host"), """
+                1 0 8:1 / /host ro
+                2 1 8:2 / /host/mnt/disk rw
+                3 1 8:2 / /host/var/lib/kubelet/pods/u1/volumes/kubernetes.io~local-volume/a rw
+                4 1 8:3 / /host/var/lib/kubelet/pods/u2/volumes/kubernetes.io~csi/b/mount rw
+                """).mayUse(uid, path)).isEqualTo(same);
+    }
+
+    @Test
+    void theFramesOfAGoPanicDoNotDisplaceItsMessage() {
+        LastLines lines = new LastLines();
+        for (String text : List.of("panic: nil map", "goroutine 1 [running]:", "main.main()\n\t/app/main.go:8 +0x2c")) {
+            LogRecord.Builder log = LogRecord.newBuilder();
+            log.getBodyBuilder().setStringValue(text);
+            lines.add("cart", new LogEntry(Origin.of("cart"), log.build()));
+        }
+        assertThat(lines.of("cart")).containsExactly("panic: nil map");
     }
 }

@@ -2,6 +2,7 @@ package io.gossamer.kubernetes.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,5 +28,14 @@ class PodTest {
     })
     void quantitiesHaveTheirUnits(String text, double value) {
         assertThat(Fields.parse("'" + text + "'").quantity()).isEqualTo(value);
+    }
+
+    @Test
+    void aClaimIsReadOnlyByItsVolumeOrByAllItsMounts() {
+        assertThat(Pod.of(Fields.parse("""
+                {spec: {containers: [{volumeMounts: [{name: a}, {name: b, readOnly: true}, {name: c, readOnly: true}, {name: c}]}], volumes: [
+                  {name: a, persistentVolumeClaim: {claimName: maps, readOnly: true}},
+                  {name: b, persistentVolumeClaim: {claimName: models}}, {name: c, persistentVolumeClaim: {claimName: data}}]}}
+                """)).readOnlyClaims()).containsExactly("maps", "models");
     }
 }
