@@ -7,7 +7,6 @@ import io.gossamer.kubernetes.model.ClusterService;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.ServiceIndex;
 import io.gossamer.proto.HostSample;
-import io.gossamer.proto.MountSample;
 import io.gossamer.proto.PodReport;
 import io.gossamer.proto.PodReports;
 import io.gossamer.time.Clock;
@@ -53,7 +52,7 @@ public final class NodeWatcher implements AutoCloseable {
     private long reportedTerm;
     private PodReports reported = PodReports.getDefaultInstance();
     private volatile long heardNanos;
-    private volatile List<MountSample> mounts = List.of();
+    private final FullMounts mounts = new FullMounts();
 
     public NodeWatcher(ApiServer api, String node, Path root, Clock clock, LocalPods local, Leader leader) {
         this.node = node;
@@ -131,17 +130,14 @@ public final class NodeWatcher implements AutoCloseable {
 
     /** A local volume lies on a file system that has an alert of its own. The size tells it from the pod's other volumes. */
     private boolean isOfHost(Pod pod, PodReport.FullVolume volume) {
-        return mounts.stream()
-                .anyMatch(mount -> Math.max(mount.getSpaceUsed(), mount.getInodesUsed()) > 0.95
-                        && Math.abs(mount.getUsedBytes() + mount.getAvailableBytes() - volume.getSizeBytes())
-                                <= volume.getSizeBytes() / 100
-                        && new PodMounts(root, new ProcFiles(Path.of("/proc")).text("self/mountinfo"))
-                                .mayUse(pod.uid(), mount.getPath()));
+        return mounts.pathsOfSize(volume.getSizeBytes())
+                .anyMatch(path -> new PodMounts(root, new ProcFiles(Path.of("/proc")).text("self/mountinfo"))
+                        .mayUse(pod.uid(), path));
     }
 
     /** Any thread. */
     public void observe(HostSample sample) {
-        mounts = sample.getMountsList();
+        mounts.observe(sample.getMountsList(), clock.monotonicNanos());
     }
 
     /** Any thread. */

@@ -8,6 +8,7 @@ import io.gossamer.kubernetes.model.ClusterService;
 import io.gossamer.kubernetes.model.Fields;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.ServiceIndex;
+import io.gossamer.proto.MountSample;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
@@ -111,5 +112,25 @@ class LocalPodsTest {
             lines.add("cart", new LogEntry(Origin.of("cart"), log.build()));
         }
         assertThat(lines.of("cart")).containsExactly("panic: nil map");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"180, 1", "300, 0"})
+    void anEmptiedDiskStandsForItsClaimUntilTheKubeletHasNoticed(long seconds, int paths) {
+        FullMounts mounts = new FullMounts();
+        mounts.observe(
+                List.of(MountSample.newBuilder()
+                        .setPath("/mnt")
+                        .setUsedBytes(1000)
+                        .setSpaceUsed(1)
+                        .build()),
+                0);
+        mounts.observe(
+                List.of(MountSample.newBuilder()
+                        .setPath("/mnt")
+                        .setAvailableBytes(1000)
+                        .build()),
+                seconds * 1_000_000_000);
+        assertThat(mounts.pathsOfSize(1000)).hasSize(paths);
     }
 }
