@@ -123,9 +123,10 @@ final class IsolatedHost implements AutoCloseable {
                 "/mnt/" + name + ".yaml",
                 yaml + "\nalerting:\n  webhooks: [{name: pager, url: 'http://127.0.0.1:9099/'}]\n");
         int logged = read("/mnt/output-65534").length();
+        // Under nohup, the daemon would inherit an ignored SIGHUP.
         String pid = start(
                 65_534,
-                "/mnt/gossamer/bin/gossamer agent --config /mnt/%1$s.yaml --name %1$s --bind 127.0.0.1 --data-dir /mnt/%1$s --port-base %2$d"
+                "env --default-signal=HUP /mnt/gossamer/bin/gossamer agent --config /mnt/%1$s.yaml --name %1$s --bind 127.0.0.1 --data-dir /mnt/%1$s --port-base %2$d"
                         .formatted(name, portBase));
         Await.until(
                 name + " to answer",
