@@ -9,6 +9,7 @@ import io.gossamer.proto.DepartureRecord;
 import io.gossamer.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,6 +18,9 @@ import java.util.function.Supplier;
 public final class Presence {
     /** A node that hears nobody accuses nobody. After this long, it goes on without the others. */
     private static final Duration ALONE_AFTER = Duration.ofSeconds(10);
+
+    /** By then, every node has heard of a departure. */
+    private static final Duration DEPARTURE_KNOWN_AFTER = Duration.ofSeconds(30);
 
     private final Supplier<MembershipView> views;
     private final Supplier<Map<NodeId, DepartureRecord>> departures;
@@ -27,6 +31,8 @@ public final class Presence {
 
     /** By id or name, when {@link #staysAway} first missed a node. */
     private final Map<String, Long> awaitedSinceNanos = new HashMap<>();
+
+    private final Map<NodeId, Long> departedNanos = new HashMap<>();
 
     private MembershipView previous;
 
@@ -49,8 +55,28 @@ public final class Presence {
             view.members().stream()
                     .filter(member -> !member.state().isCounted() && isCounted(previous, member.id()))
                     .forEach(member -> missingSinceNanos.put(member.id(), member.stateSinceNanos()));
+            previous.members().stream()
+                    .map(Member::id)
+                    .filter(id -> hasDeparted(view, id) && !hasDeparted(previous, id))
+                    .forEach(id -> departedNanos.put(id, clock.monotonicNanos()));
             previous = view;
         }
+        departedNanos
+                .entrySet()
+                .removeIf(each -> !hasDeparted(view, each.getKey())
+                        || clock.monotonicNanos() - each.getValue() > DEPARTURE_KNOWN_AFTER.toNanos());
+    }
+
+    /** The ids of the nodes that have just left or been forgotten. A query must name them, because their partners may not know yet. */
+    public synchronized List<String> justDeparted() {
+        update();
+        return departedNanos.keySet().stream().map(NodeId::toString).toList();
+    }
+
+    private static boolean hasDeparted(MembershipView view, NodeId node) {
+        return view.member(node)
+                .filter(member -> member.state() != MemberState.LEFT)
+                .isEmpty();
     }
 
     private static boolean isCounted(MembershipView view, NodeId node) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The members that one query cannot ask, and the copies that answer for them. Copies may be noted by any thread. */
 final class MissingNodes {
@@ -38,9 +39,11 @@ final class MissingNodes {
     }
 
     List<String> ids() {
-        return others.stream()
-                .filter(member -> reasons.containsKey(member) || presence.isAlone())
-                .map(member -> member.id().toString())
+        return Stream.concat(
+                        others.stream()
+                                .filter(member -> reasons.containsKey(member) || presence.isAlone())
+                                .map(member -> member.id().toString()),
+                        presence.justDeparted().stream())
                 .toList();
     }
 

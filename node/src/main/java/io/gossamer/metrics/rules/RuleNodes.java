@@ -117,6 +117,7 @@ final class RuleNodes implements Nodes {
         List<NodeRef> up = sortMembers(round, Set.copyOf(tasks.getMissingList()));
         RuleBatch batch = tasks.toBuilder()
                 .clearMissing()
+                .addAllMissing(presence.justDeparted())
                 .addAllMissing(Stream.concat(
                                 round.down().stream(), round.gone().stream().filter(node -> membership
                                         .view()
