@@ -14,6 +14,7 @@ import io.gossamer.wire.Verifier;
 import io.gossamer.wire.gossip.SyncCodec;
 import io.gossamer.wire.gossip.SyncReply;
 import io.gossamer.wire.gossip.SyncRequest;
+import io.gossamer.wire.internal.ByteSink;
 import io.gossamer.wire.record.MemberRecord;
 import io.gossamer.wire.record.RecordCodec;
 import java.util.ArrayList;
@@ -26,8 +27,8 @@ import java.util.random.RandomGenerator;
  * The last inputs of a membership machine, within a number of bytes, and an image of its state at their beginning.
  *
  * <p>Two pieces: when the newer one is full it becomes the older one, that one is dropped, and an image is taken to begin
- * with. So between half of the bytes and all of them are there to look back on. An input costs a copy of its bytes into memory that is
- * there already. The images hold up to {@value #IMAGE_BYTES_PER_MEMBER} bytes a member beside that, half of it rows that were renewed
+ * with. So between half of the bytes and all of them are there to look back on. An input costs a copy of its bytes into a growing
+ * buffer. The images hold up to {@value #IMAGE_BYTES_PER_MEMBER} bytes a member beside that, half of it rows that were renewed
  * since. They may take as much as the inputs: with more members the recording ends ({@link FlightOutgrownException}).
  *
  * <p>One thread: the machine's. Each method is called <em>before</em> the machine is told.
@@ -54,12 +55,14 @@ public final class FlightLog {
         private final MachineImage image;
         private final long randomState;
         private final long startNanos;
-        private final ByteSink inputs = new ByteSink();
+        private final ByteSink inputs;
         private final ValueCodec codec = new ValueCodec();
         private long lastNanos;
         private long count;
 
-        private Piece(MachineImage image, long randomState, long startNanos) {
+        private Piece(MachineImage image, long randomState, long startNanos, int bytesMax) {
+            // Five doublings give a full piece, with room for the input that overfills it.
+            this.inputs = new ByteSink(bytesMax / 30);
             this.image = image;
             this.randomState = randomState;
             this.startNanos = startNanos;
@@ -84,7 +87,7 @@ public final class FlightLog {
     }
 
     private Piece begin(long nowNanos) {
-        return new Piece(image(), random.state(), nowNanos);
+        return new Piece(image(), random.state(), nowNanos, pieceBytesMax);
     }
 
     private MachineImage image() {
@@ -117,12 +120,13 @@ public final class FlightLog {
             if ((long) members * IMAGE_BYTES_PER_MEMBER > 2L * pieceBytesMax) {
                 throw new FlightOutgrownException(members, (long) members * IMAGE_BYTES_PER_MEMBER);
             }
+            newer.inputs.trim();
             older = Optional.of(newer);
             newer = begin(nowNanos);
         }
         ByteSink sink = newer.inputs;
-        sink.put(kind);
-        sink.putZigZag(nowNanos - newer.lastNanos);
+        sink.octet(kind);
+        sink.signed(nowNanos - newer.lastNanos);
         newer.lastNanos = nowNanos;
         newer.count++;
         return sink;
@@ -132,8 +136,8 @@ public final class FlightLog {
     public void gossip(long nowNanos, Endpoint source, long senderHash, byte[] body) {
         ByteSink sink = entry(InputCodec.GOSSIP, nowNanos);
         newer.codec.writeRepeated(source, sink);
-        sink.putLong(senderHash);
-        sink.putBytes(body);
+        sink.bigEndian64(senderHash);
+        sink.bytes(body);
     }
 
     public void timer(long nowNanos, SwimTimer timer) {
@@ -143,29 +147,29 @@ public final class FlightLog {
     public void syncRequest(long nowNanos, Endpoint source, SyncRequest request) {
         ByteSink sink = entry(InputCodec.SYNC_REQUEST, nowNanos);
         newer.codec.writeRepeated(source, sink);
-        sink.putLong(request.sender().from().high());
-        sink.putBytes(SyncCodec.encode(request));
+        sink.bigEndian64(request.sender().from().high());
+        sink.bytes(SyncCodec.encode(request));
     }
 
     public void syncReply(long nowNanos, long exchangeId, SyncReply reply) {
         ByteSink sink = entry(InputCodec.SYNC_REPLY, nowNanos);
-        sink.putVar(exchangeId);
-        sink.putLong(reply.sender().from().high());
-        sink.putBytes(SyncCodec.encode(reply));
+        sink.varint(exchangeId);
+        sink.bigEndian64(reply.sender().from().high());
+        sink.bytes(SyncCodec.encode(reply));
     }
 
     public void syncFailed(long nowNanos, long exchangeId) {
-        entry(InputCodec.SYNC_FAILED, nowNanos).putVar(exchangeId);
+        entry(InputCodec.SYNC_FAILED, nowNanos).varint(exchangeId);
     }
 
     public void lateness(long nowNanos, long lateNanos) {
-        entry(InputCodec.LATENESS, nowNanos).putVar(lateNanos);
+        entry(InputCodec.LATENESS, nowNanos).varint(lateNanos);
     }
 
     public void wrongCluster(long nowNanos, Endpoint source, boolean toldByOther) {
         ByteSink sink = entry(InputCodec.WRONG_CLUSTER, nowNanos);
         newer.codec.writeRepeated(source, sink);
-        sink.put(toldByOther ? 1 : 0);
+        sink.octet(toldByOther ? 1 : 0);
     }
 
     public void seeds(long nowNanos, List<Endpoint> endpoints) {
@@ -181,19 +185,19 @@ public final class FlightLog {
     public void mesh(long nowNanos, NodeId meshId, boolean solo) {
         ByteSink sink = entry(InputCodec.MESH, nowNanos);
         InputCodec.codecId(meshId, sink);
-        sink.put(solo ? 1 : 0);
+        sink.octet(solo ? 1 : 0);
     }
 
     public void row(long nowNanos, LinkRow row, boolean urgent) {
         ByteSink sink = entry(InputCodec.ROW, nowNanos);
         newer.codec.write(row, sink);
-        sink.put(urgent ? 1 : 0);
+        sink.octet(urgent ? 1 : 0);
     }
 
     public void remembered(long nowNanos, List<MemberRecord> records) {
         ByteSink sink = entry(InputCodec.REMEMBERED, nowNanos);
-        sink.putVar(records.size());
-        records.forEach(record -> sink.putBytes(RecordCodec.encode(record).toByteArray()));
+        sink.varint(records.size());
+        records.forEach(record -> sink.bytes(RecordCodec.encode(record).toByteArray()));
     }
 
     public void forget(long nowNanos, NodeId member) {
@@ -214,13 +218,13 @@ public final class FlightLog {
 
     /** The machine had this signed: in a replay there is no key. Belongs to the input before it. */
     public void signed(ByteString signature) {
-        newer.inputs.put(InputCodec.SIGNED);
-        newer.inputs.putBytes(signature.toByteArray());
+        newer.inputs.octet(InputCodec.SIGNED);
+        newer.inputs.bytes(signature.toByteArray());
     }
 
     /** What was drawn so far can be told from a recording that left the house; from here on it cannot. */
     public void reseed(long nowNanos, long seed) {
-        entry(InputCodec.RESEEDED, nowNanos).putLong(seed);
+        entry(InputCodec.RESEEDED, nowNanos).bigEndian64(seed);
         random.reseed(seed);
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeProfile;
 import io.gossamer.swim.SwimConfig;
+import io.gossamer.wire.internal.ByteSink;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -97,14 +98,14 @@ public final class FlightRecord {
     public byte[] toBytes() {
         ByteSink body = new ByteSink();
         new ValueCodec().write(head, body);
-        body.putText(endDigest());
-        body.putVar(stretches.size());
+        body.string(endDigest());
+        body.varint(stretches.size());
         for (Stretch stretch : stretches) {
             stretch.image().write(body);
-            body.putLong(stretch.randomState());
-            body.putLong(stretch.startNanos());
-            body.putVar(stretch.count());
-            body.putBytes(stretch.inputs().toByteArray());
+            body.bigEndian64(stretch.randomState());
+            body.bigEndian64(stretch.startNanos());
+            body.varint(stretch.count());
+            body.bytes(stretch.inputs().toByteArray());
         }
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         file.writeBytes(MAGIC);
@@ -125,7 +126,7 @@ public final class FlightRecord {
             throw new FlightFormatException(
                     "the recording has format " + file[MAGIC.length - 1] + "; this build reads format " + VERSION);
         }
-        ByteSource body = new ByteSource(unpacked(file));
+        FlightInput body = new FlightInput(unpacked(file));
         if (!(new ValueCodec().read(body) instanceof Head head)) {
             throw new FlightFormatException("it does not identify its node");
         }

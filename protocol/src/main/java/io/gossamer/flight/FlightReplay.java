@@ -26,7 +26,7 @@ public final class FlightReplay {
     private final Map<Class<?>, Object> world = new LinkedHashMap<>();
     private final Swim machine;
     private final ImageRestoring.Maker maker;
-    private Optional<ByteSource> inputs = Optional.empty();
+    private Optional<FlightInput> inputs = Optional.empty();
     private long nowNanos;
 
     /** @param effects told what the machine does, as it did then; {@link #nowNanos} is the time of it */
@@ -91,7 +91,7 @@ public final class FlightReplay {
     }
 
     private long give(FlightRecord.Stretch stretch) {
-        ByteSource source = new ByteSource(stretch.inputs().toByteArray());
+        FlightInput source = new FlightInput(stretch.inputs().toByteArray());
         ValueCodec codec = new ValueCodec();
         inputs = Optional.of(source);
         nowNanos = stretch.startNanos();
@@ -109,7 +109,7 @@ public final class FlightReplay {
         return given;
     }
 
-    private void give(int kind, ByteSource source, ValueCodec codec) {
+    private void give(int kind, FlightInput source, ValueCodec codec) {
         try {
             InputCodec.replay(kind, nowNanos, source, codec, machine);
         } catch (FlightFormatException unreadable) {
@@ -138,7 +138,7 @@ public final class FlightReplay {
                 // The machine is being made; the image replaces what it makes of this.
                 return ByteString.copyFrom(new byte[Ed25519.SIGNATURE_BYTES]);
             }
-            ByteSource source = inputs.get();
+            FlightInput source = inputs.get();
             if (source.isAtEnd() || source.get() != InputCodec.SIGNED) {
                 throw new FlightFormatException("the replay signs data that the recorded run did not sign");
             }

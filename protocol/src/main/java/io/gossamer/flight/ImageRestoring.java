@@ -29,7 +29,7 @@ public final class ImageRestoring {
     private final MachineImage image;
     private final Map<Class<?>, Object> world;
     private final Maker maker;
-    private final ByteSource source;
+    private final FlightInput source;
     private final List<Description> descriptions = new ArrayList<>();
     private final Map<Integer, Object> parts = new HashMap<>();
     private final IdentityHashMap<Object, Description> described = new IdentityHashMap<>();
@@ -49,7 +49,7 @@ public final class ImageRestoring {
         this.image = image;
         this.world = world;
         this.maker = maker;
-        this.source = new ByteSource(image.structure());
+        this.source = new FlightInput(image.structure());
     }
 
     /** Fields of the image that this build does not know. */

@@ -11,6 +11,7 @@ import io.gossamer.swim.SwimTimer;
 import io.gossamer.wire.MalformedPacketException;
 import io.gossamer.wire.gossip.GossipCodec;
 import io.gossamer.wire.gossip.SyncCodec;
+import io.gossamer.wire.internal.ByteSink;
 import io.gossamer.wire.record.MemberRecord;
 import io.gossamer.wire.record.RecordCodec;
 import java.util.Collections;
@@ -56,11 +57,11 @@ final class InputCodec {
     static void timer(SwimTimer timer, ByteSink sink, ValueCodec codec) {
         if (timer instanceof SwimTimer.ProbeDue due) {
             codecId(due.subject(), sink);
-            sink.putVar(due.chain());
+            sink.varint(due.chain());
         } else if (timer instanceof SwimTimer.ProbeStep due) {
             codecId(due.subject(), sink);
-            sink.putZigZag(due.number());
-            sink.putVar(due.step());
+            sink.signed(due.number());
+            sink.varint(due.step());
         } else if (kind(timer) == TIMER) {
             codec.write(timer, sink);
         }
@@ -81,16 +82,16 @@ final class InputCodec {
     }
 
     static void codecId(NodeId id, ByteSink sink) {
-        sink.putLong(id.high());
-        sink.putLong(id.low());
+        sink.bigEndian64(id.high());
+        sink.bigEndian64(id.low());
     }
 
-    private static NodeId id(ByteSource source) {
+    private static NodeId id(FlightInput source) {
         return new NodeId(source.getLong(), source.getLong());
     }
 
     /** Gives a machine the entry that has this kind and whose fields come next. */
-    static void replay(int kind, long now, ByteSource source, ValueCodec codec, SwimInputs machine) {
+    static void replay(int kind, long now, FlightInput source, ValueCodec codec, SwimInputs machine) {
         switch (kind) {
             case GOSSIP, SYNC_REQUEST, SYNC_REPLY -> replayPacket(kind, now, source, codec, machine);
             case PROBE_DUE -> machine.onTimer(now, new SwimTimer.ProbeDue(id(source), (int) source.getVar()));
@@ -108,7 +109,7 @@ final class InputCodec {
         }
     }
 
-    private static void replayPacket(int kind, long now, ByteSource source, ValueCodec codec, SwimInputs machine) {
+    private static void replayPacket(int kind, long now, FlightInput source, ValueCodec codec, SwimInputs machine) {
         try {
             if (kind == GOSSIP) {
                 Endpoint from = endpoint(source, codec);
@@ -125,7 +126,7 @@ final class InputCodec {
         }
     }
 
-    private static void replayChange(int kind, long now, ByteSource source, ValueCodec codec, SwimInputs machine) {
+    private static void replayChange(int kind, long now, FlightInput source, ValueCodec codec, SwimInputs machine) {
         switch (kind) {
             case SEEDS -> machine.addSeeds(now, seeds(source, codec));
             case PROFILE -> machine.updateProfile(now, value(NodeProfile.class, source, codec));
@@ -140,7 +141,7 @@ final class InputCodec {
         }
     }
 
-    private static List<MemberRecord> records(ByteSource source) {
+    private static List<MemberRecord> records(FlightInput source) {
         List<MemberRecord> records = new java.util.ArrayList<>();
         long count = source.getVar();
         for (long i = 0; i < count; i++) {
@@ -156,14 +157,14 @@ final class InputCodec {
         return records;
     }
 
-    private static Endpoint endpoint(ByteSource source, ValueCodec codec) {
+    private static Endpoint endpoint(FlightInput source, ValueCodec codec) {
         if (codec.readRepeated(source) instanceof Endpoint endpoint) {
             return endpoint;
         }
         throw new FlightFormatException("an expected address is missing");
     }
 
-    private static List<Endpoint> seeds(ByteSource source, ValueCodec codec) {
+    private static List<Endpoint> seeds(FlightInput source, ValueCodec codec) {
         List<Endpoint> seeds = new java.util.ArrayList<>();
         for (Object each : value(List.class, source, codec)) {
             seeds.add((Endpoint) each);
@@ -171,7 +172,7 @@ final class InputCodec {
         return Collections.unmodifiableList(seeds);
     }
 
-    private static <T> T value(Class<T> type, ByteSource source, ValueCodec codec) {
+    private static <T> T value(Class<T> type, FlightInput source, ValueCodec codec) {
         Object value = codec.read(source);
         if (!type.isInstance(value)) {
             throw new FlightFormatException("an expected " + type.getSimpleName() + " is missing");

@@ -1,5 +1,6 @@
 package io.gossamer.flight;
 
+import io.gossamer.wire.internal.ByteSink;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.security.MessageDigest;
@@ -86,13 +87,13 @@ public final class MachineImage {
     }
 
     void write(ByteSink sink) {
-        sink.putBytes(structure);
-        sink.putVar(values.size());
+        sink.bytes(structure);
+        sink.varint(values.size());
         ValueCodec codec = new ValueCodec();
         values.forEach(value -> codec.write(value, sink));
     }
 
-    static MachineImage read(ByteSource source) {
+    static MachineImage read(FlightInput source) {
         byte[] structure = source.getBytes();
         int count = source.getSize();
         ValueCodec codec = new ValueCodec();
@@ -154,27 +155,27 @@ public final class MachineImage {
 
         private void primitive(Class<?> type, Object boxed) {
             if (type == double.class) {
-                sink.putLong(Double.doubleToRawLongBits((Double) boxed));
+                sink.bigEndian64(Double.doubleToRawLongBits((Double) boxed));
             } else if (type == float.class) {
-                sink.putLong(Float.floatToRawIntBits((Float) boxed));
+                sink.bigEndian64(Float.floatToRawIntBits((Float) boxed));
             } else if (type == boolean.class) {
-                sink.put((Boolean) boxed ? 1 : 0);
+                sink.octet((Boolean) boxed ? 1 : 0);
             } else if (type == char.class) {
-                sink.putZigZag((Character) boxed);
+                sink.signed((Character) boxed);
             } else {
-                sink.putZigZag(((Number) boxed).longValue());
+                sink.signed(((Number) boxed).longValue());
             }
         }
 
         /** A reference; the class goes with the first one to each part. */
         private void part(Object part) {
             Integer known = places.putIfAbsent(part, places.size());
-            sink.put(PART);
-            sink.putVar(known == null ? places.size() - 1 : known);
+            sink.octet(PART);
+            sink.varint(known == null ? places.size() - 1 : known);
             if (known == null) {
                 waiting.add(part);
                 Integer number = classes.putIfAbsent(part.getClass(), classes.size());
-                sink.putVar(number == null ? classes.size() - 1 : number);
+                sink.varint(number == null ? classes.size() - 1 : number);
                 if (number == null) {
                     describe(part.getClass());
                 }
@@ -183,28 +184,28 @@ public final class MachineImage {
 
         /** By the names of its fields a later build reads what it still has, and leaves the rest as it makes it. */
         private void describe(Class<?> type) {
-            sink.putText(type.getName());
+            sink.string(type.getName());
             List<Field> fields = Shape.of(type).fields();
-            sink.putVar(fields.size());
+            sink.varint(fields.size());
             for (Field field : fields) {
-                sink.putText(field.getName());
-                sink.putText(field.getType().getName());
+                sink.string(field.getName());
+                sink.string(field.getType().getName());
             }
         }
 
         /** False: of a kind that is not known. */
         private boolean value(Object value, boolean isWorld) {
             if (value == null) {
-                sink.put(NULL);
+                sink.octet(NULL);
             } else if (Shape.isPart(value.getClass())) {
                 part(value);
             } else if (isWorld) {
-                sink.put(WORLD);
+                sink.octet(WORLD);
             } else if (ValueCodec.isValue(value)) {
-                sink.put(VALUE);
+                sink.octet(VALUE);
                 values.add(value);
             } else if (value instanceof Optional<?> optional) {
-                sink.put(optional.isPresent() ? PRESENT : EMPTY);
+                sink.octet(optional.isPresent() ? PRESENT : EMPTY);
                 return optional.isEmpty() || value(optional.get(), false);
             } else if (value instanceof Map<?, ?> map) {
                 return map(map);
@@ -221,13 +222,13 @@ public final class MachineImage {
         private boolean map(Map<?, ?> map) {
             boolean isOrdered = map instanceof SortedMap<?, ?>;
             if (map instanceof EnumMap<?, ?>) {
-                sink.put(ENUM_MAP);
+                sink.octet(ENUM_MAP);
             } else if (isOrdered) {
-                sink.put(TREE_MAP);
+                sink.octet(TREE_MAP);
             } else {
-                sink.put(map instanceof LinkedHashMap<?, ?> ? LINKED_MAP : HASH_MAP);
+                sink.octet(map instanceof LinkedHashMap<?, ?> ? LINKED_MAP : HASH_MAP);
             }
-            sink.putVar(map.size());
+            sink.varint(map.size());
             boolean known = true;
             for (Map.Entry<?, ?> entry : inOrder(map, isOrdered)) {
                 known &= value(entry.getKey(), false) && value(entry.getValue(), false);
@@ -254,16 +255,16 @@ public final class MachineImage {
 
         private boolean collection(Collection<?> collection) {
             if (collection instanceof SortedSet<?>) {
-                sink.put(TREE_SET);
+                sink.octet(TREE_SET);
             } else if (collection instanceof LinkedHashSet<?>) {
-                sink.put(LINKED_SET);
+                sink.octet(LINKED_SET);
             } else if (collection instanceof Set<?>) {
                 // Its order is chance, and going through it would be too.
                 return false;
             } else {
-                sink.put(collection instanceof List<?> ? LIST : DEQUE);
+                sink.octet(collection instanceof List<?> ? LIST : DEQUE);
             }
-            sink.putVar(collection.size());
+            sink.varint(collection.size());
             boolean known = true;
             for (Object each : collection) {
                 known &= value(each, false);
@@ -275,8 +276,8 @@ public final class MachineImage {
             Class<?> component = array.getClass().getComponentType();
             int length = Array.getLength(array);
             if (component.isPrimitive()) {
-                sink.put(PRIMITIVES);
-                sink.putVar(length);
+                sink.octet(PRIMITIVES);
+                sink.varint(length);
                 for (int i = 0; i < length; i++) {
                     primitive(component, Array.get(array, i));
                 }
@@ -286,8 +287,8 @@ public final class MachineImage {
             while (length > 0 && Array.get(array, length - 1) == null) {
                 length--;
             }
-            sink.put(ARRAY);
-            sink.putVar(length);
+            sink.octet(ARRAY);
+            sink.varint(length);
             boolean known = true;
             for (int i = 0; i < length; i++) {
                 known &= value(Array.get(array, i), false);

@@ -2,6 +2,7 @@ package io.gossamer.flight;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.coordinate.Coordinate;
+import io.gossamer.wire.internal.ByteSink;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -99,31 +100,31 @@ final class ValueCodec {
     /** Throws IllegalArgumentException for what is not immutable or not known. */
     void write(Object value, ByteSink sink) {
         if (value == null) {
-            sink.put(NULL);
+            sink.octet(NULL);
         } else if (value instanceof Boolean truth) {
-            sink.put(truth ? TRUE : FALSE);
+            sink.octet(truth ? TRUE : FALSE);
         } else if (value instanceof Integer number) {
-            sink.put(INT);
-            sink.putZigZag(number);
+            sink.octet(INT);
+            sink.signed(number);
         } else if (value instanceof Short || value instanceof Byte) {
-            sink.put(SMALL);
-            sink.put(value instanceof Short ? 2 : 1);
-            sink.putZigZag(((Number) value).longValue());
+            sink.octet(SMALL);
+            sink.octet(value instanceof Short ? 2 : 1);
+            sink.signed(((Number) value).longValue());
         } else if (value instanceof Long number) {
-            sink.put(LONG);
-            sink.putLong(number);
+            sink.octet(LONG);
+            sink.bigEndian64(number);
         } else if (value instanceof Double number) {
-            sink.put(DOUBLE);
-            sink.putLong(Double.doubleToLongBits(number));
+            sink.octet(DOUBLE);
+            sink.bigEndian64(Double.doubleToLongBits(number));
         } else if (value instanceof String text) {
-            sink.put(TEXT);
-            sink.putText(text);
+            sink.octet(TEXT);
+            sink.string(text);
         } else if (value instanceof ByteString bytes) {
-            sink.put(BYTES);
-            sink.putBytes(bytes.toByteArray());
+            sink.octet(BYTES);
+            sink.bytes(bytes.toByteArray());
         } else if (value instanceof byte[] bytes) {
-            sink.put(BYTE_ARRAY);
-            sink.putBytes(bytes);
+            sink.octet(BYTE_ARRAY);
+            sink.bytes(bytes);
         } else {
             writeComposite(value, sink);
         }
@@ -131,30 +132,30 @@ final class ValueCodec {
 
     private void writeComposite(Object value, ByteSink sink) {
         if (value instanceof Enum<?> constant) {
-            sink.put(ENUM);
+            sink.octet(ENUM);
             name(constant.getDeclaringClass().getName(), sink);
             name(constant.name(), sink);
         } else if (value instanceof Record) {
-            sink.put(RECORD);
+            sink.octet(RECORD);
             name(value.getClass().getName(), sink);
             List<RecordComponent> components = PARTS.get(value.getClass()).components();
-            sink.putVar(components.size());
+            sink.varint(components.size());
             for (RecordComponent component : components) {
                 write(component(component, value), sink);
             }
         } else if (value instanceof Coordinate place) {
             writePlace(place, sink);
         } else if (value instanceof List<?> list) {
-            sink.put(LIST);
-            sink.putVar(list.size());
+            sink.octet(LIST);
+            sink.varint(list.size());
             list.forEach(each -> write(each, sink));
         } else if (value instanceof Set<?> set) {
-            sink.put(SET);
-            sink.putVar(set.size());
+            sink.octet(SET);
+            sink.varint(set.size());
             new TreeSet<>(set).forEach(each -> write(each, sink));
         } else if (value instanceof Map<?, ?> map) {
-            sink.put(MAP);
-            sink.putVar(map.size());
+            sink.octet(MAP);
+            sink.varint(map.size());
             // Map.copyOf has another order in every process.
             new TreeMap<>(map).forEach((key, each) -> {
                 write(key, sink);
@@ -166,18 +167,18 @@ final class ValueCodec {
     }
 
     private static void writePlace(Coordinate place, ByteSink sink) {
-        sink.put(COORDINATE);
+        sink.octet(COORDINATE);
         double[] vector = place.vector();
-        sink.putVar(vector.length);
+        sink.varint(vector.length);
         for (double component : vector) {
-            sink.putLong(Double.doubleToLongBits(component));
+            sink.bigEndian64(Double.doubleToLongBits(component));
         }
-        sink.putLong(Double.doubleToLongBits(place.height()));
-        sink.putLong(Double.doubleToLongBits(place.adjustment()));
-        sink.putLong(Double.doubleToLongBits(place.error()));
+        sink.bigEndian64(Double.doubleToLongBits(place.height()));
+        sink.bigEndian64(Double.doubleToLongBits(place.adjustment()));
+        sink.bigEndian64(Double.doubleToLongBits(place.error()));
     }
 
-    private static Coordinate place(ByteSource source) {
+    private static Coordinate place(FlightInput source) {
         double[] vector = new double[Math.min(Coordinate.DIMENSIONS_MAX, source.getSize())];
         for (int i = 0; i < vector.length; i++) {
             vector[i] = Double.longBitsToDouble(source.getLong());
@@ -195,14 +196,14 @@ final class ValueCodec {
 
     private void writeOptional(Object value, ByteSink sink) {
         if (value instanceof Optional<?> optional) {
-            sink.put(optional.isPresent() ? PRESENT : EMPTY);
+            sink.octet(optional.isPresent() ? PRESENT : EMPTY);
             optional.ifPresent(each -> write(each, sink));
         } else if (value instanceof OptionalInt optional) {
-            sink.put(optional.isPresent() ? PRESENT_INT : EMPTY_INT);
-            optional.ifPresent(sink::putZigZag);
+            sink.octet(optional.isPresent() ? PRESENT_INT : EMPTY_INT);
+            optional.ifPresent(sink::signed);
         } else if (value instanceof OptionalLong optional) {
-            sink.put(optional.isPresent() ? PRESENT_LONG : EMPTY_LONG);
-            optional.ifPresent(sink::putZigZag);
+            sink.octet(optional.isPresent() ? PRESENT_LONG : EMPTY_LONG);
+            optional.ifPresent(sink::signed);
         } else {
             throw new IllegalArgumentException(
                     "not a value: " + value.getClass().getName());
@@ -220,13 +221,13 @@ final class ValueCodec {
     /** A value that comes again and again: written once, and then by number. */
     void writeRepeated(Object value, ByteSink sink) {
         Integer known = repeatedNumbers.putIfAbsent(value, repeatedNumbers.size());
-        sink.putVar(known == null ? repeatedNumbers.size() - 1 : known);
+        sink.varint(known == null ? repeatedNumbers.size() - 1 : known);
         if (known == null) {
             write(value, sink);
         }
     }
 
-    Object readRepeated(ByteSource source) {
+    Object readRepeated(FlightInput source) {
         long number = source.getVar();
         if (number == repeated.size()) {
             repeated.add(read(source));
@@ -238,13 +239,13 @@ final class ValueCodec {
 
     void name(String name, ByteSink sink) {
         Integer known = numbers.putIfAbsent(name, numbers.size());
-        sink.putVar(known == null ? numbers.size() - 1 : known);
+        sink.varint(known == null ? numbers.size() - 1 : known);
         if (known == null) {
-            sink.putText(name);
+            sink.string(name);
         }
     }
 
-    String name(ByteSource source) {
+    String name(FlightInput source) {
         long number = source.getVar();
         if (number == names.size()) {
             names.add(source.getText());
@@ -254,7 +255,7 @@ final class ValueCodec {
         return names.get((int) number);
     }
 
-    Object read(ByteSource source) {
+    Object read(FlightInput source) {
         int kind = source.get();
         return switch (kind) {
             case NULL -> null;
@@ -283,13 +284,13 @@ final class ValueCodec {
         };
     }
 
-    private static Object small(ByteSource source) {
+    private static Object small(FlightInput source) {
         boolean isShort = source.get() == 2;
         long value = source.getZigZag();
         return isShort ? (Object) (short) value : (Object) (byte) value;
     }
 
-    private List<Object> list(ByteSource source) {
+    private List<Object> list(FlightInput source) {
         int size = source.getSize();
         List<Object> list = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
@@ -298,7 +299,7 @@ final class ValueCodec {
         return Collections.unmodifiableList(list);
     }
 
-    private Map<Object, Object> map(ByteSource source) {
+    private Map<Object, Object> map(FlightInput source) {
         int size = source.getSize();
         Map<Object, Object> map = new TreeMap<>();
         for (int i = 0; i < size; i++) {
@@ -307,7 +308,7 @@ final class ValueCodec {
         return Collections.unmodifiableMap(map);
     }
 
-    private Object record(ByteSource source) {
+    private Object record(FlightInput source) {
         Class<?> type = ourClass(name(source));
         int size = source.getSize();
         if (!type.isRecord() || type.getRecordComponents().length != size) {

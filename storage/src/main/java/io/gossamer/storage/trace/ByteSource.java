@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
+import io.gossamer.wire.internal.ByteSink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

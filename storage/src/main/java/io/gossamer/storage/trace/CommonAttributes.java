@@ -1,6 +1,7 @@
 package io.gossamer.storage.trace;
 
 import io.gossamer.storage.trace.internal.LogText;
+import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package io.gossamer.storage.trace;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import io.gossamer.storage.trace.internal.DataPoints;
+import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;

@@ -1,6 +1,7 @@
 package io.gossamer.storage.trace;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;

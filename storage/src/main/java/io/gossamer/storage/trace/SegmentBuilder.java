@@ -1,6 +1,7 @@
 package io.gossamer.storage.trace;
 
 import com.google.protobuf.CodedOutputStream;
+import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.gossamer.storage.trace;
 
 import com.google.protobuf.CodedInputStream;
+import io.gossamer.wire.internal.ByteSink;
 import java.io.IOException;
 
 /** What is kept in memory about a segment, so that most queries can skip it. Only its builder changes what is stored. */

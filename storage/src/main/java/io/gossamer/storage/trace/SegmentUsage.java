@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import io.gossamer.wire.internal.ByteSink;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.gossamer.storage.trace;
+package io.gossamer.wire.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,25 +10,25 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** An append-only buffer that writes protobuf's primitive encodings. Written bytes never change, so views need no copy. */
-final class ByteSink {
-    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+public final class ByteSink {
+    public static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private byte[] bytes;
     private int size;
 
-    ByteSink() {
+    public ByteSink() {
         this(256);
     }
 
-    ByteSink(int capacity) {
+    public ByteSink(int capacity) {
         bytes = new byte[capacity];
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    ByteSink varint(long value) {
+    public ByteSink varint(long value) {
         if ((value & ~0x7fL) != 0 || size == bytes.length) {
             return longVarint(value);
         }
@@ -47,46 +47,62 @@ final class ByteSink {
         return this;
     }
 
-    ByteSink signed(long value) {
+    public ByteSink signed(long value) {
         return varint(CodedOutputStream.encodeZigZag64(value));
     }
 
-    ByteSink fixed64(long value) {
+    public ByteSink fixed64(long value) {
         reserve(Long.BYTES);
         LONGS.set(bytes, size, value);
         size += Long.BYTES;
         return this;
     }
 
-    ByteSink string(String value) {
+    public ByteSink bigEndian64(long value) {
+        return fixed64(Long.reverseBytes(value));
+    }
+
+    /** Appends the low eight bits. */
+    public ByteSink octet(int value) {
+        reserve(1);
+        bytes[size++] = (byte) value;
+        return this;
+    }
+
+    public ByteSink string(String value) {
         return bytes(value.getBytes(UTF_8));
     }
 
-    ByteSink bytes(byte[] value) {
+    public ByteSink bytes(byte[] value) {
         return slice(value, 0, value.length);
     }
 
     /** Appends what {@code other} holds from {@code offset} on, with its length. */
-    ByteSink tail(ByteSink other, int offset) {
+    public ByteSink tail(ByteSink other, int offset) {
         return slice(other.bytes, offset, other.size - offset);
     }
 
-    ByteBuffer view() {
+    public ByteBuffer view() {
         return ByteBuffer.wrap(bytes, 0, size);
     }
 
     /** The result must not be changed. */
-    byte[] toArray() {
+    public byte[] toArray() {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
+    /** Releases the unused capacity. */
+    public void trim() {
+        bytes = toArray();
+    }
+
     /** Appends part of an array, with its length. */
-    ByteSink slice(byte[] source, int offset, int length) {
+    public ByteSink slice(byte[] source, int offset, int length) {
         return varint(length).raw(source, offset, length);
     }
 
     /** Appends bytes without their length. */
-    ByteSink raw(byte[] source) {
+    public ByteSink raw(byte[] source) {
         return raw(source, 0, source.length);
     }
 
