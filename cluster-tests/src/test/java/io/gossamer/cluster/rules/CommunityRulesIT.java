@@ -12,7 +12,6 @@ import io.gossamer.cluster.Command;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.Needs;
-import io.gossamer.cluster.OutsideData;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.RulesRequest;
@@ -36,6 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Prometheus and Gossamer scrape the same node, PostgreSQL and Redis exporters, and evaluate the same unchanged rule files. The data set
@@ -68,8 +68,10 @@ class CommunityRulesIT extends ClusterTest {
     }
 
     @Test
+    @EnabledIfEnvironmentVariable(named = "TEST_DATA_DIR", matches = ".+")
     void theSameFaultsFireTheSameAlerts() throws Exception {
-        Path directory = OutsideData.directory("promql/rules");
+        Path directory = Path.of(System.getenv("TEST_DATA_DIR"), "promql/rules");
+        assertThat(directory).isNotEmptyDirectory();
         Stream.of(
                         "prometheus",
                         "prometheus-node-exporter",

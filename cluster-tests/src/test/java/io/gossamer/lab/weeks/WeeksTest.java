@@ -2,7 +2,6 @@ package io.gossamer.lab.weeks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.cluster.OutsideData;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -74,13 +74,9 @@ class WeeksTest {
     }
 
     @Test
+    @EnabledIfEnvironmentVariable(named = "TEST_DATA_DIR", matches = ".+")
     void realTrafficWithGapsIsNotAbsentOnItsFirstDay() {
-        assertThat(run(
-                        OutsideData.directory("traffic").toString(),
-                        "--part=noise",
-                        "--days=1",
-                        "--verbose",
-                        "--only=^(log|function|count)/"))
+        assertThat(run("--part=noise", "--days=1", "--verbose", "--only=^(log|function|count)/"))
                 .isZero();
         assertThat(output.toString()).contains("log/").doesNotContain("no requests", "fewer requests");
     }
