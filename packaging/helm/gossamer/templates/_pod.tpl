@@ -37,11 +37,13 @@ imagePullPolicy: {{ . }}
 {{- end }}
 startupProbe:
   httpGet: { path: /livez, port: http }
-  failureThreshold: 30
+  timeoutSeconds: 5
+  failureThreshold: 60
 livenessProbe:
   httpGet: { path: /livez, port: http }
   timeoutSeconds: 5
-  failureThreshold: 6
+  # Restarting a daemon that is only slow would add to the load of its node.
+  failureThreshold: 30
 readinessProbe:
   httpGet: { path: /readyz, port: http }
   timeoutSeconds: 5
