@@ -47,6 +47,11 @@ public interface Pods {
         return false;
     }
 
+    /** The workloads with a volume on the file system at a path of the host, whose root this daemon sees at {@code root}. Reads the mount table. */
+    default List<String> workloadsOn(Path root, String path) {
+        return List.of();
+    }
+
     /** The directory of the containers' logs, if they are to be followed. */
     default Optional<Path> logs() {
         return Optional.empty();

@@ -106,7 +106,7 @@ class ChartIT {
                 700,
                 "workload_unavailable: search has no ready endpoint: Readiness probe failed.*404.*",
                 "workload_rollout_stuck: mail is stuck rolling out revision 2: Readiness probe failed.*",
-                "workload_image_pull: typo cannot pull the image 127.0.0.1:1/typo:1",
+                "workload_image_pull: typo cannot pull the image 127.0.0.1:1/typo:1: connection refused",
                 "workload_unschedulable: huge cannot be scheduled: .*Insufficient cpu.*",
                 "workload_oom_kill: once was OOMKilled at its 128 MiB limit.*",
                 "workload_job_failed: migrate failed .*BackoffLimitExceeded.*exit code 2; last line: \"no such column\"",

@@ -399,6 +399,10 @@ public final class ProgramWatcher implements AutoCloseable {
                 .findFirst();
     }
 
+    public Pods pods() {
+        return pods;
+    }
+
     /** Whether a workload's alert speaks for the latest OOM kill. */
     public boolean isOomKillOfPod() {
         return pods.sawOomKill();

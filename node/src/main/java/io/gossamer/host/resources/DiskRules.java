@@ -12,6 +12,8 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges file systems. */
 final class DiskRules {
@@ -36,6 +38,7 @@ final class DiskRules {
     private final String node;
     private final Conditions conditions;
     private final Function<Set<Integer>, List<String>> serversOfUsers;
+    private final Function<String, List<String>> workloadsOnMount;
 
     /** A cycle that comes closer to full than this is never ordinary. */
     private static final double CYCLE_USED_MAX = 0.97;
@@ -81,10 +84,15 @@ final class DiskRules {
         }
     }
 
-    DiskRules(String node, Conditions conditions, Function<Set<Integer>, List<String>> serversOfUsers) {
+    DiskRules(
+            String node,
+            Conditions conditions,
+            Function<Set<Integer>, List<String>> serversOfUsers,
+            Function<String, List<String>> workloadsOnMount) {
         this.node = node;
         this.conditions = conditions;
         this.serversOfUsers = serversOfUsers;
+        this.workloadsOnMount = workloadsOnMount;
     }
 
     static String id(Mount mount) {
@@ -147,12 +155,13 @@ final class DiskRules {
                 : serversOfUsers.apply(state.usage.owners()).stream()
                         .limit(NAMED_MAX)
                         .toList();
+        String holders = Stream.concat(users.stream(), workloadsOnMount.apply(state.mount.path()).stream())
+                .distinct()
+                .limit(NAMED_MAX)
+                .collect(Collectors.joining(", "));
         String subject = id + " on " + node;
         HostCondition.Builder condition = rule.condition(
-                        id,
-                        subject,
-                        subject + " " + text
-                                + (users.isEmpty() ? "" : "; it holds files of " + String.join(", ", users)))
+                        id, subject, subject + " " + text + (holders.isEmpty() ? "" : "; it holds files of " + holders))
                 .putLabels("mount", id);
         if (users.size() == 1) {
             condition.putLabels("program", users.get(0));

@@ -74,7 +74,8 @@ public final class ResourceWatcher {
                 threads,
                 mount -> MountUsage.read(
                         mount, root, dataDirectory, () -> new ProcFiles(procfs).text("self/mountinfo")));
-        disks = new DiskRules(node, conditions, programs::serversOfUsers);
+        disks = new DiskRules(node, conditions, programs::serversOfUsers, path -> programs.pods()
+                .workloadsOn(root, path));
         load = new LoadRules(node, conditions, new ProgramCulprits());
         clockCheck = new ClockCheck(
                 ProcFiles.numberAfter(proc.text("self/status"), "Seccomp:").orElse(1) == 0);

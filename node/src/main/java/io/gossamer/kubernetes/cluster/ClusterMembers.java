@@ -17,6 +17,7 @@ import io.gossamer.model.NodeTrait;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.text.Escape;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,7 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster) impleme
                         .filter(member -> isLeaving(member) && isPending(member))
                         .map(member -> LEAVING)
                         .orElse("");
+            case Rules.NODE_IMPAIRED -> ofOverload(picture.control().open().values(), key);
             case Rules.PARTITION -> {
                 List<Member> silent =
                         picture.members().stream().filter(SharedHosts::isSilent).toList();
@@ -133,6 +135,23 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster) impleme
                                         picture,
                                         Rules.NODE_UNREACHABLE,
                                         member.id().toString())))
+                .orElse("");
+    }
+
+    /** An overloaded node stalls its agent and its voters alike, and the first of their alerts speaks for all. */
+    static String ofOverload(Collection<AlertRecord> open, String key) {
+        List<AlertRecord> alerts = open.stream()
+                .filter(alert -> alert.getRule().equals(Rules.NODE_IMPAIRED) && alert.containsLabels(SharedHosts.TAG))
+                .toList();
+        return alerts.stream()
+                .filter(own -> own.getKey().equals(key))
+                .flatMap(own -> alerts.stream().filter(alert -> alert.getLabelsOrThrow(SharedHosts.TAG)
+                        .equals(own.getLabelsOrThrow(SharedHosts.TAG))))
+                .min(Comparator.comparingLong(
+                                (AlertRecord alert) -> alert.getPendingAt().getStateNanos())
+                        .thenComparing(AlertRecord::getKey))
+                .filter(first -> !first.getKey().equals(key))
+                .map(AlertRecord::getId)
                 .orElse("");
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The cluster's objects at one moment, grouped by workload. Immutable. */
 final class ClusterState {
@@ -75,10 +76,11 @@ final class ClusterState {
                     .findFirst()
                     .orElse(before.workloads.getOrDefault(workload.id, workload).lastNode);
             if (workload.id.isJob()) {
-                workload.lastCrashed = workload.pods.stream()
-                        .filter(pod -> !pod.deleting() && pod.crashed().isPresent())
-                        .max(Comparator.comparingLong(Pod::createdMillis))
-                        .or(() -> before.workloads.getOrDefault(workload.id, workload).lastCrashed);
+                workload.lastPod = Stream.concat(
+                                workload.pods.stream().filter(pod -> !pod.deleting()),
+                                before.workloads.getOrDefault(workload.id, workload).lastPod.stream())
+                        .max(Comparator.comparingLong(Pod::createdMillis)
+                                .thenComparing(pod -> pod.crashed().isPresent()));
             }
         }
         for (WarningEvent event : listing.events()) {

@@ -22,8 +22,8 @@ final class Workload {
     /** The run of a job that ended last. */
     Optional<JobRun> lastRun = Optional.empty();
 
-    /** A job's latest pod that crashed. It may be gone: with {@code restartPolicy: OnFailure}, a Job that gives up deletes it. */
-    Optional<Pod> lastCrashed = Optional.empty();
+    /** A job's latest pod. It may be gone, because a Job that gives up deletes its running pods. */
+    Optional<Pod> lastPod = Optional.empty();
 
     /** One of its services that has no ready pod at all. */
     Optional<ClusterService> unserved = Optional.empty();

@@ -199,10 +199,25 @@ record WorkloadRules(
                         .filter(Container::lacksImage)
                         .map(container -> new Trouble(
                                 HostRule.WORKLOAD_IMAGE_PULL,
-                                "cannot pull the image " + container.image() + revisions.apply(pod),
+                                "cannot pull the image " + container.image() + revisions.apply(pod)
+                                        + pullFailure(workload, container),
                                 Optional.of(pod),
                                 sustain(HostRule.WORKLOAD_IMAGE_PULL))))
                 .findFirst();
+    }
+
+    /** The runtime wraps an error in several others, so the cause comes last. During a back-off, only an event may have it. */
+    private static String pullFailure(Workload workload, Container container) {
+        return Stream.concat(
+                        workload.latestEvents()
+                                .map(WarningEvent::message)
+                                .filter(message ->
+                                        message.startsWith("Failed to pull image \"" + container.image() + '"')),
+                        Stream.of(container.message()))
+                .filter(message -> message.contains(": "))
+                .findFirst()
+                .map(message -> Escape.truncate(message.substring(message.lastIndexOf(": ")), 100))
+                .orElse("");
     }
 
     private Optional<Trouble> unschedulable(Workload workload) {
@@ -247,15 +262,15 @@ record WorkloadRules(
 
     private Optional<Trouble> failedJob(Workload workload) {
         return workload.lastRun.filter(run -> !run.failure().isEmpty()).map(run -> {
-            Optional<Pod> pod = Stream.concat(workload.lastCrashed.stream(), workload.pods.stream())
-                    .filter(each -> run.name().equals(each.labels().get("job-name"))
-                            && each.crashed().isPresent())
-                    .max(Comparator.comparingLong(Pod::createdMillis));
+            Optional<Pod> pod = Stream.concat(
+                            workload.lastPod.stream(), workload.pods.stream().filter(each -> !each.deleting()))
+                    .filter(each -> run.name().equals(each.labels().get("job-name")))
+                    .max(Comparator.comparing((Pod each) -> each.crashed().isPresent())
+                            .thenComparingLong(Pod::createdMillis));
             return new Trouble(
                     HostRule.WORKLOAD_JOB_FAILED,
                     "failed " + Phrases.at(run.endedMillis(), nowMillis) + " (" + run.failure() + ")"
-                            + pod.map(each -> ": "
-                                            + ExitText.of(each, each.crashed().orElseThrow()))
+                            + pod.flatMap(each -> each.crashed().map(container -> ": " + ExitText.of(each, container)))
                                     .orElse(""),
                     pod,
                     nowMillis - run.endedMillis() < JOB_NEWS_MILLIS ? LINES_SECONDS : Trouble.FADING);

@@ -33,6 +33,9 @@ import java.util.stream.Collectors;
 
 /** The pods of this node, and those that it had lately. One thread updates it; any reads. */
 public final class LocalPods implements Pods {
+    /** A run's last lines are read and stored within this time of its end. */
+    static final long LINES_MILLIS = 6_000;
+
     private static final int DELETED_MAX = 500;
     private static final long START_NANOS_MAX = Duration.ofSeconds(15).toNanos();
     private static final long OOM_MILLIS = 60_000;
@@ -168,18 +171,20 @@ public final class LocalPods implements Pods {
                 .toList();
     }
 
-    /** Of the run that crashed, or else of the first container of a pod that is not ready. */
+    /** Of the run that crashed, or else of the first container of a pod that is not ready or whose Job stops it. */
     List<String> lastLines(Pod pod) {
         Optional<Container> crashed = pod.crashed().filter(container -> !pod.hasTurnedUnready());
         if (crashed.isPresent()) {
-            // The latest run's file may not have been found yet, or may have been deleted with its pod.
-            List<String> latest = linesOfRun(pod, crashed.get(), crashed.get().exits() - 1);
-            return latest.isEmpty()
-                    ? linesOfRun(pod, crashed.get(), crashed.get().exits() - 2)
-                    : latest;
+            // The latest run's file may not have been read to its end yet, or may have been deleted with its pod.
+            Container container = crashed.get();
+            List<String> latest = linesOfRun(pod, container, container.exits() - 1);
+            List<String> earlier = linesOfRun(pod, container, container.exits() - 2);
+            boolean read = clock.wallMillis() - container.crash().orElseThrow().endedMillis() >= LINES_MILLIS;
+            return earlier.isEmpty() || (read && !latest.isEmpty()) ? latest : earlier;
         }
         return pod.containers().stream()
-                .filter(container -> !pod.ready() && container.isRunning())
+                .filter(container ->
+                        (!pod.ready() || (pod.deleting() && pod.workload().isJob())) && container.isRunning())
                 .findFirst()
                 .map(container -> linesOfRun(pod, container, container.restarts()))
                 .orElse(List.of());
@@ -194,6 +199,18 @@ public final class LocalPods implements Pods {
     @Override
     public Optional<Identity> find(String uid) {
         return Optional.ofNullable(byUid.get(uid)).map(Entry::identity);
+    }
+
+    @Override
+    public List<String> workloadsOn(Path root, String path) {
+        Set<String> uids = PodMounts.read(root).podsOn(path);
+        return entries().stream()
+                .map(Entry::pod)
+                .filter(pod -> uids.contains(pod.uid()))
+                .map(pod -> pod.workload().label())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.gossamer.kubernetes.local;
 
-import io.gossamer.host.ProcFiles;
 import io.gossamer.kubernetes.api.ApiServer;
 import io.gossamer.kubernetes.api.Feed;
 import io.gossamer.kubernetes.model.ClusterService;
@@ -24,8 +23,9 @@ public final class NodeWatcher implements AutoCloseable {
     /** The kubelet measures volumes no more often. */
     private static final long STATS_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** A crash's last lines are read and stored within this time. */
-    private static final long LINES_NANOS = Duration.ofSeconds(6).toNanos();
+    /** After a change, reports follow until a crash's last lines are complete. */
+    private static final long LINES_NANOS =
+            Duration.ofMillis(LocalPods.LINES_MILLIS).plusSeconds(2).toNanos();
 
     /** An election or an upgrade is over sooner. */
     private static final long UNHEARD_NANOS = Duration.ofMinutes(2).toNanos();
@@ -131,8 +131,7 @@ public final class NodeWatcher implements AutoCloseable {
     /** A local volume lies on a file system that has an alert of its own. The size tells it from the pod's other volumes. */
     private boolean isOfHost(Pod pod, PodReport.FullVolume volume) {
         return mounts.pathsOfSize(volume.getSizeBytes())
-                .anyMatch(path -> new PodMounts(root, new ProcFiles(Path.of("/proc")).text("self/mountinfo"))
-                        .mayUse(pod.uid(), path));
+                .anyMatch(path -> PodMounts.read(root).mayUse(pod.uid(), path));
     }
 
     /** Any thread. */

@@ -48,8 +48,11 @@ public record Fields(JsonElement json) {
 
     /** Text for people, which may quote a URL or a program's output. */
     public String message() {
-        return Escape.truncate(
-                        Escape.line(CredentialMasker.mask(text("message")).strip()), 300)
+        String text = Escape.line(CredentialMasker.mask(text("message")).strip());
+        // A wrapped error has its cause at the end, so a long one loses its middle.
+        return (text.length() <= 300
+                        ? text
+                        : Escape.truncate(text, 200) + text.substring(text.offsetByCodePoints(text.length(), -100)))
                 .intern();
     }
 

@@ -47,7 +47,8 @@ class ResourceRulesTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Conditions conditions = new Conditions();
-    private final DiskRules disks = new DiskRules("db-1", conditions, uids -> List.of());
+    private List<String> workloads = List.of();
+    private final DiskRules disks = new DiskRules("db-1", conditions, uids -> List.of(), path -> workloads);
     private final LoadRules load = new LoadRules("db-1", conditions, new Culprits() {
         @Override
         public Optional<ProgramWatcher.Usage> top(Resource resource) {
@@ -354,5 +355,12 @@ class ResourceRulesTest {
                 """)))
                 .extracting(Mount::path)
                 .containsExactly("/", "/runs");
+    }
+
+    @Test
+    void aFullDiskNamesTheWorkloadsOfItsVolumes() {
+        workloads = List.of("shop/db");
+        assertThat(disk(30, () -> 0, 50_000))
+                .containsExactly("host_disk_full: /data on db-1 is full (0 B left); it holds files of shop/db");
     }
 }

@@ -34,6 +34,7 @@ class WorkloadRulesTest {
     private final List<WarningEvent> events = new ArrayList<>();
     private Map<String, String> selector = LABELS;
     private ClusterState state = ClusterState.EMPTY;
+    private PodReport report = PodReport.getDefaultInstance();
     private int desired = 1;
     private boolean draining;
     private boolean nodeSilent;
@@ -79,8 +80,7 @@ class WorkloadRulesTest {
                 state);
         Assessor assessor = new Assessor();
         for (long second = 0; second < 7_200; second += 10) {
-            WorkloadRules rules = new WorkloadRules(
-                    config, NOW + 1000 * second, draining, pod -> PodReport.getDefaultInstance(), pod -> "");
+            WorkloadRules rules = new WorkloadRules(config, NOW + 1000 * second, draining, pod -> report, pod -> "");
             for (Assessment found : assessor.assess(
                             state.workloads.values().stream(), rules, WorkloadId::name, second * 1_000_000_000)
                     .values()) {
@@ -221,5 +221,45 @@ class WorkloadRulesTest {
         assertThat(firstAlert(pod(CART, true, ""), evicted)).isEmpty();
         assertThat(firstAlert(pod(CART, true, ""), evicted, evicted))
                 .isEqualTo("20 shop/cart keeps being evicted: Usage exceeds the limit");
+    }
+
+    @Test
+    void aMissingImageSaysWhy() throws Exception {
+        Pod waiting = pod(
+                CART,
+                false,
+                "",
+                new Container(
+                        "app",
+                        "",
+                        "cart:7",
+                        false,
+                        0,
+                        0,
+                        0,
+                        "ImagePullBackOff",
+                        "Back-off pulling image \"cart:7\"",
+                        0,
+                        Optional.empty()));
+        assertThat(firstAlert(pod(CART, true, ""), waiting)).endsWith("cannot pull the image cart:7");
+        events.add(new WarningEvent(
+                "shop",
+                "Pod",
+                "cart-1",
+                "Failed",
+                "Failed to pull image \"cart:7\": rpc error: cart:7: not found",
+                NOW));
+        assertThat(firstAlert(pod(CART, true, ""), waiting)).endsWith("cannot pull the image cart:7: not found");
+    }
+
+    @Test
+    void aJobPastItsDeadlineKeepsItsLastLine() throws Exception {
+        desired = 0;
+        report = PodReport.newBuilder().addLastLines("waiting for a lock").build();
+        WorkloadId dump = new WorkloadId("default", "Job", "dump");
+        assertThat(firstAlert(pod(dump, true, "", container(0, NOW, Optional.empty()))))
+                .isEmpty();
+        jobs.add(new JobRun(dump, "dump", NOW, "DeadlineExceeded"));
+        assertThat(firstAlert()).endsWith("(DeadlineExceeded); last line: \"waiting for a lock\"");
     }
 }

@@ -8,6 +8,7 @@ import io.gossamer.kubernetes.model.ClusterService;
 import io.gossamer.kubernetes.model.Fields;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.ServiceIndex;
+import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.proto.MountSample;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -23,6 +24,7 @@ import io.gossamer.tracing.requests.AccessLogs;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,5 +134,32 @@ class LocalPodsTest {
                         .build()),
                 seconds * 1_000_000_000);
         assertThat(mounts.pathsOfSize(1000)).hasSize(paths);
+    }
+
+    @Test
+    void aRunThatHasJustEndedIsNotQuotedUntilItIsRead() {
+        LocalPods logged = new LocalPods(clock, Optional.of(Path.of("/pods")));
+        for (int run : new int[] {0, 1}) {
+            LogRecord.Builder log = LogRecord.newBuilder();
+            log.getBodyBuilder().setStringValue("run " + run);
+            Origin plain = Origin.of("cart");
+            logged.addLogs(List.of(new LogEntry(
+                    new Origin(
+                            plain.resource().toBuilder()
+                                    .addAttributes(
+                                            Attributes.of(LogAttributes.FILE, "/pods/shop_cart_u1/app/" + run + ".log"))
+                                    .build(),
+                            "",
+                            plain.scope(),
+                            ""),
+                    log.build())));
+        }
+        Pod pod = Pod.of(Fields.parse("""
+                {metadata: {uid: u1, name: cart, namespace: shop}, spec: {containers: [{name: app}]},
+                 status: {containerStatuses: [{name: app, restartCount: 1, state: {terminated: {exitCode: 3, finishedAt: '%s'}}}]}}
+                """.formatted(Instant.ofEpochMilli(clock.wallMillis()))));
+        assertThat(logged.lastLines(pod)).containsExactly("run 0");
+        clock.advance(LocalPods.LINES_MILLIS * 1_000_000);
+        assertThat(logged.lastLines(pod)).containsExactly("run 1");
     }
 }

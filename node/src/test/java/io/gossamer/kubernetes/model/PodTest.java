@@ -38,4 +38,12 @@ class PodTest {
                   {name: b, persistentVolumeClaim: {claimName: models}}, {name: c, persistentVolumeClaim: {claimName: data}}]}}
                 """)).readOnlyClaims()).containsExactly("maps", "models");
     }
+
+    @Test
+    void aLongMessageKeepsItsCause() {
+        assertThat(Fields.parse("{message: '" + "failed to pull: ".repeat(40) + "not found'}")
+                        .message())
+                .hasSize(300)
+                .endsWith(": not found");
+    }
 }
