@@ -1,5 +1,6 @@
 package io.gossamer.bench.daemon;
 
+import io.gossamer.bench.history.LocalHttp;
 import io.gossamer.bench.report.Call;
 import io.gossamer.bench.report.Releases;
 import io.gossamer.cluster.Await;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.NullMarked;
  * {@code large-mesh [--n N] [--seconds S] [--against 0.2.0] [--faults 0]}: one real leader among N (2,000) simulated members, over TLS.
  * Measures its cost, injects three faults among the members that joined last, and then takes a quarter of the mesh away. With {@code
  * --against}, that release first leads up to 500 members of its own version, for comparison.
+ *
+ * <p>The leader also watches its host, follows an access log and judges that site. Copies are on, but simulated members answer no call, so
+ * it keeps looking for a partner.
  */
 @NullMarked
 public final class LargeMeshBench {
@@ -76,6 +80,7 @@ public final class LargeMeshBench {
                 bench.injectFaults(daemon, swarm);
                 bench.loseZone(daemon, swarm);
             }
+            bench.checkSiteWasCounted(daemon);
             bench.checkNothingDropped(daemon, swarm);
         });
         return bench.report(size);
@@ -83,13 +88,20 @@ public final class LargeMeshBench {
 
     private static void withMesh(Path launcher, int size, boolean relays, Experiment experiment) throws Exception {
         Path directory = Files.createTempDirectory("gossamer-large-mesh");
-        Map<String, String> settings =
-                Map.of("network.secret", SECRET, "tls.peer.mode", "required", "node.zone", Swarm.zone(0));
-        try (DaemonProcess daemon = new DaemonProcess(launcher, directory, "leader", List.of(), settings)) {
+        Map<String, String> settings = new LinkedHashMap<>(
+                Map.of("network.secret", SECRET, "tls.peer.mode", "required", "node.zone", Swarm.zone(0)));
+        if (relays) {
+            settings.put("host.watch", "true");
+            settings.put("host.logs.journal", "never");
+            settings.put("host.logs.files", "[{path: " + directory + "/*.access.log, service: shop}]");
+        }
+        try (SteadySite site = new SteadySite(directory.resolve("shop.access.log"));
+                DaemonProcess daemon = new DaemonProcess(launcher, directory, "leader", List.of(), settings)) {
             Path gcLog = directory.resolve("gc.log");
             String more = System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", "");
             daemon.addVariable("GOSSAMER_JAVA_OPTS", ("-Xlog:gc:file=" + gcLog + " " + more).strip());
             daemon.start();
+            site.start();
             Await.until("leader of a single-node mesh", 120, () -> daemon.api()
                     .raft(RaftRequest.getDefaultInstance())
                     .getSummary()
@@ -255,7 +267,19 @@ public final class LargeMeshBench {
     private static List<Alert> notifying(DaemonProcess daemon) {
         return api(daemon).alerts(AlertsRequest.newBuilder().setBrief(true).build()).getAlertsList().stream()
                 .filter(alert -> alert.getState() == AlertState.FIRING && !alert.getInhibited())
+                // These are about the real machine, which the simulated members load.
+                .filter(alert -> !alert.getRule().startsWith("host_"))
                 .toList();
+    }
+
+    private void checkSiteWasCounted(DaemonProcess daemon) throws IOException, InterruptedException {
+        expect(
+                new LocalHttp(daemon.port(4))
+                        .get("/metrics")
+                        .lines()
+                        .anyMatch(line ->
+                                line.startsWith("gossamer_service_requests_total") && line.contains("\"shop\"")),
+                "the access log was not counted");
     }
 
     private void checkNothingDropped(DaemonProcess daemon, Swarm swarm) {
