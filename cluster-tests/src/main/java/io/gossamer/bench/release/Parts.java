@@ -28,12 +28,8 @@ final class Parts {
 
     static List<Part> all() {
         return List.of(
-                outages("outages", "Outages of stock software", "node,python,spring", "Faults"),
-                outages(
-                        "unmodified",
-                        "Outages of unmodified applications",
-                        "wordpress,redmine,keycloak",
-                        "Faults of unmodified applications"),
+                outages("outages", "Outages of stock software", "node,python,spring"),
+                outages("unmodified", "Outages of unmodified applications", "wordpress,redmine,keycloak"),
                 labelledFaults(),
                 scoreboard(),
                 failover(),
@@ -54,7 +50,7 @@ final class Parts {
         return Figure.of(label, key, unit);
     }
 
-    private static Part outages(String name, String title, String applications, String faults) {
+    private static Part outages(String name, String title, String applications) {
         return Part.of(
                         name,
                         title,
@@ -65,8 +61,7 @@ final class Parts {
                                         "Faults with exactly one page, which named the cause when first sent",
                                         "faults_right_at_first",
                                         "faults")
-                                .atLeastShare(9, 10)
-                                .inReadme(faults + " that shaped the analysis and gave one page naming the cause"),
+                                .atLeastShare(9, 10),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
@@ -124,18 +119,16 @@ final class Parts {
                         "./gossamer lab score --jobs 3 --output " + Part.OUTPUT_DIR + "/scoreboard.md",
                         44,
                         share("Scenarios with the right alerts and no others", "scenarios_right", "scenarios")
-                                .all()
-                                .inReadme("Network scenarios with the right alerts and no others"),
+                                .all(),
                         share("Faults that an alert named", "faults_named", "faults")
                                 .all(),
                         figure("Extra alerts", "extra_alerts", COUNT).none(),
                         figure("Duplicate notifications", "duplicates", COUNT).none(),
                         figure("Median time to alert for loss and latency", "loss_and_latency_median_seconds", SECONDS)
-                                .atMost(25)
-                                .inReadme("Median time to alert for packet loss or added latency"),
+                                .atMost(25),
                         figure("Median time to alert for loss alone", "loss_median_seconds", SECONDS),
                         figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS)
-                                .inReadme("Median time to alert for added latency alone"),
+                                .atMost(30),
                         figure("Scenarios that were run again because the first run was void", "repeated", COUNT),
                         figure("Scenarios that could not be run", "not_run", COUNT)
                                 .none())
@@ -150,8 +143,7 @@ final class Parts {
                 BENCH + "failover --rounds 2",
                 3,
                 figure("Longest time until every survivor knew of a crash", "detection_longest_seconds", SECONDS)
-                        .atMost(5)
-                        .inReadme("Longest time until every node knows of a crashed one"),
+                        .atMost(5),
                 figure("Longest time until every survivor knew the new leader", "failover_longest_seconds", SECONDS)
                         .atMost(2),
                 share("Runs of the demo that finished every step in time", "runs_passed", "runs")
@@ -195,11 +187,7 @@ final class Parts {
                 4,
                 figure("Time of the first lookup by trace id", "current_first_lookup_ms", MILLIS),
                 figure("Speed of the first lookup, relative to " + release, "first_lookup_speedup", TIMES),
-                figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS)
-                        .inReadme(
-                                "Time to find a trace by its id among two million spans",
-                                lookupSpeed,
-                                "the speed of " + release),
+                figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS),
                 lookupSpeed,
                 figure("Time of a warm lookup", "current_warm_lookup_ms", MILLIS),
                 figure("Speed of a warm lookup, relative to " + release, "warm_lookup_speedup", TIMES),
@@ -218,8 +206,7 @@ final class Parts {
                 figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
                 figure("Cost of that ingest, relative to " + release, "ingest_cost_ratio", TIMES)
                         .atMost(0.7),
-                figure("Disk space per span", "current_disk_bytes_per_span", BYTES)
-                        .inReadme("Disk space per span"),
+                figure("Disk space per span", "current_disk_bytes_per_span", BYTES),
                 figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
     }
 
@@ -231,12 +218,16 @@ final class Parts {
         figures.addAll(List.of(
                 scaled("Time of the query", "gossamer_query_ms", 1e-3, SECONDS),
                 ratio("Time of the query, relative to Prometheus", "gossamer_query_ms", "prometheus_query_ms")
-                        .atMost(0.5),
+                        .atMost(0.5)
+                        .inReadme("Time of a PromQL query, relative to Prometheus"),
                 ratio("Time of the query, relative to VictoriaMetrics", "gossamer_query_ms", "victoria_query_ms")
-                        .atMost(1),
+                        .atMost(1)
+                        .inReadme("Time of a PromQL query, relative to VictoriaMetrics"),
                 figure("Memory after the load", "gossamer_rss_mb", MEGABYTES),
-                ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb"),
-                ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb"),
+                ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb")
+                        .inReadme("Memory with 100,000 series, relative to Prometheus"),
+                ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb")
+                        .inReadme("Memory with 100,000 series, relative to VictoriaMetrics"),
                 figure("Traffic of the query to a node with 20,000 series", "peer_bytes_few_series_later_query", BYTES),
                 ratio(
                                 "Traffic to a node with 120,000 series, relative to that",
@@ -320,10 +311,10 @@ final class Parts {
                         "Crashed programs",
                         BENCH + "program-crash",
                         2,
-                        figure("Median time from a crash to its page", "medianSeconds", SECONDS)
-                                .inReadme("Median time from a server's crash to its page"),
+                        figure("Median time from a crash to its page", "medianSeconds", SECONDS),
                         figure("Longest time from a crash to its page", "longestSeconds", SECONDS)
-                                .atMost(20))
+                                .atMost(20)
+                                .inReadme("Longest time from a server's crash to its page"))
                 .needing("redis-server");
     }
 
