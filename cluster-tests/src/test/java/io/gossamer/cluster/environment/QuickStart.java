@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Types the commands of the README and the tutorial on three hosts, as an unprivileged user. Only the webhook's URL is changed. */
+/** Types the commands of the README and the tour on three hosts, as an unprivileged user. Only the webhook's URL is changed. */
 final class QuickStart implements AutoCloseable {
     private static final int WAIT_SECONDS = 180;
     private static final Map<String, String> ENVIRONMENT =
@@ -87,9 +87,9 @@ final class QuickStart implements AutoCloseable {
         network.awaitWebhook("firing");
     }
 
-    void followTutorial() throws IOException {
+    void followTour() throws IOException {
         StringBuilder printed = new StringBuilder();
-        for (String command : commands("docs/tutorial.md", "# Tutorial")) {
+        for (String command : commands("docs/tour.md", "# Tour")) {
             if (command.equals("gossamer alerts")) {
                 network.awaitWebhook("target_down");
             }

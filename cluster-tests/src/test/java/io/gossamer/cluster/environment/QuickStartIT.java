@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README and the tutorial work as written, from each kind of download. */
+/** The README and the tour work as written, from each kind of download. */
 @NeedsRoot
 @Tag("extended")
 class QuickStartIT {
@@ -36,7 +36,7 @@ class QuickStartIT {
                 QuickStart.commands("README.md", "## Run it on your hosts").get(0);
         try (QuickStart user = new QuickStart("install -m 644 '" + tarball + "' /mnt/home", install)) {
             user.followReadme();
-            user.followTutorial();
+            user.followTour();
             user.killAHostAndAwaitThePage();
         }
     }
