@@ -123,7 +123,7 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster) impleme
 
     private String ofUnreachable(MeshPicture picture, Member member) {
         if (NodeTrait.EPHEMERAL.isOn(member)) {
-            return isLeaving(member) ? LEAVING : "";
+            return isLeaving(member) ? LEAVING : isStarting(picture, member) ? "its pod has just been replaced" : "";
         }
         // A voter that a drain has not moved is a real loss. After a reboot, it returns later than its agent.
         return SharedHosts.silentAgent(picture, member)
@@ -136,6 +136,26 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster) impleme
                                         Rules.NODE_UNREACHABLE,
                                         member.id().toString())))
                 .orElse("");
+    }
+
+    /** On a busy node, a new agent can be silent while it starts, and the old one may not have managed to say that it stops. */
+    private boolean isStarting(MeshPicture picture, Member agent) {
+        // A daemon learns its tag only once it has started.
+String tag = SharedHosts.tagOf(agent).isEmpty() ? agent.name() : SharedHosts.tagOf(agent);
+return CheckWords.hostAnswers(picture, agent.id())
+                && cluster.get()
+                        .filter(watcher -> hasNewAgent(
+                                watcher.state, picture.nameOf(picture.self()), tag, picture.wallUnixMillis()))
+                        .isPresent();
+    }
+
+    /** The chart names the agents' DaemonSet RELEASE, and the voters RELEASE-voter-N. */
+    static boolean hasNewAgent(ClusterState state, String voter, String tag, long nowMillis) {
+        return state.workloads.values().stream()
+                .filter(workload ->
+                        workload.id.kind().equals("DaemonSet") && voter.startsWith(workload.id.name() + "-voter-"))
+                .flatMap(Workload::live)
+                .anyMatch(pod -> SharedHosts.tagOf(pod.node()).equals(tag) && nowMillis - pod.createdMillis() < RETURN_NANOS / 1_000_000);
     }
 
     /** An overloaded node stalls its agent and its voters alike, and the first of their alerts speaks for all. */

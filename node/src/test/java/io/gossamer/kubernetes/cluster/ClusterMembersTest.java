@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.SharedHosts;
+import io.gossamer.kubernetes.model.Fields;
+import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.proto.AlertRecord;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,5 +31,19 @@ class ClusterMembersTest {
                 impaired("voter-0", "n1", 1),
                 impaired("voter-2", "n2", 3));
         assertThat(ClusterMembers.ofOverload(open, member)).isEqualTo(inhibitor);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mesh, n1, 60, true", "mesh, n1, 200, false", "mesh, n2, 60, false", "kube-proxy, n1, 60, false"})
+    void onlyAnAgentsOwnNewPodExcusesItsSilence(String daemonSet, String node, long seconds, boolean excused) {
+        Pod pod = Pod.of(Fields.parse("""
+                {metadata: {creationTimestamp: '1970-01-01T00:00:01Z', ownerReferences: [{controller: true, kind: DaemonSet, name: %s}]},
+                 spec: {nodeName: n1}}
+                """.formatted(daemonSet)));
+        ClusterState state = new ClusterState(
+                new ClusterState.Listing(List.of(pod), List.of(), List.of(), List.of(), List.of(), List.of()),
+                ClusterState.EMPTY);
+        assertThat(ClusterMembers.hasNewAgent(state, "mesh-voter-1", node, 1000 * seconds))
+                .isEqualTo(excused);
     }
 }
