@@ -42,11 +42,6 @@ final class FileSearch {
         return next;
     }
 
-    /** Whether this search trusts no modification time. */
-    boolean isThorough() {
-        return repeats == 0;
-    }
-
     /** The paths that a pattern stands for. One whose last part has no wildcard need not exist. */
     List<Path> expand(String pattern, BiConsumer<Path, IOException> failures) {
         List<Path> paths = List.of(Path.of("/"));

@@ -261,11 +261,6 @@ final class FollowedFile implements Closeable {
         }
     }
 
-    /** Whether it has not grown for so long that a search need only check its modification time. */
-    boolean isDormant(long nowNanos) {
-        return !rotated && isRead() && nowNanos - grownNanos > LINE_WAIT_NANOS;
-    }
-
     /** A rotated file is given up once it has been read and its writer has had time to reopen. */
     boolean isFinished(long nowNanos) {
         return rotated && size - position.getOffset() < encoding.width && nowNanos - grownNanos > LINE_WAIT_NANOS;

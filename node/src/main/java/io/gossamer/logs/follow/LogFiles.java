@@ -40,7 +40,7 @@ final class LogFiles implements Closeable {
     private static final int BATCH_ENTRIES = 1_000;
 
     private static final int BATCH_BYTES = 1 << 20;
-    private static final Set<String> COMPRESSED = Set.of("gz", "xz", "zst", "bz2", "zip", "lz4");
+    private static final Pattern COMPRESSED = Pattern.compile(".*\\.(gz|xz|zst|bz2|zip|lz4)");
     private static final Pattern ROTATION_SUFFIX = Pattern.compile("[._-](?:\\d|old|bak)");
 
     /** A file or directory that cannot be read. */
@@ -119,17 +119,14 @@ final class LogFiles implements Closeable {
     void search(List<FileSource> wanted, long nowNanos) {
         failures.clear();
         setSources(wanted);
+        List.copyOf(files.values()).forEach(file -> refresh(file, nowNanos));
         search = search.next();
-        files.values().stream()
-                .filter(file -> search.isThorough() || !file.isDormant(nowNanos))
-                .toList()
-                .forEach(file -> refresh(file, nowNanos));
         Set<String> matched = new HashSet<>();
         for (FileSource source : sources.values()) {
             int failuresBefore = failures.size();
             List<FileInfo> found =
                     search.expand(source.pattern(), (directory, e) -> fail(source, directory, e)).stream()
-                            .filter(path -> !isCompressed(path.toString())
+                            .filter(path -> !COMPRESSED.matcher(path.toString()).matches()
                                     && (!source.isDiscovered() || StandardLogs.mayFollow(path)))
                             .flatMap(path -> FileInfo.of(path).stream())
                             .sorted(Comparator.comparing(FileInfo::modified))
@@ -159,23 +156,15 @@ final class LogFiles implements Closeable {
         lastSearchNanos = OptionalLong.of(nowNanos);
     }
 
-    private static boolean isCompressed(String path) {
-        return COMPRESSED.contains(path.substring(path.lastIndexOf('.') + 1));
-    }
-
     private void visit(FileInfo info, FileSource source, long nowNanos) throws IOException {
         FollowedFile open = files.get(info.key());
         if (open != null) {
-            boolean written = !open.modified.equals(info.modified());
             open.modified = info.modified();
             open.renamed = !FileNames.text(info.path()).equals(open.position.getPath());
             // A pending batch must come out the same if it is offered again.
             if (open.position.getPendingLength() == 0 && !open.records.isCurrent(source)) {
                 open.records = new FileRecords(source, open.position.getPath(), node, zone, programs);
                 open.position.setPattern(source.pattern());
-            }
-            if (written && open.isDormant(nowNanos)) {
-                refresh(open, nowNanos);
             }
             return;
         }

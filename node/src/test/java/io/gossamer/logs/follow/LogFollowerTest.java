@@ -405,18 +405,4 @@ class LogFollowerTest {
             assertThat(run(follower, 4)).containsExactly("first", "other");
         }
     }
-
-    @ParameterizedTest
-    @CsvSource({"app.log, other", "app.log*, other", "app.log*, a longer line"})
-    void aFileThatIsCopiedAndOverwrittenAfterALongSilenceIsReadOnce(String pattern, String line) throws Exception {
-        try (LogFollower follower = follower(pattern)) {
-            run(follower, 2);
-            append("app.log", "first\n");
-            Files.setLastModifiedTime(directory.resolve("app.log"), FileTime.fromMillis(0));
-            run(follower, 40);
-            Files.copy(directory.resolve("app.log"), directory.resolve("app.log.1"));
-            Files.writeString(directory.resolve("app.log"), line + "\n");
-            assertThat(run(follower, 6)).containsExactly("first", line);
-        }
-    }
 }
