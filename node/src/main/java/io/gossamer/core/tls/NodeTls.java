@@ -2,9 +2,14 @@ package io.gossamer.core.tls;
 
 import io.gossamer.model.NodeId;
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.codec.http2.Http2SecurityUtil;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -12,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -30,6 +36,11 @@ public final class NodeTls {
 
     private static final String[] API_PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
     private static final int SESSIONS_MAX = 256;
+    private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            "h2");
 
     /** The certificates derived from the secret, shown to peers and shown to API clients. They are the same unless the operator supplies some. */
     public record Material(CertifiedKey automatic, CertifiedKey peer, CertifiedKey api, PeerTrust trust) {
@@ -131,23 +142,39 @@ public final class NodeTls {
     /** Peers present a certificate; API clients do not. */
     public synchronized SslContext grpcServer() {
         if (grpcServer == null) {
-            grpcServer = build(GrpcSslContexts.configure(server())
-                    .clientAuth(ClientAuth.OPTIONAL)
-                    .trustManager(peerTrustManager()));
+            grpcServer = server(ClientAuth.OPTIONAL, Http2SecurityUtil.CIPHERS, HTTP_2);
         }
         return grpcServer;
     }
 
     public synchronized SslContext httpServer() {
         if (httpServer == null) {
-            httpServer = build(server().trustManager(peerTrustManager()));
+            httpServer = server(ClientAuth.NONE, null, ApplicationProtocolConfig.DISABLED);
         }
         return httpServer;
     }
 
-    private SslContextBuilder server() {
-        return SslContextBuilder.forServer(new NodeKeyManager(material::forName))
-                .protocols(API_PROTOCOLS);
+    /** Avoids Netty's builder, whose self-test for servers loads Bouncy Castle's whole provider. Null means Netty's default ciphers. */
+    private SslContext server(ClientAuth clientAuth, @Nullable List<String> ciphers, ApplicationProtocolConfig alpn) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(
+                    new KeyManager[] {new NodeKeyManager(material::forName)},
+                    new TrustManager[] {peerTrustManager()},
+                    null);
+            context.getServerSessionContext().setSessionCacheSize(SESSIONS_MAX);
+            return new JdkSslContext(
+                    context,
+                    false,
+                    ciphers,
+                    SupportedCipherSuiteFilter.INSTANCE,
+                    alpn,
+                    clientAuth,
+                    API_PROTOCOLS,
+                    false);
+        } catch (GeneralSecurityException failure) {
+            throw new IllegalStateException("Failed to set up TLS", failure);
+        }
     }
 
     private static SslContext build(SslContextBuilder builder) {
