@@ -1,13 +1,16 @@
 package io.gossamer.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossamer.bench.report.Releases;
 import io.gossamer.bench.traces.TraceServer;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.Needs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,6 +157,28 @@ class DistributionIT {
                 .filteredOn(line -> line.contains("source: file:") && !isLeftOutOfTheCache(line))
                 .as("TrainVerb does not know these classes")
                 .isEmpty();
+    }
+
+    @Test
+    void aDaemonMapsItsArchiveInPlaceAndTakesItsCryptographyFromIt() throws Exception {
+        Path loaded = directory.resolve("loaded");
+        Path launcher = Releases.withArchive(HOME.resolve("bin/gossamer"));
+        Map<String, String> secured = Map.of("network.secret", "the secret of one distribution test's mesh");
+        try (DaemonProcess daemon = new DaemonProcess(launcher, directory, "n1", List.of(), secured)) {
+            daemon.addVariable("GOSSAMER_JAVA_OPTS", "-Xlog:class+load:file=" + loaded);
+            URI https = URI.create(
+                    "https://127.0.0.1:" + TraceServer.of(daemon.start()).port());
+            assertThatThrownBy(https.toURL()::openStream)
+                    .as("the mesh's CA is not trusted here")
+                    .hasMessageContaining("PKIX");
+            assertThat(Files.readAllLines(Path.of("/proc/" + daemon.pid() + "/maps")))
+                    .as("relocation would make the whole archive writable")
+                    .anyMatch(line -> line.matches("80\\w{7}-\\w+ r--p .*/agent-.*\\.jsa"));
+        }
+        assertThat(Files.readAllLines(loaded))
+                .filteredOn(line -> line.contains(" org.bouncycastle."))
+                .anyMatch(line -> line.contains(".Ed25519 source: shared objects file"))
+                .noneMatch(line -> line.contains(".BouncyCastleProvider "));
     }
 
     @Test

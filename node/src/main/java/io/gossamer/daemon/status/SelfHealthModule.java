@@ -6,8 +6,10 @@ import io.gossamer.core.events.Topic;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.HeapTrimmer;
 import io.gossamer.core.os.MappedPages;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.os.SerialHeap;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.model.StorageHealth;
 import io.gossamer.network.links.LinksModule;
@@ -47,6 +49,9 @@ public final class SelfHealthModule implements NodeModule {
     public void start() {
         Niceness.placeVirtualMachine();
         Scheduler scheduler = context.scheduler();
+        SerialHeap.find()
+                .map(heap -> new HeapTrimmer(heap, context.clock()::monotonicNanos))
+                .ifPresent(trimmer -> scheduler.every(PAGES_PERIOD, "heap trim", trimmer::check));
         scheduler.every(PAGES_PERIOD, "page release", this::tendPages);
         scheduler.every(scheduler.files(), DISK_PERIOD, "disk check", this::watchSelf);
     }

@@ -1,0 +1,56 @@
+package io.gossamer.core.os;
+
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Returns the heap that the start or a burst of work needed, once the daemon is quiet. The serial collector resizes the heap only in a
+ * full collection, which a quiet daemon may not need for hours. Not thread-safe.
+ */
+@NullMarked
+public final class HeapTrimmer {
+    /** A small young generation is then collected every few seconds at most. */
+    private static final double QUIET_BYTES_PER_SECOND = 2 << 20;
+
+    private static final long GROWTH_BYTES_MIN = 4 << 20;
+
+    /** Trimming stops all threads, so it may take only one part in so many of the time. */
+    private static final int REST_PER_PAUSE = 2_000;
+
+    /** The heap of a virtual machine. */
+    public interface Heap {
+        long committedBytes();
+
+        /** An estimate of the bytes allocated since the last call. */
+        long takeAllocatedBytes();
+
+        /** Collects all garbage and releases most of the free space. */
+        void shrink();
+    }
+
+    private final Heap heap;
+    private final LongSupplier nanoTime;
+    private long checkedNanos;
+    private long restUntilNanos;
+    private long trimmedBytes;
+
+    public HeapTrimmer(Heap heap, LongSupplier nanoTime) {
+        this.heap = heap;
+        this.nanoTime = nanoTime;
+        this.checkedNanos = nanoTime.getAsLong();
+        this.restUntilNanos = checkedNanos;
+    }
+
+    /** Shrinks the heap if it has grown, and little was allocated since the last call. */
+    public void check() {
+        long now = nanoTime.getAsLong();
+        boolean quiet = heap.takeAllocatedBytes() <= QUIET_BYTES_PER_SECOND * (now - checkedNanos) / 1e9;
+        checkedNanos = now;
+        trimmedBytes = Math.min(trimmedBytes, heap.committedBytes());
+        if (quiet && now - restUntilNanos >= 0 && heap.committedBytes() >= trimmedBytes + GROWTH_BYTES_MIN) {
+            heap.shrink();
+            trimmedBytes = heap.committedBytes();
+            restUntilNanos = now + REST_PER_PAUSE * (nanoTime.getAsLong() - now);
+        }
+    }
+}
