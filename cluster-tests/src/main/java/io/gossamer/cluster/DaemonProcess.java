@@ -34,6 +34,7 @@ public final class DaemonProcess implements AutoCloseable {
     private final Map<String, String> settings;
     private List<String> prefix = List.of();
     private final Map<String, String> environment = new TreeMap<>();
+    private boolean shippedDefaults;
     private Process process;
     /** Nobody has asked it to end: if it does, that is a failure. */
     private boolean mustRun;
@@ -81,6 +82,12 @@ public final class DaemonProcess implements AutoCloseable {
         return this;
     }
 
+    /** Leaves host watching on, which tests otherwise turn off. */
+    public DaemonProcess withShippedDefaults() {
+        shippedDefaults = true;
+        return this;
+    }
+
     /** Uses another distribution from the next start on, as an upgrade or a rollback does. */
     public DaemonProcess useLauncher(Path other) {
         launcher = other;
@@ -108,7 +115,7 @@ public final class DaemonProcess implements AutoCloseable {
         }
         Map<String, String> all = new TreeMap<>(settings);
         // The machine is shared with other tests, so its load and their servers must raise no alert.
-        if (watchesHosts(launcher) && !environment.containsKey("GOSSAMER_HOST__WATCH")) {
+        if (!shippedDefaults && watchesHosts(launcher) && !environment.containsKey("GOSSAMER_HOST__WATCH")) {
             all.putIfAbsent("host.watch", "false");
         }
         all.put("network.ports.gossip", String.valueOf(portBase));

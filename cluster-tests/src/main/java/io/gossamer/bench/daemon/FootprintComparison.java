@@ -6,145 +6,148 @@ import io.gossamer.bench.report.Releases;
 import io.gossamer.bench.traces.AgentWorkload;
 import io.gossamer.bench.traces.TraceServer;
 import io.gossamer.cluster.DaemonProcess;
-import io.gossamer.cluster.MeshProcesses;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code footprint --against RELEASE [--settle T] [--seconds S]}: three voters of this build, which watch their host, run beside three of
- * another release. Both meshes have a secret. After T seconds (600), their memory and CPU time are measured over S idle seconds (120). Then
- * each mesh receives the spans of 2.5 requests a second for S seconds.
+ * {@code footprint --against RELEASE [--settle T] [--seconds S] [--busy B]}: three voters and a non-voter of this build run beside those of
+ * another release. After T seconds (600), their memory and CPU time are measured over S idle seconds (120). Then each mesh's voters
+ * receive the spans of 2.5 requests a second for B seconds (S).
  */
 @NullMarked
 final class FootprintComparison {
     private static final int VOTERS = 3;
     private static final int SAMPLE_SECONDS = 2;
     private static final int REQUESTS_PER_SAMPLE = 5;
-    private static final List<String> SIDES = List.of("current", "released");
+    private static final String CORE_PERCENT = "core_percent";
 
-    private final Figures figures = new Figures("footprint");
-    private final List<MeshProcesses> meshes;
+    private final InitialisedMesh current;
+    private final InitialisedMesh released;
+    private final Map<DaemonProcess, Map<String, Double>> readings = new HashMap<>();
 
-    private FootprintComparison(List<MeshProcesses> meshes) {
-        this.meshes = meshes;
+    private FootprintComparison(InitialisedMesh current, InitialisedMesh released) {
+        this.current = current;
+        this.released = released;
     }
 
     static boolean run(Call call, String release) throws Exception {
-        try (MeshProcesses ours = mesh(call.launcher());
-                MeshProcesses theirs = mesh(Releases.launcher(release))) {
-            FootprintComparison comparison = new FootprintComparison(List.of(ours, theirs));
-            comparison.start(!release.matches("0\\.[123]\\.0"));
+        try (InitialisedMesh current = new InitialisedMesh(call.launcher());
+                InitialisedMesh released = new InitialisedMesh(Releases.launcher(release))) {
+            FootprintComparison comparison = new FootprintComparison(current, released);
+            int seconds = call.number("seconds", 120);
+            comparison.start();
             Thread.sleep(call.number("settle", 600) * 1_000L);
-            comparison.measureIdle(call.number("seconds", 120));
-            comparison.measureBusy(call.number("seconds", 120));
-            return comparison.figures.end();
+            comparison.measureIdle(seconds);
+            current.awaitRole(VOTERS, false, VOTERS);
+            released.awaitRole(VOTERS, false, VOTERS);
+            comparison.measureBusy(call.number("busy", seconds));
+            return comparison.report();
         }
     }
 
-    private static MeshProcesses mesh(Path launcher) throws IOException, InterruptedException {
-        return new MeshProcesses(Releases.withArchive(launcher), Files.createTempDirectory("gossamer-footprint"));
-    }
-
-    private void start(boolean bothWatch) throws IOException {
-        double[][] seconds = new double[2][VOTERS];
-        for (int node = 0; node < VOTERS; node++) {
-            for (int side = 0; side < 2; side++) {
-                MeshProcesses mesh = meshes.get(side);
-                Map<String, String> settings =
-                        new HashMap<>(Map.of("network.secret", "the secret of one benchmark's mesh"));
-                if (side == 0 || bothWatch) {
-                    settings.put("host.watch", "true");
+    /** The fourth member of a mesh does not vote. */
+    private void start() throws IOException {
+        for (int node = 0; node <= VOTERS; node++) {
+            for (InitialisedMesh mesh : List.of(current, released)) {
+                if (node == VOTERS) {
+                    mesh.awaitRole(0, true, VOTERS);
                 }
-                List<String> seeds =
-                        node == 0 ? List.of() : List.of(mesh.daemons().get(0).gossipAddress());
-                long start = System.nanoTime();
-                TraceServer.of(mesh.add("n" + (node + 1), seeds, settings).start());
-                seconds[side][node] = (System.nanoTime() - start) / 1e9;
+                double seconds = mesh.grow();
+                readings(mesh.daemons().get(node)).put("start_seconds", seconds);
             }
         }
-        put("start_seconds", seconds);
-        meshes.forEach(mesh -> mesh.awaitVoters(VOTERS, 120));
     }
 
     private void measureIdle(int seconds) throws IOException, InterruptedException {
-        double[][] before = read(FootprintBench::cpuSeconds);
-        long start = System.nanoTime();
-        List<double[][]> samples = new ArrayList<>();
-        for (int i = 0; i < seconds / SAMPLE_SECONDS; i++) {
-            Thread.sleep(SAMPLE_SECONDS * 1_000L);
-            samples.add(read(FootprintComparison::rssMegabytes));
+        List<DaemonProcess> all = Stream.concat(current.daemons().stream(), released.daemons().stream())
+                .toList();
+        double[] before = new double[all.size()];
+        for (int i = 0; i < before.length; i++) {
+            before[i] = FootprintBench.cpuSeconds(all.get(i).pid());
         }
-        double[][] percent = read(FootprintBench::cpuSeconds);
-        double elapsed = (System.nanoTime() - start) / 1e9;
-        double[][] rss = new double[2][VOTERS];
-        for (int side = 0; side < 2; side++) {
-            for (int node = 0; node < VOTERS; node++) {
-                percent[side][node] = 100 * (percent[side][node] - before[side][node]) / elapsed;
-                for (double[][] sample : samples) {
-                    rss[side][node] += sample[side][node] / samples.size();
-                }
+        long start = System.nanoTime();
+        int samples = Math.max(1, seconds / SAMPLE_SECONDS);
+        for (int i = 0; i < samples; i++) {
+            Thread.sleep(SAMPLE_SECONDS * 1_000L);
+            for (DaemonProcess daemon : all) {
+                ResidentMemory.of(daemon.pid())
+                        .forEach((name, megabytes) -> readings(daemon).merge(name, megabytes / samples, Double::sum));
             }
         }
-        put("rss_mb", rss);
-        figures.atMost("rss_ratio", median(rss[0]) / median(rss[1]), 1);
-        figures.atMost("current_core_percent", median(percent[0]), 1);
-        figures.put("released_core_percent", median(percent[1]));
+        double elapsed = (System.nanoTime() - start) / 1e9;
+        for (int i = 0; i < before.length; i++) {
+            double used = FootprintBench.cpuSeconds(all.get(i).pid()) - before[i];
+            readings(all.get(i)).put(CORE_PERCENT, 100 * used / elapsed);
+        }
     }
 
     private void measureBusy(int seconds) throws IOException, InterruptedException {
+        List<DaemonProcess> voters =
+                Stream.concat(voters(current), voters(released)).toList();
         for (int i = 0; i < seconds / SAMPLE_SECONDS; i++) {
             List<byte[]> requests = AgentWorkload.recent((long) i * REQUESTS_PER_SAMPLE, REQUESTS_PER_SAMPLE);
-            for (int node = 0; node < VOTERS; node++) {
-                byte[] request = requests.get(node);
-                for (MeshProcesses mesh : meshes) {
-                    int status = TraceServer.of(mesh.daemons().get(node)).post("/v1/traces", "bench", request);
-                    if (status != 200) {
-                        throw new IOException("Spans were refused with status " + status);
-                    }
+            for (int node = 0; node < voters.size(); node++) {
+                int status = TraceServer.of(voters.get(node)).post("/v1/traces", "bench", requests.get(node % VOTERS));
+                if (status != 200) {
+                    throw new IOException("Spans were refused with status " + status);
                 }
             }
             Thread.sleep(SAMPLE_SECONDS * 1_000L);
         }
-        put("busy_rss_mb", read(FootprintComparison::rssMegabytes));
-    }
-
-    private interface Reading {
-        double of(long pid) throws IOException;
-    }
-
-    private double[][] read(Reading reading) throws IOException {
-        double[][] values = new double[2][VOTERS];
-        for (int side = 0; side < 2; side++) {
-            List<DaemonProcess> daemons = meshes.get(side).daemons();
-            for (int node = 0; node < VOTERS; node++) {
-                values[side][node] = reading.of(daemons.get(node).pid());
-            }
-        }
-        return values;
-    }
-
-    private static double rssMegabytes(long pid) throws IOException {
-        String line = Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
-                .filter(each -> each.startsWith("VmRSS"))
-                .findFirst()
-                .orElseThrow();
-        return (double) Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1e6;
-    }
-
-    private void put(String name, double[][] bySide) {
-        for (int side = 0; side < 2; side++) {
-            figures.put(SIDES.get(side) + "_" + name, median(bySide[side]));
+        for (DaemonProcess voter : voters) {
+            readings(voter).put("busy_rss_mb", value(ResidentMemory.of(voter.pid()), ResidentMemory.TOTAL));
         }
     }
 
-    private static double median(double[] values) {
-        return Arrays.stream(values).sorted().toArray()[values.length / 2];
+    private boolean report() {
+        Figures figures = new Figures("footprint");
+        Map<String, Double> ourVoter = medianVoter(current);
+        Map<String, Double> theirVoter = medianVoter(released);
+        Map<String, Double> ours = readings(current.daemons().get(VOTERS));
+        Map<String, Double> theirs = readings(released.daemons().get(VOTERS));
+        ourVoter.forEach((name, value) -> figures.put("current_" + name, value));
+        theirVoter.forEach((name, value) -> figures.put("released_" + name, value));
+        ours.forEach((name, value) -> figures.put("current_nonvoter_" + name, value));
+        theirs.forEach((name, value) -> figures.put("released_nonvoter_" + name, value));
+        figures.atMost("rss_ratio", ratio(ourVoter, theirVoter, ResidentMemory.TOTAL), 1);
+        figures.atMost("nonvoter_rss_ratio", ratio(ours, theirs, ResidentMemory.TOTAL), 0.7);
+        figures.put("nonvoter_private_ratio", ratio(ours, theirs, ResidentMemory.PRIVATE));
+        figures.atMost("current_" + CORE_PERCENT, value(ourVoter, CORE_PERCENT), 1);
+        figures.atMost("current_nonvoter_" + CORE_PERCENT, value(ours, CORE_PERCENT), 1);
+        return figures.end();
+    }
+
+    private Map<String, Double> medianVoter(InitialisedMesh mesh) {
+        Map<String, Double> medians = new TreeMap<>();
+        for (String name : readings(mesh.daemons().get(0)).keySet()) {
+            double[] values = voters(mesh)
+                    .mapToDouble(voter -> value(readings(voter), name))
+                    .sorted()
+                    .toArray();
+            medians.put(name, values[VOTERS / 2]);
+        }
+        return medians;
+    }
+
+    private Map<String, Double> readings(DaemonProcess daemon) {
+        return readings.computeIfAbsent(daemon, unused -> new TreeMap<>());
+    }
+
+    private static Stream<DaemonProcess> voters(InitialisedMesh mesh) {
+        return mesh.daemons().stream().limit(VOTERS);
+    }
+
+    private static double ratio(Map<String, Double> ours, Map<String, Double> theirs, String name) {
+        return value(ours, name) / value(theirs, name);
+    }
+
+    private static double value(Map<String, Double> readings, String name) {
+        return Objects.requireNonNull(readings.get(name), name);
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 /** The parts of a release run, with their figures and targets, in the order of the figures page. */
 final class Parts {
     private static final String BENCH = "cluster-tests/bench ";
-    private static final String PREVIOUS = "0.3.0";
+    private static final String PREVIOUS = "0.4.0";
 
     private static final String COUNT = "";
     private static final String SECONDS = " s";
@@ -259,25 +259,37 @@ final class Parts {
     }
 
     private static Part footprint() {
-        Figure relativeMemory = figure("Memory of an idle daemon, relative to " + PREVIOUS, "rss_ratio", TIMES)
-                .atMost(1);
+        Figure relativeMemory = figure(
+                        "Memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_rss_ratio", TIMES)
+                .atMost(0.7);
         return Part.of(
                 "footprint",
                 "Footprint",
                 BENCH + "footprint --against " + PREVIOUS + " --seconds 60",
-                13,
-                figure("Memory of an idle daemon", "current_rss_mb", MEGABYTES)
-                        .inReadme("Memory of an idle voter", relativeMemory, "that of " + PREVIOUS),
-                figure("Memory of an idle daemon of " + PREVIOUS, "released_rss_mb", MEGABYTES),
+                14,
+                figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
+                        .inReadme("Memory of an idle non-voter", relativeMemory, "that of " + PREVIOUS),
+                figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
+                figure("File-backed memory of an idle non-voter", "current_nonvoter_file_mb", MEGABYTES),
+                figure("Memory of an idle non-voter of " + PREVIOUS, "released_nonvoter_rss_mb", MEGABYTES),
                 relativeMemory,
-                figure("Share of a core that an idle daemon uses", "current_core_percent", PERCENT)
+                figure("Private memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_private_ratio", TIMES),
+                figure("Share of a core that an idle non-voter uses", "current_nonvoter_core_percent", PERCENT)
                         .atMost(1)
-                        .inReadme("Share of a core that an idle voter uses"),
+                        .inReadme("Share of a core that an idle non-voter uses"),
                 figure(
-                        "Share of a core that an idle daemon of " + PREVIOUS + " uses",
-                        "released_core_percent",
+                        "Share of a core that an idle non-voter of " + PREVIOUS + " uses",
+                        "released_nonvoter_core_percent",
                         PERCENT),
-                figure("Memory of a daemon that receives telemetry", "current_busy_rss_mb", MEGABYTES),
+                figure("Memory of an idle voter", "current_rss_mb", MEGABYTES),
+                figure("Private memory of an idle voter", "current_private_mb", MEGABYTES),
+                figure("File-backed memory of an idle voter", "current_file_mb", MEGABYTES),
+                figure("Memory of an idle voter, relative to " + PREVIOUS, "rss_ratio", TIMES)
+                        .atMost(1),
+                figure("Share of a core that an idle voter uses", "current_core_percent", PERCENT)
+                        .atMost(1),
+                figure("Share of a core that an idle voter of " + PREVIOUS + " uses", "released_core_percent", PERCENT),
+                figure("Memory of a voter that receives telemetry", "current_busy_rss_mb", MEGABYTES),
                 figure("Time to start", "current_start_seconds", SECONDS),
                 figure("Time that " + PREVIOUS + " takes to start", "released_start_seconds", SECONDS));
     }
