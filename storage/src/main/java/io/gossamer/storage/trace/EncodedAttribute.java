@@ -18,6 +18,7 @@ public final class EncodedAttribute {
     static final int VALUE_TAG = KeyValue.VALUE_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     static final int STRING_TAG = AnyValue.STRING_VALUE_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
+    private static final int INT_TAG = AnyValue.INT_VALUE_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT;
     private static final int CACHED_BYTES_MAX = 256;
     /** Threads share this without a lock: a race only costs encoding an attribute again. */
     private static final @Nullable EncodedAttribute[] CACHE = new EncodedAttribute[1024];
@@ -28,44 +29,52 @@ public final class EncodedAttribute {
     final long hash;
     final long keyHash;
     final long term;
-    /** The key's {@link String#hashCode}, which rules out most attributes in a search by key without loading theirs. */
-    final int keyCode;
+    /** See {@link AttributeKey}. */
+    final int roles;
 
+    private final boolean integer;
     private final String key;
     private final String text;
-    /** Null if the key and the text say everything. */
+    /** Null for a plain string or an integer, whose key and text say everything. */
     private final @Nullable KeyValue message;
 
     private @Nullable Object mark;
 
-    private EncodedAttribute(String key, String text, @Nullable KeyValue message) {
-        byte[] keyBytes = key.getBytes(UTF_8);
+    /** @param number the value if it is an {@code integer} without a message */
+    private EncodedAttribute(String key, String text, @Nullable KeyValue message, boolean integer, long number) {
+        AttributeKey prepared = AttributeKey.of(key);
         byte[] textBytes = text.getBytes(UTF_8);
-        this.key = key;
+        this.key = prepared.text;
         this.text = text;
         this.message = message;
-        keyCode = key.hashCode();
-        bytes = message == null || KeyValues.isPlainString(message)
-                ? encode(keyBytes, textBytes)
-                : message.toByteArray();
+        this.integer = integer;
+        if (message != null && !KeyValues.isPlainString(message)) {
+            bytes = message.toByteArray();
+        } else {
+            bytes = integer ? encode(prepared.bytes, number) : encode(prepared.bytes, textBytes);
+        }
         hash = Hashes.of(bytes);
-        keyHash = Hashes.of(keyBytes);
+        roles = prepared.roles;
+        keyHash = prepared.hash;
         term = Hashes.attributeTerm(keyHash, textBytes);
     }
 
     public static EncodedAttribute of(String key, String value) {
-        return new EncodedAttribute(key, value, key.isEmpty() ? Attributes.of(key, value) : null);
+        return key.isEmpty() ? of(Attributes.of(key, value)) : new EncodedAttribute(key, value, null, false, 0);
     }
 
     public static EncodedAttribute of(String key, long value) {
-        return new EncodedAttribute(key, Long.toString(value), Attributes.of(key, value));
+        return key.isEmpty()
+                ? of(Attributes.of(key, value))
+                : new EncodedAttribute(key, Long.toString(value), null, true, value);
     }
 
     public static EncodedAttribute of(KeyValue attribute) {
         int slot = Attributes.quickHash(attribute) & CACHE.length - 1;
         EncodedAttribute encoded = CACHE[slot];
         if (encoded == null || !KeyValues.same(attribute, encoded.message)) {
-            encoded = new EncodedAttribute(attribute.getKey(), Attributes.text(attribute.getValue()), attribute);
+            encoded = new EncodedAttribute(
+                    attribute.getKey(), Attributes.text(attribute.getValue()), attribute, false, 0);
             if (encoded.bytes.length <= CACHED_BYTES_MAX) {
                 CACHE[slot] = encoded;
             }
@@ -80,15 +89,25 @@ public final class EncodedAttribute {
     }
 
     private static byte[] encode(byte[] key, byte[] text) {
-        int valueSize = fieldSize(text.length);
+        return upToValue(key, fieldSize(text.length))
+                .varint(STRING_TAG)
+                .bytes(text)
+                .toArray();
+    }
+
+    private static byte[] encode(byte[] key, long number) {
+        return upToValue(key, 1 + CodedOutputStream.computeInt64SizeNoTag(number))
+                .varint(INT_TAG)
+                .varint(number)
+                .toArray();
+    }
+
+    private static ByteSink upToValue(byte[] key, int valueSize) {
         return new ByteSink(fieldSize(key.length) + fieldSize(valueSize))
                 .varint(KEY_TAG)
                 .bytes(key)
                 .varint(VALUE_TAG)
-                .varint(valueSize)
-                .varint(STRING_TAG)
-                .bytes(text)
-                .toArray();
+                .varint(valueSize);
     }
 
     private static int fieldSize(int length) {
@@ -105,11 +124,18 @@ public final class EncodedAttribute {
     }
 
     public boolean isString() {
-        return message == null || message.getValue().hasStringValue();
+        return message == null ? !integer : message.getValue().hasStringValue();
+    }
+
+    public boolean isInteger() {
+        return message == null ? integer : message.getValue().hasIntValue();
     }
 
     public KeyValue toMessage() {
-        return message == null ? Attributes.of(key, text) : message;
+        if (message != null) {
+            return message;
+        }
+        return integer ? Attributes.of(key, Long.parseLong(text)) : Attributes.of(key, text);
     }
 
     /** Notes that the attribute passed the check which the token stands for. Only the latest token is remembered. */

@@ -67,11 +67,12 @@ public record FlatSpan(
         return size;
     }
 
+    /** Finds an attribute whose {@link AttributeKey} has a role. */
     @Nullable
     EncodedAttribute find(String key) {
-        int hash = key.hashCode();
+
         for (EncodedAttribute attribute : attributes) {
-            if (attribute.keyCode == hash && attribute.key().equals(key)) {
+            if (attribute.roles != 0 && attribute.key().equals(key)) {
                 return attribute;
             }
         }

@@ -32,6 +32,11 @@ final class Hashes {
         return HASHER.hashLongLongToLong(first, second);
     }
 
+    /** Extends the hash of a sequence by that of its next element. */
+    static long append(long sequence, long element) {
+        return Long.rotateLeft(sequence, 23) * 0x9E3779B97F4A7C15L + element;
+    }
+
     /** The index term of an attribute; with an empty value, of the key's presence. */
     static long attributeTerm(long keyHash, String value) {
         return attributeTerm(keyHash, value.getBytes(UTF_8));

@@ -25,8 +25,27 @@ final class LongIntMap {
         return values[slot(key)] - 1;
     }
 
-    void put(long key, int value) {
+    /** Returns the value of a known key. A new key gets the map's size as its value, and returns {@link #ABSENT}. */
+    int getOrNumber(long key) {
         int slot = slot(key);
+        int known = values[slot] - 1;
+        if (known == ABSENT) {
+            set(slot, key, size);
+        }
+        return known;
+    }
+
+    /** Counts a key, starting at one. */
+    void increment(long key) {
+        int slot = slot(key);
+        set(slot, key, Math.max(1, values[slot]));
+    }
+
+    void put(long key, int value) {
+        set(slot(key), key, value);
+    }
+
+    private void set(int slot, long key, int value) {
         if (values[slot] == 0) {
             size++;
         }

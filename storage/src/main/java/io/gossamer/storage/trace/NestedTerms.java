@@ -34,16 +34,12 @@ final class NestedTerms {
         return true;
     }
 
-    static void ofEventsAndLinks(Row row, LongConsumer terms) {
-        if (row.remainder.length > 0 && row.record instanceof SpanRecord record) {
-            FlatSpan flat = record.flat();
-            Span span = flat != null ? flat.rest() : record.span();
-            for (int i = 0; i < span.getEventsCount(); i++) {
-                of(span.getEvents(i).getAttributesList(), terms);
-            }
-            for (int i = 0; i < span.getLinksCount(); i++) {
-                of(span.getLinks(i).getAttributesList(), terms);
-            }
+    static void ofEventsAndLinks(Span span, LongConsumer terms) {
+        for (int i = 0; i < span.getEventsCount(); i++) {
+            of(span.getEvents(i).getAttributesList(), terms);
+        }
+        for (int i = 0; i < span.getLinksCount(); i++) {
+            of(span.getLinks(i).getAttributesList(), terms);
         }
     }
 

@@ -19,7 +19,10 @@ public final class Origin {
     private final String scopeSchemaUrl;
     private final String node;
     private final String service;
+    private final boolean zipkin;
     private volatile long contentHash;
+    private volatile int encodedBytes;
+    private volatile long elements;
 
     public Origin(Resource resource, String resourceSchemaUrl, InstrumentationScope scope, String scopeSchemaUrl) {
         this(resource, resourceSchemaUrl, scope, scopeSchemaUrl, "");
@@ -36,6 +39,7 @@ public final class Origin {
         this.scope = scope;
         this.scopeSchemaUrl = scopeSchemaUrl;
         this.node = node;
+        this.zipkin = scope.getName().equals(ZIPKIN_SCOPE);
         this.service = Attributes.text(resource.getAttributesList(), Attributes.SERVICE_NAME);
     }
 
@@ -76,7 +80,7 @@ public final class Origin {
     }
 
     public boolean isZipkin() {
-        return scope.getName().equals(ZIPKIN_SCOPE);
+        return zipkin;
     }
 
     public Origin withNode(String name) {
@@ -93,6 +97,21 @@ public final class Origin {
             contentHash = Hashes.of(encode());
         }
         return contentHash;
+    }
+
+    int encodedBytes() {
+        if (encodedBytes == 0) {
+            encodedBytes = encode().length;
+        }
+        return encodedBytes;
+    }
+
+    long elements() {
+        if (elements == 0) {
+            elements = RecordBudget.elements(resource.getAttributesList())
+                    + RecordBudget.elements(scope.getAttributesList());
+        }
+        return elements;
     }
 
     byte[] encode() {

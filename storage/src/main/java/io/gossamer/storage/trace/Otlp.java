@@ -78,8 +78,9 @@ public final class Otlp {
         return records.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
+    /** Groups records as OTLP does, in order of their first appearance. */
     @SuppressWarnings("ReferenceEquality") // neighbours usually share one object, and comparing contents is slow
-    private static <T extends Telemetry> Collection<List<T>> byOrigin(List<T> records) {
+    public static <T extends Telemetry> Collection<List<T>> byOrigin(List<T> records) {
         Map<Map.Entry<Origin, String>, List<T>> groups = new LinkedHashMap<>();
         List<T> group = new ArrayList<>();
         for (T record : records) {

@@ -20,6 +20,8 @@ final class Part {
     static final int COMMON = 21;
     /** A {@link TermFilter} of the words in log records. Segments without logs and those before release 0.5 lack it. */
     static final int WORDS = 22;
+    /** See {@link SeekPoints}. Small segments and those before release 0.5 lack it. */
+    static final int SEEK = 23;
     /** The first bucket of the {@link TraceIndex}, stored with the last segment of a group. */
     static final int TRACE_INDEX = 64;
 

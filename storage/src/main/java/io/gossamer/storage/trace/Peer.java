@@ -2,7 +2,6 @@ package io.gossamer.storage.trace;
 
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,21 +86,37 @@ public record Peer(Type type, String name) {
     private static final int NAME_LENGTH_MAX = 200;
     private static final Set<String> CACHES = Set.of("redis", "valkey", "memcached", "hazelcast", "geode");
     private static final Map<String, Integer> INDEXES = new HashMap<>();
-    private static final int KEY_CODE_MASK = 1023;
-    /** Rules out most other keys by their hash code. */
-    private static final BitSet KEY_CODES = new BitSet();
+
+    private record Cached(long hash, Peer peer) {}
+
+    /** Threads share this without a lock: a race only costs deriving a peer again. */
+    private static final @Nullable Cached[] RECENT = new Cached[512];
 
     static {
         KEYS.forEach(key -> INDEXES.put(key, INDEXES.size()));
-        KEYS.forEach(key -> KEY_CODES.set(key.hashCode() & KEY_CODE_MASK));
     }
 
     public static Peer of(SpanRecord span) {
+        FlatSpan flat = span.flat();
+        if (flat == null) {
+            return derive(span);
+        }
+        long hash = span.peerHash + 2L * flat.kind() + (span.origin().isZipkin() ? 1 : 0);
+        int slot = (int) hash & (RECENT.length - 1);
+        Cached cached = RECENT[slot];
+        if (cached == null || cached.hash() != hash) {
+            cached = new Cached(hash, derive(span));
+            RECENT[slot] = cached.peer().name().length() <= NAME_LENGTH_MAX ? cached : null;
+        }
+        return cached.peer();
+    }
+
+    private static Peer derive(SpanRecord span) {
         @Nullable String[] values = new String[KEYS.size()];
         FlatSpan flat = span.flat();
         if (flat != null) {
             for (EncodedAttribute attribute : flat.attributes()) {
-                Integer index = KEY_CODES.get(attribute.keyCode & KEY_CODE_MASK) ? INDEXES.get(attribute.key()) : null;
+                Integer index = attribute.roles != 0 ? INDEXES.get(attribute.key()) : null;
                 if (index != null) {
                     values[index] = attribute.text();
                 }

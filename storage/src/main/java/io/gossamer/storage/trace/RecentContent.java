@@ -1,6 +1,7 @@
 package io.gossamer.storage.trace;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Content hashes of about the last 250,000 records, each with the segment it went to. A bucket is a small first-in, first-out list of
@@ -15,6 +16,19 @@ final class RecentContent {
     private final long[] entries = new long[BUCKETS * WAYS];
 
     private int segmentHighBits;
+
+    @SuppressWarnings("UnusedVariable") // keeps the compiler from dropping the loads
+    private long prefetched;
+
+    /** Loads the rows' buckets into the processor's cache. In a loop of their own, the misses overlap. */
+    void prefetch(List<Row> rows) {
+        long sum = 0;
+        for (int i = 0; i < rows.size(); i++) {
+            int start = bucketStart(rows.get(i).contentHash);
+            sum += entries[start] + entries[start + WAYS - 1];
+        }
+        prefetched = sum;
+    }
 
     /** Returns the newest segment with this content, or {@link LongIntMap#ABSENT}. */
     int get(long hash) {

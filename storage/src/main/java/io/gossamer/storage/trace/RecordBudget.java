@@ -27,7 +27,7 @@ public final class RecordBudget {
     /** Counts a record and returns whether the total is still within the budget. */
     public boolean add(Telemetry record) {
         if (origins.add(record.origin())) {
-            bytes += Math.max(record.origin().encode().length, ELEMENT_BYTES_MIN * elements(record.origin()));
+            bytes += Math.max(record.origin().encodedBytes(), ELEMENT_BYTES_MIN * elements(record.origin()));
         }
         long encoded =
                 (record instanceof SpanRecord span ? span.span() : ((LogEntry) record).log()).getSerializedSize();
@@ -62,11 +62,10 @@ public final class RecordBudget {
     }
 
     public static long elements(Origin origin) {
-        return elements(origin.resource().getAttributesList())
-                + elements(origin.scope().getAttributesList());
+        return origin.elements();
     }
 
-    private static long elements(List<KeyValue> attributes) {
+    static long elements(List<KeyValue> attributes) {
         long count = attributes.size();
         for (KeyValue attribute : attributes) {
             count += elements(attribute.getValue());
@@ -75,6 +74,9 @@ public final class RecordBudget {
     }
 
     private static long elements(AnyValue value) {
+        if (!value.hasKvlistValue() && !value.hasArrayValue()) {
+            return 0;
+        }
         long count = elements(value.getKvlistValue().getValuesList());
         for (AnyValue element : value.getArrayValue().getValuesList()) {
             count += 1 + elements(element);

@@ -2,9 +2,8 @@ package io.gossamer.storage.trace;
 
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
-import java.util.List;
-import java.util.Objects;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A span or log entry split into the columns of a segment. It is prepared and hashed outside the writer's lock. */
 final class Row {
@@ -14,8 +13,6 @@ final class Row {
     static final int UNTIMED = 8;
     /** Start delta and duration are stored in microseconds. */
     static final int MICROS = 16;
-
-    private static final byte[] NO_BYTES = {};
 
     final Telemetry record;
     final Origin origin;
@@ -30,23 +27,31 @@ final class Row {
 
     final SpanName name;
     final EncodedAttribute[] attributes;
-    final List<Span.Event> events;
+    /** The remainder of a span that has events or links. */
+    final @Nullable Span nested;
     /** Every field that has no column, as OTLP protobuf. */
     final byte[] remainder;
 
+    final long traceHash;
     final long shapeHash;
     final long contentHash;
 
     /** A record without any timestamp is indexed at the time that {@code fallbackNanos} gives for its trace. */
     Row(Telemetry record, ToLongFunction<TraceId> fallbackNanos) {
+        this(record, fallbackNanos, null);
+    }
+
+    Row(Telemetry record, ToLongFunction<TraceId> fallbackNanos, RowTemplate.@Nullable Cache templates) {
         this.record = record;
         origin = record.origin();
         traceId = record.traceId();
 
         long start;
         long time;
+        long remainderHash;
         if (record instanceof SpanRecord spanRecord) {
-            FlatSpan span = Objects.requireNonNullElseGet(spanRecord.flat(), () -> FlatSpan.of(spanRecord.span()));
+            FlatSpan flat = spanRecord.flat();
+            FlatSpan span = flat != null ? flat : FlatSpan.of(spanRecord.span());
             start = span.startNanos();
             time = start;
             spanId = span.spanId();
@@ -54,12 +59,15 @@ final class Row {
             durationNanos = span.endNanos() - start;
             flags = (spanRecord.error() ? ERROR : 0) | (spanRecord.shared() ? SHARED : 0) | (start == 0 ? UNTIMED : 0);
             kind = span.kind();
-            name = new SpanName(origin.service(), span.name(), spanRecord.remoteService());
             attributes = span.attributes();
-            events = span.rest().getEventsList();
-            remainder = span.rest().getSerializedSize() == 0
-                    ? NO_BYTES
-                    : span.rest().toByteArray();
+            String remote = spanRecord.remoteService();
+            RowTemplate template =
+                    templates == null ? new RowTemplate(origin, span, remote) : templates.of(origin, span, remote);
+            name = template.name;
+            shapeHash = template.shapeHash;
+            nested = template.nested;
+            remainder = template.remainder;
+            remainderHash = template.remainderHash;
         } else {
             LogEntry entry = (LogEntry) record;
             LogRecord log = entry.log();
@@ -72,7 +80,8 @@ final class Row {
             kind = entry.severity();
             name = new SpanName(origin.service(), "", "");
             attributes = EncodedAttribute.of(log.getAttributesList());
-            events = List.of();
+            shapeHash = shapeHash(origin, kind, name, LOG);
+            nested = null;
             remainder = log.toBuilder()
                     .clearTraceId()
                     .clearSpanId()
@@ -81,18 +90,23 @@ final class Row {
                     .clearAttributes()
                     .build()
                     .toByteArray();
+            remainderHash = Hashes.of(remainder);
         }
         indexNanos = time != 0 ? time : fallbackNanos.applyAsLong(traceId);
 
-        shapeHash = Hashes.mix(
-                Hashes.mix(origin.contentHash() + kind, Hashes.of(name.operation())),
-                Hashes.of(name.remoteService()) + (flags & LOG));
-        long hash = Hashes.mix(shapeHash, Hashes.of(traceId));
+        traceHash = Hashes.of(traceId);
+        long hash = Hashes.mix(shapeHash, traceHash);
         hash = Hashes.mix(hash, Hashes.mix(spanId, parentId));
-        hash = Hashes.mix(hash + Hashes.of(remainder), Hashes.mix(start, durationNanos));
+        hash = Hashes.mix(hash + remainderHash, Hashes.mix(start, durationNanos));
         for (EncodedAttribute attribute : attributes) {
-            hash = Long.rotateLeft(hash, 23) * 0x9E3779B97F4A7C15L + attribute.hash;
+            hash = Hashes.append(hash, attribute.hash);
         }
         contentHash = hash;
+    }
+
+    static long shapeHash(Origin origin, int kind, SpanName name, int logFlag) {
+        return Hashes.mix(
+                Hashes.mix(origin.contentHash() + kind, Hashes.of(name.operation())),
+                Hashes.of(name.remoteService()) + logFlag);
     }
 }

@@ -24,6 +24,11 @@ final class Segment implements StoredSpan {
     /** Loads a {@link Part}. The buffer may be shared, so it must not be moved. */
     interface Source {
         ByteBuffer load(int part) throws IOException;
+
+        /** {@link Part#SEEK}, which is empty if the segment has none. */
+        default ByteBuffer seekPoints() throws IOException {
+            return ByteBuffer.allocate(0);
+        }
     }
 
     private final Source source;
@@ -74,12 +79,26 @@ final class Segment implements StoredSpan {
         return true;
     }
 
+    /** Moves to the next row whose trace id has one of these low halves; false at the end. */
+    boolean nextOf(LongIntMap lowHalves) throws IOException {
+        while (next()) {
+            if (lowHalves.get(traceLow()) != LongIntMap.ABSENT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     int row() {
         return row;
     }
 
     boolean isLog() {
         return (flags & Row.LOG) != 0;
+    }
+
+    int shapeIndex() {
+        return shape;
     }
 
     Shape shape() {

@@ -35,6 +35,7 @@ final class SegmentBuilder {
     private final Set<String> names = new HashSet<>();
     private final long[] previousIds = new long[Segment.IDS_PER_ROW];
     private final LongConsumer nestedTerms = this::addTermOnce;
+    private ByteSink seekPoints = new ByteSink();
     private long previousStart;
     private int[] shapeBytes = new int[256];
     private int bytes;
@@ -51,6 +52,7 @@ final class SegmentBuilder {
         info = new SegmentInfo(info.id + 1);
         Arrays.setAll(columns, column -> new ByteSink(Math.min(BYTES_MAX, columns[column].size() * 9 / 8)));
         List.of(shapeIndexes, origins, ids, attributes, traces, keyHashes).forEach(LongIntMap::clear);
+        seekPoints = new ByteSink();
         shapes.clear();
         names.clear();
         Arrays.fill(journaled, 0);
@@ -66,6 +68,9 @@ final class SegmentBuilder {
     }
 
     void add(Row row) {
+        if (info.rows() > 0 && info.rows() % SeekPoints.BLOCK_ROWS == 0) {
+            endBlock(seekPoints);
+        }
         info.add(row);
         long delta = row.indexNanos - previousStart;
         previousStart = row.indexNanos;
@@ -79,14 +84,14 @@ final class SegmentBuilder {
         addId(1, row.traceId.low());
         addId(2, row.spanId);
         addId(3, row.parentId);
-        traces.put(Hashes.of(row.traceId), 0);
+        traces.put(row.traceHash, 0);
 
         ByteSink details = columns[Part.DETAILS].varint(row.attributes.length);
         for (EncodedAttribute encoded : row.attributes) {
-            int known = attributes.get(encoded.hash);
+            int known = attributes.getOrNumber(encoded.hash);
             details.varint(known + 1L);
             if (known == LongIntMap.ABSENT) {
-                attributes.put(encoded.hash, attributes.size());
+
                 columns[Part.ATTRIBUTES].bytes(encoded.bytes);
                 index(encoded);
             }
@@ -95,11 +100,24 @@ final class SegmentBuilder {
         if ((row.flags & Row.ERROR) != 0) {
             indexKey(Hashes.of("error"));
         }
-        for (Span.Event event : row.events) {
-            indexKey(Hashes.of(event.getName()));
+        if (row.nested != null) {
+            for (Span.Event event : row.nested.getEventsList()) {
+                indexKey(Hashes.of(event.getName()));
+            }
+            NestedTerms.ofEventsAndLinks(row.nested, nestedTerms);
         }
-        NestedTerms.ofEventsAndLinks(row, nestedTerms);
         countBytes(shape);
+    }
+
+    private void endBlock(ByteSink part) {
+        SeekPoints.writeBlockEnd(
+                part, columns[Part.DETAILS].size(), attributes.size(), columns[Part.ATTRIBUTES].size());
+    }
+
+    byte[] seekPoints() {
+        ByteSink part = new ByteSink().raw(seekPoints.toArray());
+        endBlock(part);
+        return part.toArray();
     }
 
     private void countBytes(int shape) {
@@ -127,9 +145,9 @@ final class SegmentBuilder {
         int code = 1;
         if (id != previousIds[field]) {
             previousIds[field] = id;
-            int known = ids.get(id);
+            int known = ids.getOrNumber(id);
             if (known == LongIntMap.ABSENT) {
-                ids.put(id, ids.size());
+
                 columns[Part.IDS].fixed64(id);
                 code = 0;
             } else {
@@ -140,12 +158,12 @@ final class SegmentBuilder {
     }
 
     private int shape(Row row) {
-        long key = withNode(row.shapeHash, row.origin);
-        if (shapeIndexes.get(key) == LongIntMap.ABSENT) {
-            shapeIndexes.put(key, shapes.size());
-            addShape(row);
+        int known = shapeIndexes.getOrNumber(withNode(row.shapeHash, row.origin));
+        if (known != LongIntMap.ABSENT) {
+            return known;
         }
-        return shapeIndexes.get(key);
+        addShape(row);
+        return shapes.size() - 1;
     }
 
     private static long withNode(long hash, Origin origin) {
@@ -184,7 +202,7 @@ final class SegmentBuilder {
     private void index(EncodedAttribute attribute) {
         indexKey(attribute.keyHash);
         addTerm(attribute.term);
-        if (!attribute.isString()) {
+        if (!attribute.isString() && !attribute.isInteger()) {
             NestedTerms.ofElements(attribute.keyHash, attribute.toMessage().getValue(), nestedTerms);
         }
     }
@@ -230,7 +248,11 @@ final class SegmentBuilder {
     }
 
     List<ByteBuffer> columns() {
-        return Arrays.stream(columns).map(ByteSink::view).toList();
+        List<ByteBuffer> views = new ArrayList<>(Part.COLUMNS);
+        for (ByteSink column : columns) {
+            views.add(column.view());
+        }
+        return views;
     }
 
     List<Segment.Shape> shapes() {

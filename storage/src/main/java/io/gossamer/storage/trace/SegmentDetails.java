@@ -1,7 +1,6 @@
 package io.gossamer.storage.trace;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
@@ -15,14 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** Reads the origins, attributes and remaining fields of a segment's rows, parsing each dictionary entry at most once. */
 final class SegmentDetails {
 
-    private final List<ByteString> originBytes = new ArrayList<>();
-    private final List<String> originNodes = new ArrayList<>();
+    private final List<ByteSource> encodedOrigins = new ArrayList<>();
     private final @Nullable Origin[] origins;
     private final byte[] dictionary;
-    private int[] entryOffsets = new int[1024];
+    private final ByteBuffer dictionaryColumn;
+    private final SeekPoints points;
+    /** Each plus one. They are found a block at a time, when they are first needed. */
+    private final int[] entryOffsets;
+
     private final @Nullable KeyValue[] entries;
     private final ByteBuffer column;
-    private final ByteSource in;
+    private ByteSource in;
     private int row = -1;
     private int nextNewEntry;
     private int[] references = new int[32];
@@ -30,28 +32,46 @@ final class SegmentDetails {
     private int remainderLength;
 
     SegmentDetails(Segment.Source source) throws IOException {
-        CodedInputStream originColumn = CodedInputStream.newInstance(source.load(Part.ORIGINS));
-        while (!originColumn.isAtEnd()) {
-            originBytes.add(originColumn.readBytes());
-            originNodes.add(originColumn.readString());
+        for (ByteSource column = new ByteSource(source.load(Part.ORIGINS)); column.hasMore(); ) {
+            encodedOrigins.add(
+                    new ByteSource(column.array(), column.position(), column.position() + column.remaining()));
+            column.skip(column.varint32());
+            column.skip(column.varint32());
         }
-        origins = new Origin[originBytes.size()];
-        ByteSource dictionaryColumn = new ByteSource(source.load(Part.ATTRIBUTES));
-        dictionary = dictionaryColumn.array();
-        int count = 0;
-        while (dictionaryColumn.hasMore()) {
-            if (count == entryOffsets.length) {
-                entryOffsets = Arrays.copyOf(entryOffsets, count * 2);
-            }
-            entryOffsets[count++] = dictionaryColumn.position();
-            dictionaryColumn.skip(dictionaryColumn.varint32());
-        }
-        entries = new KeyValue[count];
+        origins = new Origin[encodedOrigins.size()];
+        dictionaryColumn = source.load(Part.ATTRIBUTES);
+        dictionary = new ByteSource(dictionaryColumn).array();
+        points = SeekPoints.read(source.seekPoints(), dictionaryColumn);
+        entryOffsets = new int[points.entries()];
+        entries = new KeyValue[points.entries()];
         column = source.load(Part.DETAILS);
         in = new ByteSource(column);
     }
 
+    private int offsetOf(int entry) throws IOException {
+        if (entryOffsets[entry] == 0) {
+            findOffsets(points.blockOfEntry(entry));
+        }
+        return entryOffsets[entry] - 1;
+    }
+
+    private void findOffsets(int block) throws IOException {
+        ByteSource walk = new ByteSource(dictionaryColumn);
+        walk.skip(points.dictionaryOffset(block));
+        for (int entry = points.firstEntry(block), end = points.firstEntry(block + 1); entry < end; entry++) {
+            entryOffsets[entry] = walk.position() + 1;
+            walk.skip(walk.varint32());
+        }
+    }
+
     void advanceTo(int target) throws IOException {
+        int block = points.blockOfRow(target);
+        if (block * SeekPoints.BLOCK_ROWS > row + 1) {
+            row = block * SeekPoints.BLOCK_ROWS - 1;
+            nextNewEntry = points.firstEntry(block);
+            in = new ByteSource(column);
+            in.skip(points.detailsOffset(block));
+        }
         for (; row < target; row++) {
             referenceCount = in.varint32();
             if (referenceCount > references.length) {
@@ -69,7 +89,7 @@ final class SegmentDetails {
     Origin origin(int index) throws IOException {
         Origin origin = origins[index];
         if (origin == null) {
-            origin = Origin.decode(originBytes.get(index), originNodes.get(index));
+            origin = OriginCache.read(encodedOrigins.get(index));
             origins[index] = origin;
         }
         return origin;
@@ -113,8 +133,8 @@ final class SegmentDetails {
         int typeOffset = prefix.length + 2;
         BitSet matching = new BitSet();
         for (int index = 0; index < entries.length; index++) {
-            int length = dictionary[entryOffsets[index]];
-            int start = entryOffsets[index] + 1;
+            int length = dictionary[offsetOf(index)];
+            int start = offsetOf(index) + 1;
             boolean ruledOut = length > typeOffset
                     && (!sameRange(start, prefix, 0, prefix.length)
                             || !value.isEmpty()
@@ -161,8 +181,8 @@ final class SegmentDetails {
     }
 
     /** Returns which of the keys, each under 128 bytes, a dictionary entry has, or -1. The entry is not parsed. */
-    int keyAmong(int entry, byte[][] keys) {
-        int start = entryOffsets[entry];
+    int keyAmong(int entry, byte[][] keys) throws IOException {
+        int start = offsetOf(entry);
         while (dictionary[start] < 0) {
             start++;
         }
@@ -182,11 +202,15 @@ final class SegmentDetails {
     KeyValue entry(int index) throws IOException {
         KeyValue entry = entries[index];
         if (entry == null) {
-            ByteSource encoded = new ByteSource(dictionary, entryOffsets[index], dictionary.length);
+            ByteSource encoded = new ByteSource(dictionary, offsetOf(index), dictionary.length);
             entry = KeyValue.parseFrom(encoded.copy(encoded.varint32()));
             entries[index] = entry;
         }
         return entry;
+    }
+
+    ByteSource remainderSource() {
+        return new ByteSource(in.array(), in.position() - remainderLength, in.position());
     }
 
     ByteString remainder() {

@@ -43,8 +43,7 @@ final class SegmentInfo {
         spans++;
         errors += (row.flags & Row.ERROR) != 0 ? 1 : 0;
         maxDuration = Math.max(maxDuration, row.durationNanos);
-        long minute = row.indexNanos / MINUTE_NANOS;
-        spansPerMinute.put(minute, Math.max(0, spansPerMinute.get(minute)) + 1);
+        spansPerMinute.increment(row.indexNanos / MINUTE_NANOS);
     }
 
     byte[] encode() {

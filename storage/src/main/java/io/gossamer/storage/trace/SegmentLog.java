@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 
 /** One {@link Tier}: a sequence of sealed segments followed by the open one. Thread-safe; sealed segments are read without the lock. */
@@ -43,6 +44,9 @@ final class SegmentLog {
         List<Row> select(Segment.Source segment) throws IOException;
     }
 
+    /** The segments in which the complete groups before {@code endGroup}, which never change, may have the traces. */
+    private record IndexHits(Set<TraceId> traces, int endGroup, Set<Integer> ids) {}
+
     private final TraceDatabase database;
     private final ColumnFamilyHandle family;
     private final Tier tier;
@@ -60,6 +64,12 @@ final class SegmentLog {
 
     /** The sealed segments that are {@link SegmentUsage#moved}, and so out of order by age. */
     private final NavigableSet<Integer> moved = new TreeSet<>();
+
+    /** The values of {@link #sealed}, which every search copies. Null after a change. */
+    private @Nullable List<SegmentRef> sealedList;
+
+    /** A lookup asks for a trace's spans and then for its logs. */
+    private volatile @Nullable IndexHits lastLookup;
 
     private boolean moving;
 
@@ -114,6 +124,7 @@ final class SegmentLog {
 
     private void register(SegmentRef ref, SegmentUsage usage) {
         sealed.put(ref.info().id, ref);
+        sealedList = null;
         shares.add(usage);
         if (usage.moved()) {
             moved.add(ref.info().id);
@@ -156,6 +167,7 @@ final class SegmentLog {
      */
     synchronized void append(List<Row> rows, long nowMillis, int survivingFrom, Consumer<Telemetry> onDuplicate)
             throws IOException {
+        recent.prefetch(rows);
         boolean unwritten = false;
         for (Row row : rows) {
             int earlier = recent.get(row.contentHash);
@@ -254,6 +266,7 @@ final class SegmentLog {
             }
             if (common != null) {
                 batch.put(family, Part.key(id, Part.COMMON), common);
+                batch.put(family, Part.key(id, Part.SEEK), open.seekPoints());
             }
             for (int bucket = 0; endsGroup && bucket < TraceIndex.BUCKETS; bucket++) {
                 batch.put(family, Part.key(id, Part.TRACE_INDEX + bucket), traceIndex.encode(bucket));
@@ -288,8 +301,11 @@ final class SegmentLog {
 
     /** Returns the segments in arrival order, leaving out the open one if it lacks one of the terms. */
     synchronized List<SegmentRef> segments(List<Long> wanted) throws IOException {
-        List<SegmentRef> all = new ArrayList<>(sealed.values());
-        if (wanted.stream().allMatch(open::hasTerm)) {
+        if (sealedList == null) {
+            sealedList = new ArrayList<>(sealed.values());
+        }
+        List<SegmentRef> all = new ArrayList<>(sealedList);
+        if (wanted.isEmpty() || wanted.stream().allMatch(open::hasTerm)) {
             all.add(snapshotOfOpen());
         }
         return all;
@@ -318,10 +334,31 @@ final class SegmentLog {
             openGroup = TraceIndex.groupStart(open.info.id);
             hashesByBucket.forEach((bucket, hashes) ->
                     hashes.forEach(hash -> TraceIndex.search(traceIndex.bucket(bucket), openGroup, hash, ids)));
-            if (traces.stream().anyMatch(open::hasTrace)) {
-                ids.add(open.info.id);
+            for (TraceId trace : traces) {
+                if (open.hasTrace(trace)) {
+                    ids.add(open.info.id);
+                }
             }
         }
+        IndexHits hits = lastLookup;
+        if (hits == null || hits.endGroup() != openGroup || !hits.traces().equals(traces)) {
+            hits = new IndexHits(traces, openGroup, searchGroups(firstGroup, openGroup, hashesByBucket));
+            lastLookup = traces.size() == 1 ? hits : null;
+        }
+        ids.addAll(hits.ids());
+        List<SegmentRef> found = new ArrayList<>();
+        for (int id : ids) {
+            SegmentRef ref = segmentFrom(id);
+            if (ref.info().id == id) {
+                found.add(ref);
+            }
+        }
+        return found;
+    }
+
+    private Set<Integer> searchGroups(int firstGroup, int openGroup, Map<Integer, List<Long>> hashesByBucket)
+            throws IOException {
+        Set<Integer> ids = new HashSet<>();
         for (int group = firstGroup; group < openGroup; group += TraceIndex.GROUP_SIZE) {
             for (Map.Entry<Integer, List<Long>> entry : hashesByBucket.entrySet()) {
                 byte[] bucket =
@@ -336,14 +373,16 @@ final class SegmentLog {
                 }
             }
         }
-        List<SegmentRef> found = new ArrayList<>();
-        for (int id : ids) {
-            SegmentRef ref = segmentFrom(id);
-            if (ref.info().id == id) {
-                found.add(ref);
+        return ids;
+    }
+
+    boolean mayHaveLogs(TraceId trace) throws IOException {
+        for (SegmentRef ref : segmentsOf(Set.of(trace))) {
+            if (ref.info().logs > 0) {
+                return true;
             }
         }
-        return found;
+        return false;
     }
 
     synchronized int firstId() {
@@ -424,6 +463,7 @@ final class SegmentLog {
     /** Hides a segment. Its space is freed when its file goes. */
     synchronized void forget(SegmentRef ref) throws IOException {
         if (sealed.remove(ref.info().id) != null) {
+            sealedList = null;
             moved.remove(ref.info().id);
             terms.remove(ref.info().id);
             words.remove(ref.info().id);
@@ -465,20 +505,28 @@ final class SegmentLog {
     }
 
     private Segment.Source source(int id) {
-        return part -> {
-            TermCache cache = part == Part.TERMS ? terms : part == Part.WORDS ? words : null;
-            byte[] cached = cache == null ? null : cache.get(id);
-            byte[] value = cached != null ? cached : database.get(family, Part.key(id, part));
-            if (value == null && (part == Part.COMMON || part == Part.WORDS)) {
-                return ByteBuffer.allocate(0);
+        return new Segment.Source() {
+            @Override
+            public ByteBuffer seekPoints() throws IOException {
+                return load(Part.SEEK);
             }
-            if (value == null) {
-                throw new SegmentRef.ExpiredException();
+
+            @Override
+            public ByteBuffer load(int part) throws IOException {
+                TermCache cache = part == Part.TERMS ? terms : part == Part.WORDS ? words : null;
+                byte[] cached = cache == null ? null : cache.get(id);
+                byte[] value = cached != null ? cached : database.get(family, Part.key(id, part));
+                if (value == null && (part == Part.COMMON || part == Part.WORDS || part == Part.SEEK)) {
+                    return ByteBuffer.allocate(0);
+                }
+                if (value == null) {
+                    throw new SegmentRef.ExpiredException();
+                }
+                if (cache != null && cached == null) {
+                    cache.put(id, value);
+                }
+                return ByteBuffer.wrap(value);
             }
-            if (cache != null && cached == null) {
-                cache.put(id, value);
-            }
-            return ByteBuffer.wrap(value);
         };
     }
 

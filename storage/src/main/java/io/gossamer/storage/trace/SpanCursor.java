@@ -1,6 +1,5 @@
 package io.gossamer.storage.trace;
 
-import com.google.protobuf.UnsafeByteOperations;
 import io.gossamer.storage.trace.internal.Needle;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -16,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The spans of one segment as {@link SpanView}s. It loads only the parts that are asked for, and resolves an attribute key once. */
-final class SpanCursor implements SpanView {
+final class SpanCursor implements SpanView, Segment.Source {
     private static final int SHARED_ORIGINS_MAX = 1_024;
     private static final int SHARED_ORIGIN_BYTES_MAX = 4_096;
 
@@ -39,10 +38,16 @@ final class SpanCursor implements SpanView {
         this.ref = ref;
         this.node = node;
         this.sharedOrigins = sharedOrigins;
-        row = new Segment(this::part);
+        row = new Segment(this);
     }
 
-    private ByteBuffer part(int part) throws IOException {
+    @Override
+    public ByteBuffer seekPoints() throws IOException {
+        return ref.source().seekPoints();
+    }
+
+    @Override
+    public ByteBuffer load(int part) throws IOException {
         ByteBuffer loaded = parts[part];
         if (loaded == null) {
             loaded = part == Part.COMMON && (!ref.sealed() || ref.info().spans < CommonAttributes.ROWS_MIN)
@@ -74,7 +79,7 @@ final class SpanCursor implements SpanView {
     }
 
     private boolean mayContain(int part, Needle text) throws IOException {
-        ByteBuffer bytes = part(part);
+        ByteBuffer bytes = load(part);
         int end = bytes.arrayOffset() + bytes.limit();
         return text.find(bytes.array(), bytes.arrayOffset() + bytes.position(), end) < end;
     }
@@ -95,7 +100,7 @@ final class SpanCursor implements SpanView {
     private AttributeColumn column(String key) throws IOException {
         AttributeColumn column = columns.get(key);
         if (column == null) {
-            column = new AttributeColumn(key, this::part, ref.info().rows());
+            column = new AttributeColumn(key, this, ref.info().rows());
             columns.put(key, column);
         }
         return column;
@@ -138,7 +143,7 @@ final class SpanCursor implements SpanView {
     private List<Origin> origins() {
         if (origins.isEmpty()) {
             try {
-                for (ByteSource in = new ByteSource(part(Part.ORIGINS)); in.hasMore(); ) {
+                for (ByteSource in = new ByteSource(load(Part.ORIGINS)); in.hasMore(); ) {
                     origins.add(decode(in.copy(in.varint32())).withNode(in.string()));
                 }
             } catch (IOException e) {
@@ -152,7 +157,7 @@ final class SpanCursor implements SpanView {
         long hash = Hashes.of(bytes);
         Origin origin = sharedOrigins.get(hash);
         if (origin == null) {
-            origin = Origin.decode(UnsafeByteOperations.unsafeWrap(bytes), "");
+            origin = OriginCache.decode(bytes, 0, bytes.length);
             if (sharedOrigins.size() == SHARED_ORIGINS_MAX) {
                 sharedOrigins.clear();
             }

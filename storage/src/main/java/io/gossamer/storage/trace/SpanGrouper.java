@@ -2,7 +2,6 @@ package io.gossamer.storage.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -10,7 +9,6 @@ import io.opentelemetry.proto.trace.v1.SpanFlags;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,8 +27,8 @@ final class SpanGrouper {
     private final Segment row;
     private final List<SpanGroup> groups = new ArrayList<>();
     private final LongIntMap groupIndexes = new LongIntMap(256);
-    private final IdentityHashMap<Segment.Shape, Integer> shapes = new IdentityHashMap<>();
-    /** For each of the peer's keys, the current row's dictionary entry plus one. */
+
+    /** For each of the peer's keys, the dictionary entry of the last row that had it. */
     private final int[] entries = new int[KEYS.length];
     /** For each dictionary entry, the index of its key plus one. */
     private byte[] keyOfEntry = new byte[1024];
@@ -58,13 +56,16 @@ final class SpanGrouper {
         SpanKind kind = row.kind();
         boolean entry = kind == SpanKind.SPAN_KIND_SERVER || kind == SpanKind.SPAN_KIND_CONSUMER || row.parentId() == 0;
         List<SpanLink> links = List.of();
-        CodedInputStream rest = details.remainder().newCodedInput();
-        for (int tag = rest.readTag(); tag != 0; tag = rest.readTag()) {
+        for (ByteSource rest = details.remainderSource(); rest.hasMore(); ) {
+            int tag = rest.varint32();
             if (tag == FLAGS_TAG) {
-                entry |= (rest.readFixed32() & SpanFlags.SPAN_FLAGS_CONTEXT_IS_REMOTE_MASK_VALUE) != 0;
+                // The flag is in the second of four little-endian bytes.
+                rest.skip(Integer.BYTES);
+                entry |= ((rest.array()[rest.position() - 3] << 8) & SpanFlags.SPAN_FLAGS_CONTEXT_IS_REMOTE_MASK_VALUE)
+                        != 0;
             } else if (tag == LINKS_TAG) {
                 links = links.isEmpty() ? new ArrayList<>() : links;
-                links.add(SpanLink.of(Span.Link.parseFrom(rest.readBytes())));
+                links.add(SpanLink.of(Span.Link.parseFrom(rest.copy(rest.varint32()))));
             } else {
                 rest.skipField(tag);
             }
@@ -85,33 +86,39 @@ final class SpanGrouper {
     }
 
     private SpanGroup group(SegmentDetails details, SpanKind kind, boolean entry, boolean linked) throws IOException {
-        Arrays.fill(entries, 0);
+        int present = 0;
         for (int i = 0; i < details.attributeCount(); i++) {
             int index = details.attributeEntry(i);
-            int key = keyOf(details, index);
-            if (key > 0) {
-                entries[key - 1] = index + 1;
+            int key = keyOf(details, index) - 1;
+            if (key >= 0) {
+                entries[key] = index;
+                present |= 1 << key;
             }
         }
         // Values that differ from span to span would defeat the cache, so they are left out unless they are needed.
         boolean server = kind == SpanKind.SPAN_KIND_SERVER;
-        int keys = server || entries[Peer.HOST] != 0 ? Peer.URL : entries.length;
-        entries[PEER_PORT] = server ? 0 : entries[PEER_PORT];
+        if (server || (present & (1 << Peer.HOST)) != 0) {
+            present &= (1 << Peer.URL) - 1;
+        }
+        if (server) {
+            present &= ~(1 << PEER_PORT);
+        }
+        long hash = 4L * row.shapeIndex() + (entry ? 2 : 0) + (linked ? 1 : 0);
+        for (int left = present; left != 0; left &= left - 1) {
+            hash = Hashes.mix(hash, entries[Integer.numberOfTrailingZeros(left)]);
+        }
+        int known = groupIndexes.getOrNumber(hash);
+        return known != LongIntMap.ABSENT ? groups.get(known) : addGroup(details, present, entry, linked);
+    }
 
-        long hash =
-                4L * shapes.computeIfAbsent(row.shape(), shape -> shapes.size()) + (entry ? 2 : 0) + (linked ? 1 : 0);
-        for (int key = 0; key < keys; key++) {
-            hash = entries[key] == 0 ? hash : Hashes.mix(hash, entries[key]);
-        }
-        int known = groupIndexes.get(hash);
-        if (known != LongIntMap.ABSENT) {
-            return groups.get(known);
-        }
+    /** @param present a bit for each of the {@link #entries} that counts */
+    private SpanGroup addGroup(SegmentDetails details, int present, boolean entry, boolean linked) throws IOException {
+        SpanKind kind = row.kind();
         @Nullable String[] values = new String[entries.length];
-        for (int key = 0; key < keys; key++) {
-            values[key] = entries[key] == 0
+        for (int key = 0; key < values.length; key++) {
+            values[key] = (present & (1 << key)) == 0
                     ? null
-                    : Attributes.text(details.entry(entries[key] - 1).getValue());
+                    : Attributes.text(details.entry(entries[key]).getValue());
         }
         SpanGroup group = new SpanGroup(
                 row.shape().name(),
@@ -120,12 +127,12 @@ final class SpanGrouper {
                 linked,
                 Deployment.of(details.origin(row.shape().origin())),
                 Peer.of(kind, row.remoteService(), values));
-        groupIndexes.put(hash, groups.size());
+
         groups.add(group);
         return group;
     }
 
-    private int keyOf(SegmentDetails details, int entry) {
+    private int keyOf(SegmentDetails details, int entry) throws IOException {
         if (entry >= keyOfEntry.length) {
             keyOfEntry = Arrays.copyOf(keyOfEntry, 2 * entry);
         }

@@ -5,10 +5,20 @@ import static java.util.Objects.requireNonNull;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An OTLP span with its origin. A span without a timestamp starts at zero and ends at its duration. Immutable. */
 public final class SpanRecord implements Telemetry {
+    private static final String PEER_SERVICE = "peer.service";
+    private static final String PEER_NAME = "service.peer.name";
+    static final Set<String> RELATION_KEYS =
+            Set.of(Attributes.SHARED, Attributes.REMOTE_SERVICE, PEER_SERVICE, PEER_NAME);
+
+    /** For a flat span, a hash of the attributes from which its {@link Peer} is derived. */
+    final long peerHash;
+
+    private final boolean mayHaveRelation;
     private final Origin origin;
     private final @Nullable FlatSpan flat;
     private volatile @Nullable Span message;
@@ -16,6 +26,8 @@ public final class SpanRecord implements Telemetry {
     public SpanRecord(Origin origin, Span span) {
         this.origin = origin;
         flat = null;
+        peerHash = 0;
+        mayHaveRelation = true;
         message = span;
     }
 
@@ -23,6 +35,19 @@ public final class SpanRecord implements Telemetry {
     public SpanRecord(Origin origin, FlatSpan span) {
         this.origin = origin;
         flat = span;
+        int roles = 0;
+        long preferred = 0;
+        long fallback = 0;
+        for (EncodedAttribute attribute : span.attributes()) {
+            roles |= attribute.roles;
+            if ((attribute.roles & AttributeKey.PEER) != 0) {
+                preferred = Hashes.append(preferred, attribute.hash);
+            } else if (attribute.roles == AttributeKey.PEER_FALLBACK) {
+                fallback = Hashes.append(fallback, attribute.hash);
+            }
+        }
+        mayHaveRelation = (roles & AttributeKey.RELATION) != 0;
+        peerHash = (roles & AttributeKey.PEER_HOST) != 0 ? preferred : Hashes.append(preferred, fallback);
     }
 
     @Override
@@ -79,16 +104,19 @@ public final class SpanRecord implements Telemetry {
 
     /** Whether this is the server half of a Zipkin span that shares its id with the client half. */
     public boolean shared() {
-        return attribute(Attributes.SHARED).equals("true");
+        return mayHaveRelation && attribute(Attributes.SHARED).equals("true");
     }
 
     /** The service at the other end of the call, or empty if the span names none. */
     public String remoteService() {
+        if (!mayHaveRelation) {
+            return "";
+        }
         if (origin.isZipkin()) {
             return attribute(Attributes.REMOTE_SERVICE);
         }
-        String name = attribute("peer.service");
-        return name.isEmpty() ? attribute("service.peer.name") : name;
+        String name = attribute(PEER_SERVICE);
+        return name.isEmpty() ? attribute(PEER_NAME) : name;
     }
 
     private String attribute(String key) {

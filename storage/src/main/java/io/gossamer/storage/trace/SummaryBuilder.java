@@ -4,7 +4,6 @@ import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -58,13 +57,17 @@ final class SummaryBuilder {
         IdentityHashMap<SpanGroup, Integer> known = new IdentityHashMap<>();
         LongIntMap linkTargets = new LongIntMap(16);
         SpanGrouper.read(segment, span -> true, span -> {
-            int group = known.computeIfAbsent(span.group(), this::index);
+            Integer group = known.get(span.group());
+            if (group == null) {
+                group = index(span.group());
+                known.put(span.group(), group);
+            }
             count(group, span);
             if (GroupedSpan.partition(span.traceLow(), SpanSummaries.SAMPLE_ONE_IN) == 0) {
                 addToSample(group, span);
             }
-            for (SpanLink link : span.links()) {
-                linkTargets.put(SummaryBlock.linkEntry(link.traceId(), segment.info().id), 0);
+            for (int i = 0; i < span.links().size(); i++) {
+                linkTargets.put(SummaryBlock.linkEntry(span.links().get(i).traceId(), segment.info().id), 0);
             }
         });
         for (long entry : linkTargets.keys()) {
@@ -82,7 +85,7 @@ final class SummaryBuilder {
             cells.add(new Cell(group, minute));
         }
         long key = (long) index << BIN_BITS | SummaryCell.binOf(span.durationNanos());
-        counts.put(key, Math.max(0, counts.get(key)) + 1);
+        counts.increment(key);
 
         // Ties go to the greater id, so that examples do not depend on the order of arrival.
         Cell cell = cells.get(index);
@@ -181,8 +184,7 @@ final class SummaryBuilder {
 
     SummaryBlock build() {
         ByteSink totals = new ByteSink();
-        long[] keys = counts.keys();
-        Arrays.sort(keys);
+        long[] keys = RadixSort.sorted(counts.keys());
         int end = 0;
         for (int start = 0; start < keys.length; start = end) {
             long index = keys[start] >>> BIN_BITS;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** A 128-bit trace id. A 64-bit id has a zero high half. */
 public record TraceId(long high, long low) implements Comparable<TraceId> {
@@ -33,6 +34,17 @@ public record TraceId(long high, long low) implements Comparable<TraceId> {
     @Override
     public int compareTo(TraceId other) {
         return high == other.high ? Long.compareUnsigned(low, other.low) : Long.compareUnsigned(high, other.high);
+    }
+
+    /** Written out, because a record's own methods are slow until they are fully compiled. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TraceId that && low == that.low && high == that.high;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(high) + Long.hashCode(low);
     }
 
     @Override

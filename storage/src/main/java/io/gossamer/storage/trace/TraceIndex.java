@@ -44,7 +44,15 @@ final class TraceIndex {
 
     IntBuffer bucket(int bucket) {
         if (!sorted.get(bucket)) {
-            Arrays.sort(buckets[bucket], 0, sizes[bucket]);
+            int[] entries = buckets[bucket];
+            long[] keys = new long[sizes[bucket]];
+            for (int i = 0; i < keys.length; i++) {
+                keys[i] = (long) entries[i] - Integer.MIN_VALUE;
+            }
+            keys = RadixSort.sorted(keys);
+            for (int i = 0; i < keys.length; i++) {
+                entries[i] = (int) (keys[i] + Integer.MIN_VALUE);
+            }
             sorted.set(bucket);
         }
         return IntBuffer.wrap(buckets[bucket], 0, sizes[bucket]);

@@ -173,11 +173,12 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         ToLongFunction<TraceId> fallbackNanos = fallbackTimes(records, wallMillis.getAsLong());
         List<Telemetry> duplicates = new ArrayList<>();
         run(() -> {
+            RowTemplate.Cache templates = new RowTemplate.Cache();
             for (int from = 0; from < records.size(); from += ROWS_PER_WRITE) {
                 retention.beforeWrite(limits);
                 List<Row> rows = new ArrayList<>();
                 for (Telemetry record : records.subList(from, Math.min(records.size(), from + ROWS_PER_WRITE))) {
-                    rows.add(new Row(record, fallbackNanos));
+                    rows.add(new Row(record, fallbackNanos, templates));
                 }
                 log(tier).append(rows, now, 0, duplicates::add);
             }
@@ -244,6 +245,11 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         return found.get();
     }
 
+    /** False if the trace certainly has no log entry. Reads only the index. */
+    public boolean mayHaveLogs(TraceId trace) throws StorageException {
+        return call(() -> recent.mayHaveLogs(trace) || kept.mayHaveLogs(trace));
+    }
+
     /** Deletes all spans and logs. */
     public void clear() throws StorageException {
         run(() -> {
@@ -305,15 +311,15 @@ public final class TraceStore implements MetricSource, AutoCloseable {
             SegmentLog log, Collection<TraceId> traces, BooleanSupplier proceed, SegmentRef.Visitor visitor)
             throws IOException {
         Set<TraceId> wanted = new HashSet<>(traces);
-        LongIntMap lowHalves = new LongIntMap(64);
+        LongIntMap lowHalves = new LongIntMap(Math.max(64, Math.min(4_096, 8 * wanted.size())));
         wanted.forEach(trace -> lowHalves.put(trace.low(), 0));
         for (SegmentRef ref : log.segmentsOf(wanted)) {
             if (!proceed.getAsBoolean()) {
                 return;
             }
             ref.read(row -> {
-                while (row.next()) {
-                    if (lowHalves.get(row.traceLow()) != LongIntMap.ABSENT && wanted.contains(row.traceId())) {
+                while (row.nextOf(lowHalves)) {
+                    if (wanted.contains(row.traceId())) {
                         visitor.visit(row);
                     }
                 }
@@ -512,8 +518,9 @@ public final class TraceStore implements MetricSource, AutoCloseable {
     public long follow(Tier tier, long position, Consumer<TraceId> traces, Consumer<SpanSummary> visitor)
             throws StorageException {
         return call(() -> follow(log(tier), position, SegmentBuilder.ROWS_MAX, row -> {
-            if (!row.traceId().isZero()) {
-                traces.accept(row.traceId());
+            TraceId trace = row.traceId();
+            if (!trace.isZero()) {
+                traces.accept(trace);
             }
             if (!row.isLog()) {
                 visitor.accept(row);
