@@ -4,10 +4,11 @@ import io.gossamer.model.Tally;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TransferQueue;
 import java.util.function.Supplier;
 
 /**
@@ -22,13 +23,14 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private static final long KEEP_ALIVE_SECONDS = 30;
 
     private final ThreadPoolExecutor threads;
+    private final TransferQueue<Runnable> queue = new LinkedTransferQueue<>();
     private final Tally tally;
 
     /** @param factory makes daemon threads */
     public WorkerPool(ThreadFactory factory, int threadsMax, Tally tally) {
         this.tally = tally;
-        this.threads = new ThreadPoolExecutor(
-                threadsMax, threadsMax, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
+        this.threads =
+                new ThreadPoolExecutor(threadsMax, threadsMax, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, queue, factory);
         threads.setRejectedExecutionHandler((task, pool) -> tally.count("tasks_dropped", "closed"));
         threads.allowCoreThreadTimeOut(true);
     }
@@ -45,7 +47,10 @@ public final class WorkerPool implements Executor, AutoCloseable {
             tally.count("tasks_refused", "busy");
             return false;
         }
-        threads.execute(task);
+        // The executor would start another thread although one is idle.
+        if (!queue.tryTransfer(task)) {
+            threads.execute(task);
+        }
         return true;
     }
 

@@ -23,6 +23,7 @@ import io.gossamer.storage.trace.internal.FirstLogs;
 import io.gossamer.storage.trace.internal.LogScan;
 import io.gossamer.tracing.ingest.SkewedLogs;
 import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.TraceQueries;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,12 +53,19 @@ public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier na
                 around(store, request, expired, reply);
             } else if (LogTail.continues(request.getLogs())) {
                 arrivals(store, scan(request.getLogs(), expired), request, reply);
-            } else {
+            } else if (mayMatch(store, request.getLogs())) {
                 search(store, scan(request.getLogs(), expired), request, reply);
             }
         } catch (QueryException refused) {
             reply.setLogError(refused.getMessage());
         }
+    }
+
+    /** Every lookup of a trace asks for its logs, and the index can rule them out for less than it costs to prepare a scan. */
+    private static boolean mayMatch(TraceStore store, SearchLogsRequest filter) throws StorageException {
+        return filter.getTraceId().isEmpty()
+                || !filter.getFollow().isEmpty()
+                || store.mayHaveLogs(TraceQueries.parseId(filter.getTraceId()));
     }
 
     private PipelineScan scan(SearchLogsRequest filter, BooleanSupplier expired) {

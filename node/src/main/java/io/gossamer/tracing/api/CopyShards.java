@@ -111,7 +111,9 @@ final class CopyShards {
 
     /** Moves the nodes for which a copy answers from the failures to the answers. Blocks. */
     void standIn(Map<String, Member> members, ShardRequest request, Shards.Replies replies) {
-        if (request.hasRosters() || request.getLinks().getMinutesCount() > 0) {
+        if (replies.failures().isEmpty()
+                || request.hasRosters()
+                || request.getLinks().getMinutesCount() > 0) {
             return;
         }
         long now = clock.monotonicNanos();

@@ -13,6 +13,7 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.proto.Unreached;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.topology.HostDirectory;
 import io.gossamer.tracing.query.LocalShard;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads this node's shard directly and the others'  by gRPC, through relays in a large mesh. Members known to be down are reported without waiting for them. */
 final class MeshShards implements Shards {
@@ -57,11 +59,13 @@ final class MeshShards implements Shards {
 
     /** By name. A reinstalled host is listed twice for a while; the live identity wins. */
     private Map<String, Member> members() {
-        return membership.view().members().stream()
-                .filter(member ->
-                        member.state() != MemberState.LEFT && member.profile().supports(Capability.TRACE_QUERY))
-                .collect(Collectors.toMap(
-                        Member::name, member -> member, (a, b) -> a.state().isCounted() ? a : b));
+        Map<String, Member> byName = new HashMap<>();
+        for (Member member : membership.view().members()) {
+            if (member.state() != MemberState.LEFT && member.profile().supports(Capability.TRACE_QUERY)) {
+                byName.merge(member.name(), member, (a, b) -> a.state().isCounted() ? a : b);
+            }
+        }
+        return byName;
     }
 
     @Override
@@ -79,6 +83,11 @@ final class MeshShards implements Shards {
 
     @Override
     public Replies ask(Set<String> nodes, ShardRequest request) {
+        return ask(nodes, request, null);
+    }
+
+    @Override
+    public Replies ask(Set<String> nodes, ShardRequest request, @Nullable BiConsumer<String, List<SpanRecord>> direct) {
         Map<String, Member> members = members();
         Replies replies = new Replies(new HashMap<>(), new HashMap<>());
         List<NodeRef> peers = new ArrayList<>();
@@ -109,11 +118,15 @@ final class MeshShards implements Shards {
             from.forEach(node -> answers.put(node.getName(), ShardReply.getDefaultInstance()));
             answers.put(from.get(0).getName(), reply);
         };
-        CompletableFuture<List<Unreached>> pending =
-                bulk ? query.gather(peers, request, BULK_TIMEOUT, collect) : query.gather(peers, request, collect);
+        CompletableFuture<List<Unreached>> pending = peers.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : bulk ? query.gather(peers, request, BULK_TIMEOUT, collect) : query.gather(peers, request, collect);
         if (self != null) {
             try {
-                replies.answers().put(self, copies.readOwn(local, request));
+                replies.answers()
+                        .put(
+                                self,
+                                request.hasFetch() ? fetchOwn(self, request, direct) : copies.readOwn(local, request));
             } catch (CallFailure failed) {
                 replies.failures().put(self, failed.sentence());
             }
@@ -122,6 +135,12 @@ final class MeshShards implements Shards {
         replies.answers().putAll(answers);
         copies.standIn(members, request, replies);
         return replies;
+    }
+
+    /** The spans must stand under the same name as the reply, also while this node is being renamed. */
+    private ShardReply fetchOwn(
+            String self, ShardRequest request, @Nullable BiConsumer<String, List<SpanRecord>> direct) {
+        return local.read(request, direct == null ? null : (name, spans) -> direct.accept(self, spans));
     }
 
     @Override

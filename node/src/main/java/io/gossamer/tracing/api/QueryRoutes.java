@@ -65,11 +65,16 @@ public final class QueryRoutes {
                                     return true;
                                 })));
         registry.http()
-                .add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
-                    Q request =
-                            QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
-                    return pool.submit(() -> memory.with(budget -> json(call, handler.apply(request), budget)));
-                })
+                .add(
+                        HttpMethod.GET,
+                        JsonApi.PREFIX + "/" + path,
+                        Permission.READ,
+                        call -> pool.submit(() -> {
+                            Q request = QueryParameters.read(
+                                    method.parseRequest(InputStream.nullInputStream()), call.parameters());
+                            return memory.with(budget -> json(call, handler.apply(request), budget));
+                        }))
+                .onEventLoop()
                 .serves(Operation.json(method));
     }
 

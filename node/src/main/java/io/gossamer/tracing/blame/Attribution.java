@@ -2,6 +2,8 @@ package io.gossamer.tracing.blame;
 
 import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.HostFinding;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -397,7 +399,7 @@ public final class Attribution {
     /** A duration for a sentence, such as "1.25 ms". */
     public static String time(long nanos) {
         return nanos >= 1_000_000_000
-                ? String.format(Locale.ROOT, "%.2f s", nanos / 1e9)
-                : String.format(Locale.ROOT, nanos < 10_000_000 ? "%.2f ms" : "%.0f ms", nanos / 1e6);
+                ? BigDecimal.valueOf(nanos, 9).setScale(2, RoundingMode.HALF_UP) + " s"
+                : BigDecimal.valueOf(nanos, 6).setScale(nanos < 10_000_000 ? 2 : 0, RoundingMode.HALF_UP) + " ms";
     }
 }

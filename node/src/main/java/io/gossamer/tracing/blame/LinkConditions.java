@@ -65,6 +65,9 @@ final class LinkConditions {
     }
 
     private void add(List<ProbeWindow> windows, long atNanos, RemoteCall call, boolean reversed) {
+        if (windows.isEmpty()) {
+            return;
+        }
         ToLongFunction<ProbeWindow> distance =
                 window -> ProbeHistory.distance(window, atNanos, atNanos + call.clientNanos());
         hostImpaired |=
@@ -151,6 +154,9 @@ final class LinkConditions {
 
     /** The shortage most likely to have held the call: in transit on either host, or else in the callee. */
     Optional<HostFinding> shortage(boolean inTransit) {
+        if (shortages.isEmpty()) {
+            return Optional.empty();
+        }
         return shortages.stream()
                 .filter(shortage -> {
                     boolean atCallee = shortage.getNode().equals(call.to());

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the host on which a span ran. That is the member which its resource names, or else the node that received it. The two differ
@@ -29,6 +28,7 @@ public final class Placement {
 
     private final Function<String, Optional<String>> lookup;
     private final Map<String, Optional<String>> members = new HashMap<>();
+    private final Map<Origin, Optional<String>> named = new HashMap<>();
 
     /** @param lookup finds the one member that has an address or host name */
     public Placement(Function<String, Optional<String>> lookup) {
@@ -43,6 +43,12 @@ public final class Placement {
         return LOOPBACK.contains(address) || address.startsWith("/");
     }
 
+    Optional<String> namedBy(SpanNode span) {
+        return span.records.isEmpty()
+                ? Optional.empty()
+                : named.computeIfAbsent(span.records.get(0).origin(), origin -> named(resource(span)));
+    }
+
     /** The member that a resource's attributes name. */
     public Optional<String> named(List<KeyValue> resource) {
         for (String key : HOST_KEYS) {
@@ -50,16 +56,15 @@ public final class Placement {
             if (value == null) {
                 continue;
             }
-            List<String> nodes = (value.hasArrayValue()
-                            ? value.getArrayValue().getValuesList().stream()
-                            : Stream.of(value))
-                    .map(Attributes::text)
-                    .filter(address -> !isLoopback(address))
-                    .flatMap(address -> nodeAt(address).or(() -> nodeAt(withoutDomain(address))).stream())
-                    .distinct()
-                    .toList();
+            Set<String> nodes = new HashSet<>();
+            for (AnyValue each : value.hasArrayValue() ? value.getArrayValue().getValuesList() : List.of(value)) {
+                String address = Attributes.text(each);
+                if (!isLoopback(address)) {
+                    nodeAt(address).or(() -> nodeAt(withoutDomain(address))).ifPresent(nodes::add);
+                }
+            }
             if (nodes.size() == 1) {
-                return Optional.of(nodes.get(0));
+                return Optional.of(nodes.iterator().next());
             }
         }
         return Optional.empty();
@@ -70,7 +75,6 @@ public final class Placement {
      * receiver is evidently a gateway; otherwise that name is taken for another name of the receiver.
      */
     public void place(List<SpanNode> spans) {
-        Map<Origin, Optional<String>> named = new HashMap<>();
         Map<Origin, Optional<String>> machineNames = new HashMap<>();
         Function<SpanNode, Optional<String>> machineOf =
                 span -> machineNames.computeIfAbsent(span.records.get(0).origin(), origin -> machine(span));
@@ -79,8 +83,7 @@ public final class Placement {
         List<SpanNode> described =
                 spans.stream().filter(span -> !span.records.isEmpty()).toList();
         for (SpanNode span : described) {
-            Optional<String> member =
-                    named.computeIfAbsent(span.records.get(0).origin(), origin -> named(resource(span)));
+            Optional<String> member = namedBy(span);
             Set<String> machines = machinesByReceiver.computeIfAbsent(span.host, absent -> new HashSet<>());
             member.or(() -> machineOf.apply(span)).ifPresent(machines::add);
             if (machines.size() > 1 || !member.orElse(span.host).equals(span.host)) {
@@ -88,7 +91,7 @@ public final class Placement {
             }
         }
         for (SpanNode span : described) {
-            Optional<String> member = named.getOrDefault(span.records.get(0).origin(), Optional.empty());
+            Optional<String> member = namedBy(span);
             span.host = member.or(() -> gateways.contains(span.host) ? machineOf.apply(span) : Optional.empty())
                     .orElse(span.host);
         }

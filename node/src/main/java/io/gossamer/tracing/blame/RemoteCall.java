@@ -1,6 +1,7 @@
 package io.gossamer.tracing.blame;
 
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -9,9 +10,11 @@ import java.net.URISyntaxException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * A call from one host to another.
@@ -48,6 +51,7 @@ public record RemoteCall(
             "messaging.message.body.size");
     private static final List<String> RESPONSE_SIZE_KEYS =
             List.of("http.response.body.size", "http.response.size", "http.response_content_length");
+    private static final Pattern SIZE = Pattern.compile("\\d{1,15}");
     private static final int NAME_LENGTH_MAX = 255;
 
     /**
@@ -66,6 +70,15 @@ public record RemoteCall(
         }
     }
 
+    /** The {@link #hops} of each span that makes a cross-host call. */
+    public static Map<SpanNode, List<RemoteCall>> hopsBySpan(List<SpanNode> spans, Placement placement) {
+        Map<SpanNode, List<RemoteCall>> hops = new HashMap<>();
+        for (SpanNode span : spans) {
+            of(span, placement).ifPresent(call -> hops.put(span, call.hops(placement)));
+        }
+        return hops;
+    }
+
     /** The cross-host call that a span makes, if any. The server spans of retries add up. */
     public static Optional<RemoteCall> of(SpanNode client, Placement placement) {
         boolean producer = client.kind == SpanKind.SPAN_KIND_PRODUCER;
@@ -74,10 +87,7 @@ public record RemoteCall(
         }
         List<SpanNode> servers = servers(client);
         List<String> addresses = addresses(client);
-        Optional<String> member = addresses.stream()
-                .filter(each -> servers.isEmpty() || !Placement.isLoopback(each))
-                .flatMap(each -> placement.nodeAt(each).stream())
-                .findFirst();
+        Optional<String> member = firstMember(addresses, servers.isEmpty(), placement);
         boolean unanswered = isUnanswered(client);
         long sent = largest(client, servers, REQUEST_SIZE_KEYS);
         long received = largest(client, servers, RESPONSE_SIZE_KEYS);
@@ -98,12 +108,14 @@ public record RemoteCall(
                             false,
                             details));
         }
-        SpanNode server = servers.stream()
-                .filter(each -> !each.host.equals(client.host))
-                .findFirst()
-                .orElse(servers.get(0));
+        SpanNode server = servers.size() == 1
+                ? servers.get(0)
+                : servers.stream()
+                        .filter(each -> !each.host.equals(client.host))
+                        .findFirst()
+                        .orElse(servers.get(0));
         // A server that names no host is where the client connected, whichever node received its span.
-        boolean hostNamed = placement.named(Placement.resource(server)).isPresent();
+        boolean hostNamed = placement.namedBy(server).isPresent();
         String host = !hostNamed && server.host.equals(client.host) ? member.orElse(server.host) : server.host;
         String via = via(client, server, host, member, addresses, placement);
         if (host.equals(client.host) && placement.nodeAt(via).isEmpty()) {
@@ -122,6 +134,16 @@ public record RemoteCall(
                         .sum(),
                 true,
                 new Details(client.service, server.service, unanswered, bytes, sent > received, via)));
+    }
+
+    private static Optional<String> firstMember(List<String> addresses, boolean withLoopback, Placement placement) {
+        for (String address : addresses) {
+            if ((withLoopback || !Placement.isLoopback(address))
+                    && placement.nodeAt(address).isPresent()) {
+                return placement.nodeAt(address);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The server spans that answer a client span: its children, also behind internal spans such as those of retries or middleware. */
@@ -152,12 +174,15 @@ public record RemoteCall(
     }
 
     private static long largest(SpanNode client, List<SpanNode> servers, List<String> keys) {
-        return Stream.concat(Stream.of(client), servers.stream())
-                .flatMap(span -> values(span, keys))
-                .filter(size -> size.matches("\\d{1,15}"))
-                .mapToLong(Long::parseLong)
-                .max()
-                .orElse(0);
+        List<String> sizes = values(client, keys);
+        for (SpanNode server : servers) {
+            sizes.addAll(values(server, keys));
+        }
+        long largest = 0;
+        for (String size : sizes) {
+            largest = SIZE.matcher(size).matches() ? Math.max(largest, Long.parseLong(size)) : largest;
+        }
+        return largest;
     }
 
     private static String via(
@@ -167,25 +192,34 @@ public record RemoteCall(
             Optional<String> addressed,
             List<String> addresses,
             Placement placement) {
-        Optional<String> between = Stream.concat(
-                        addressed.stream(), values(server, PEER_KEYS).flatMap(peer -> placement.nodeAt(peer).stream()))
-                .filter(node -> !node.equals(client.host) && !node.equals(serverHost))
-                .findFirst();
-        if (between.isPresent() || addressed.isPresent() || addresses.isEmpty()) {
-            return between.orElse("");
+        List<String> members = new ArrayList<>();
+        addressed.ifPresent(members::add);
+        for (String peer : values(server, PEER_KEYS)) {
+            placement.nodeAt(peer).ifPresent(members::add);
         }
-        List<String> ownNames = Stream.concat(
-                        Stream.of(server.service, Attributes.text(Placement.resource(server), "host.name")),
-                        values(server, List.of("network.local.address")))
-                .toList();
-        boolean direct = addresses.stream()
-                .anyMatch(address -> Placement.isLoopback(address)
-                        || ownNames.stream().anyMatch(name -> address.equals(name) || address.startsWith(name + ".")));
-        return direct ? "" : addresses.get(addresses.size() - 1);
+        for (String member : members) {
+            if (!member.equals(client.host) && !member.equals(serverHost)) {
+                return member;
+            }
+        }
+        if (addressed.isPresent() || addresses.isEmpty()) {
+            return "";
+        }
+        List<String> ownNames = values(server, List.of("network.local.address"));
+        ownNames.add(server.service);
+        ownNames.add(Attributes.text(Placement.resource(server), "host.name"));
+        for (String address : addresses) {
+            for (String name : ownNames) {
+                if (Placement.isLoopback(address) || address.equals(name) || address.startsWith(name + ".")) {
+                    return "";
+                }
+            }
+        }
+        return addresses.get(addresses.size() - 1);
     }
 
     static boolean isUnanswered(SpanNode client) {
-        return client.error && values(client, STATUS_KEYS).findAny().isEmpty();
+        return client.error && values(client, STATUS_KEYS).isEmpty();
     }
 
     /** False for the span of a client library that wraps the spans of its own calls. */
@@ -197,13 +231,13 @@ public record RemoteCall(
 
     /** Where the client connected, most exact first. */
     static List<String> addresses(SpanNode client) {
-        return Stream.of(
-                        values(client, PEER_KEYS),
-                        values(client, NAME_KEYS),
-                        values(client, URL_KEYS).flatMap(RemoteCall::hostOf))
-                .flatMap(each -> each)
-                .map(address -> Escape.truncate(withoutPort(address), NAME_LENGTH_MAX))
-                .toList();
+        List<String> addresses = values(client, PEER_KEYS);
+        addresses.addAll(values(client, NAME_KEYS));
+        for (String url : values(client, URL_KEYS)) {
+            hostOf(url).ifPresent(addresses::add);
+        }
+        addresses.replaceAll(address -> Escape.truncate(withoutPort(address), NAME_LENGTH_MAX));
+        return addresses;
     }
 
     private static String withoutPort(String address) {
@@ -214,19 +248,25 @@ public record RemoteCall(
         return colon > 0 && colon == address.lastIndexOf(':') ? address.substring(0, colon) : address;
     }
 
-    private static Stream<String> hostOf(String url) {
+    private static Optional<String> hostOf(String url) {
         try {
-            return Stream.ofNullable(new URI(url).getHost());
+            return Optional.ofNullable(new URI(url).getHost());
         } catch (URISyntaxException malformed) {
-            return Stream.empty();
+            return Optional.empty();
         }
     }
 
-    private static Stream<String> values(SpanNode span, List<String> keys) {
-        return keys.stream()
-                .flatMap(key -> span.records.stream()
-                        .map(record -> Attributes.text(record.span().getAttributesList(), key)))
-                .filter(value -> !value.isEmpty());
+    private static List<String> values(SpanNode span, List<String> keys) {
+        List<String> values = new ArrayList<>();
+        for (String key : keys) {
+            for (SpanRecord record : span.records) {
+                String value = Attributes.text(record.span().getAttributesList(), key);
+                if (!value.isEmpty()) {
+                    values.add(value);
+                }
+            }
+        }
+        return values;
     }
 
     /** The links that the call crossed, as far as they are known: two if it passed through another member. */

@@ -52,7 +52,7 @@ public final class TraceAttribution {
             List<CriticalPath.Section> criticalPath,
             ToLongFunction<SpanNode> start,
             ProbeHistory probes,
-            Placement placement) {
+            Map<SpanNode, List<RemoteCall>> hops) {
         this.tree = tree;
         this.probes = probes;
         for (CriticalPath.Section section : criticalPath) {
@@ -62,8 +62,7 @@ public final class TraceAttribution {
             }
         }
         for (SpanNode span : tree.spans()) {
-            RemoteCall.of(span, placement)
-                    .ifPresent(call -> call.hops(placement).forEach(hop -> judge(span, hop)));
+            hops.getOrDefault(span, List.of()).forEach(hop -> judge(span, hop));
             SpanNode parent = span.parent();
             if (span.kind == SpanKind.SPAN_KIND_CONSUMER && parent != null && !parent.host.equals(span.host)) {
                 calls.put(span, message(parent, span, start));

@@ -3,6 +3,7 @@ package io.gossamer.tracing.query;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.tracing.blame.Placement;
+import io.gossamer.tracing.blame.RemoteCall;
 import io.gossamer.tracing.tree.SpanNode;
 import io.gossamer.tracing.tree.SpanTree;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class AssembledTrace {
     private final Map<SpanRecord, Set<String>> otherReceivers = new HashMap<>();
     private @Nullable SpanTree tree;
     private @Nullable SpanTree outline;
+    private @Nullable Map<SpanNode, List<RemoteCall>> hops;
     private boolean partial;
     private long arrivalNanos;
     private long heapBytes;
@@ -99,8 +101,12 @@ public final class AssembledTrace {
         return nodes;
     }
 
-    Placement placement() {
-        return placement;
+    /** The links that each span's call crossed. */
+    Map<SpanNode, List<RemoteCall>> hops() {
+        if (hops == null) {
+            hops = RemoteCall.hopsBySpan(tree().spans(), placement);
+        }
+        return hops;
     }
 
     SpanTree tree() {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.LongStream;
 
 /** The link history that a batch of traces needs, read from both ends of each link in one round. */
 final class FetchedProbes implements ProbeHistory {
@@ -23,25 +22,25 @@ final class FetchedProbes implements ProbeHistory {
     private final Map<LinkMinute, List<ProbeWindow>> windows = new HashMap<>();
 
     FetchedProbes(QueryRun run, List<AssembledTrace> traces) {
+        Set<String> members = run.shards().nodes();
         Set<LinkMinute> wanted = new LinkedHashSet<>();
         for (AssembledTrace trace : traces) {
             for (SpanNode span : trace.tree().spans()) {
                 SpanNode parent =
                         Objects.requireNonNullElse(span.parent(), trace.tree().root());
                 if (!parent.host.equals(span.host)) {
-                    wanted.addAll(minutes(parent.host, span.host, parent.startNanos));
-                    wanted.addAll(minutes(span.host, parent.host, span.startNanos));
+                    want(members, parent.host, span.host, parent.startNanos, wanted);
+                    want(members, span.host, parent.host, span.startNanos, wanted);
                 }
-                RemoteCall.of(span, trace.placement()).stream()
-                        .flatMap(call -> call.hops(trace.placement()).stream())
-                        .forEach(hop -> {
-                            wanted.addAll(minutes(hop.from(), hop.to(), hop.startNanos()));
-                            wanted.addAll(minutes(hop.to(), hop.from(), hop.serverStartNanos()));
-                        });
+                for (RemoteCall hop : trace.hops().getOrDefault(span, List.of())) {
+                    want(members, hop.from(), hop.to(), hop.startNanos(), wanted);
+                    want(members, hop.to(), hop.from(), hop.serverStartNanos(), wanted);
+                }
             }
         }
-        Set<String> members = run.shards().nodes();
-        wanted.removeIf(minute -> !members.contains(minute.getFrom()));
+        if (wanted.isEmpty()) {
+            return;
+        }
         ShardRequest.Builder request = ShardRequest.newBuilder();
         wanted.stream().limit(MINUTES_MAX).forEach(request.getLinksBuilder()::addMinutes);
         run.ask(wanted.stream().map(LinkMinute::getFrom).toList(), request).forEach((node, reply) -> {
@@ -54,8 +53,17 @@ final class FetchedProbes implements ProbeHistory {
         });
     }
 
+    private static void want(Set<String> members, String from, String to, long atNanos, Set<LinkMinute> wanted) {
+        if (members.contains(from)) {
+            wanted.addAll(minutes(from, to, atNanos));
+        }
+    }
+
     @Override
     public List<ProbeWindow> around(String from, String to, long atNanos) {
+        if (windows.isEmpty()) {
+            return List.of();
+        }
         return minutes(from, to, atNanos).stream()
                 .flatMap(minute -> windows.getOrDefault(minute, List.of()).stream())
                 .filter(window -> Math.abs(window.getStartNanos() - atNanos) <= REACH_NANOS)
@@ -63,11 +71,12 @@ final class FetchedProbes implements ProbeHistory {
     }
 
     private static List<LinkMinute> minutes(String from, String to, long atNanos) {
-        return LongStream.rangeClosed(
-                        (atNanos - REACH_NANOS) / TimeRange.MINUTE_NANOS,
-                        (atNanos + REACH_NANOS) / TimeRange.MINUTE_NANOS)
-                .mapToObj(minute -> key(from, to, minute))
-                .toList();
+        List<LinkMinute> minutes = new ArrayList<>();
+        long last = (atNanos + REACH_NANOS) / TimeRange.MINUTE_NANOS;
+        for (long minute = (atNanos - REACH_NANOS) / TimeRange.MINUTE_NANOS; minute <= last; minute++) {
+            minutes.add(key(from, to, minute));
+        }
+        return minutes;
     }
 
     private static LinkMinute key(String from, String to, long minute) {

@@ -9,7 +9,11 @@ import io.gossamer.proto.AppLog;
 import io.gossamer.proto.AppMetricSeries;
 import io.gossamer.proto.LogRangePart;
 import io.gossamer.proto.ShardReply;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.RecordBudget;
+import io.gossamer.storage.trace.SpanRecord;
 import java.io.IOException;
+import java.util.List;
 
 /** Estimates of heap use, for {@link ReadBudget}. Two encoded bytes can become a whole object, so encoded sizes are no guide. */
 public final class HeapSize {
@@ -25,6 +29,25 @@ public final class HeapSize {
     /** The heap that parsing an encoded message would take. Allocates nothing per field. */
     public static long parsed(Descriptor type, ByteString encoded) throws IOException {
         return encoded.size() + objects(type, encoded.newCodedInput(), 0);
+    }
+
+    /** The heap of parsed spans that share their origin. */
+    static long parsed(List<SpanRecord> spans) {
+        long elements = RecordBudget.elements(spans.get(0).origin());
+        for (SpanRecord span : spans) {
+            elements += 2 + RecordBudget.elements(span);
+        }
+        return encoded(spans) + elements * 2 * (MESSAGE_BYTES + STRING_BYTES);
+    }
+
+    /** About the size of the same spans in OTLP. */
+    static int encoded(List<SpanRecord> spans) {
+        Origin origin = spans.get(0).origin();
+        int bytes = origin.resource().getSerializedSize() + origin.scope().getSerializedSize();
+        for (SpanRecord span : spans) {
+            bytes += span.span().getSerializedSize();
+        }
+        return bytes;
     }
 
     private static long objects(Descriptor type, CodedInputStream in, int depth) throws IOException {

@@ -10,6 +10,7 @@ import io.gossamer.proto.ShardRequestOrBuilder;
 import io.gossamer.proto.SpanTotals;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanName;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceHit;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -113,6 +115,11 @@ public final class LocalShard {
     }
 
     public ShardReply read(ShardRequest request) {
+        return read(request, null);
+    }
+
+    /** @param direct takes this node's name and fetched spans, which then need not be encoded in the reply */
+    public ShardReply read(ShardRequest request, @Nullable BiConsumer<String, List<SpanRecord>> direct) {
         ShardReply.Builder reply = ShardReply.newBuilder();
         try {
             for (LinkMinute minute : request.getLinks().getMinutesList().stream()
@@ -134,7 +141,7 @@ public final class LocalShard {
             }
             Optional<TraceStore> open = store.get();
             if (open.isPresent()) {
-                inTurn(request, () -> read(open.get(), request, reply));
+                inTurn(request, () -> read(open.get(), request, reply, direct));
             }
             return reply.setNoStore(open.isEmpty()).build();
         } catch (StorageException failed) {
@@ -146,13 +153,18 @@ public final class LocalShard {
         }
     }
 
-    private void read(TraceStore open, ShardRequest asked, ShardReply.Builder reply) throws StorageException {
+    private void read(
+            TraceStore open,
+            ShardRequest asked,
+            ShardReply.Builder reply,
+            @Nullable BiConsumer<String, List<SpanRecord>> direct)
+            throws StorageException {
         ShardRequest request = asked.toBuilder()
                 .setLimit(Math.max(1, Math.min(LIMIT_MAX, asked.getLimit())))
                 .setMaxBytes(Math.max(1, Math.min(TraceFetcher.TRACE_BYTES_MAX, asked.getMaxBytes())))
                 .build();
         switch (request.getReadCase()) {
-            case FETCH -> ShardTraces.fetch(open, name.get(), request, reply);
+            case FETCH -> ShardTraces.fetch(open, name.get(), request, reply, direct);
             case FIND -> find(open, request, reply);
             case COUNTS -> {
                 reply.putAllSpansPerMinute(open.spansPerMinute(request.getFromNanos(), request.getToNanos()))

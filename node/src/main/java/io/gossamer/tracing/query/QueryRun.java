@@ -3,15 +3,18 @@ package io.gossamer.tracing.query;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.trace.SpanRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one query across its rounds of requests. A node that fails is not asked again, so it costs one timeout per query, and it
@@ -52,7 +55,9 @@ public final class QueryRun {
 
     /** Those of {@link #stores} that this query has asked already. */
     public Set<String> askedStores() {
-        return stores.stream().filter(asked::contains).collect(Collectors.toSet());
+        Set<String> both = new HashSet<>(stores);
+        both.retainAll(asked);
+        return both;
     }
 
     void restrictTo(Set<String> nodes) {
@@ -70,16 +75,27 @@ public final class QueryRun {
 
     /** Returns the answers in order of node name. They are charged to the budget until the next round. */
     public Map<String, ShardReply> ask(Collection<String> nodes, ShardRequest.Builder request) {
+        return ask(nodes, request, null);
+    }
+
+    /** The caller charges the spans that {@code direct} receives. */
+    Map<String, ShardReply> ask(
+            Collection<String> nodes,
+            ShardRequest.Builder request,
+            @Nullable BiConsumer<String, List<SpanRecord>> direct) {
         Set<String> targets = new HashSet<>(nodes);
         targets.removeAll(missing.keySet());
         if (targets.isEmpty()) {
             return Map.of();
         }
         asked.addAll(targets);
-        Shards.Replies replies = shards.ask(targets, request.build());
+        Shards.Replies replies = shards.ask(targets, request.build(), direct);
         memory.release(roundBytes);
         roundBytes = 0;
-        long bytes = replies.answers().values().stream().mapToLong(HeapSize::of).sum();
+        long bytes = 0;
+        for (ShardReply reply : replies.answers().values()) {
+            bytes += HeapSize.of(reply);
+        }
         memory.charge(bytes);
         roundBytes = bytes;
         missing.putAll(replies.failures());

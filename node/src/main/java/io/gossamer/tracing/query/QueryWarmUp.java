@@ -5,18 +5,23 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.GetTraceRequest;
+import io.gossamer.proto.SearchTracesReply;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.SpanRecord;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,16 +30,18 @@ import org.slf4j.LoggerFactory;
  * linked. It asks no other node. Not thread-safe.
  */
 public final class QueryWarmUp {
-    static final int ROUNDS_MAX = 40;
+    static final int ROUNDS_MAX = 130;
 
     /** Of all rounds together. A busy node, or one with huge traces, stops sooner. */
-    static final Duration TIME_MAX = Duration.ofSeconds(3);
+    static final Duration TIME_MAX = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryWarmUp.class);
-    private static final int ROUNDS_PER_STATISTICS = 8;
+    private static final int ROUNDS_PER_STATISTICS = 24;
     /** Keeps the rehearsal of statistics from growing the heap. */
     private static final int PAIRED_SPANS_MAX = 2_000;
 
+    private static final long SEARCHED_NANOS = Duration.ofHours(1).toNanos();
+    private static final int TERMS_MAX = 20;
     private static final Pattern PLAIN_TERM = Pattern.compile("[\\w.]{1,100}=[\\w./:-]{1,200}");
 
     private record OwnShard(LocalShard shard) implements Shards {
@@ -45,8 +52,15 @@ public final class QueryWarmUp {
 
         @Override
         public Replies ask(Set<String> nodes, ShardRequest request) {
+            return ask(nodes, request, null);
+        }
+
+        @Override
+        public Replies ask(
+                Set<String> nodes, ShardRequest request, @Nullable BiConsumer<String, List<SpanRecord>> direct) {
             return new Replies(
-                    nodes.contains(shard.name()) ? Map.of(shard.name(), shard.read(request)) : Map.of(), Map.of());
+                    nodes.contains(shard.name()) ? Map.of(shard.name(), shard.read(request, direct)) : Map.of(),
+                    Map.of());
         }
     }
 
@@ -54,6 +68,7 @@ public final class QueryWarmUp {
     private final SpanRecord span;
     private final Consumer<Message> replies;
     private final LongSupplier nanoTime;
+    private final Deque<String> terms = new ArrayDeque<>();
     private int rounds;
     private long spentNanos;
 
@@ -64,6 +79,11 @@ public final class QueryWarmUp {
         this.span = span;
         this.replies = replies;
         this.nanoTime = nanoTime;
+        span.span().getAttributesList().stream()
+                .map(attribute -> attribute.getKey() + "=" + Attributes.text(attribute.getValue()))
+                .filter(PLAIN_TERM.asMatchPredicate())
+                .limit(TERMS_MAX)
+                .forEach(terms::add);
     }
 
     /** Runs one round, and returns whether another should follow. Blocks. */
@@ -85,18 +105,20 @@ public final class QueryWarmUp {
         return ++rounds < ROUNDS_MAX && spentNanos < TIME_MAX.toNanos();
     }
 
-    /** The span's attributes take turns, because common and rare values are stored differently. */
+    /** The span's attributes take turns. One that a later trace has too is dropped, because only a rare one exercises the filters. */
     private Message search() {
-        List<String> terms = span.span().getAttributesList().stream()
-                .map(attribute -> attribute.getKey() + "=" + Attributes.text(attribute.getValue()))
-                .filter(PLAIN_TERM.asMatchPredicate())
-                .toList();
-        return queries.searchTraces(SearchTracesRequest.newBuilder()
-                .setAttributes(terms.isEmpty() ? "" : terms.get(rounds % terms.size()))
+        String term = terms.isEmpty() ? "" : terms.remove();
+        SearchTracesReply reply = queries.searchTraces(SearchTracesRequest.newBuilder()
+                .setAttributes(term)
                 .setStart(Timestamps.fromNanos(span.startNanos()))
-                .setEnd(Timestamps.fromNanos(span.startNanos() + 1))
+                .setEnd(Timestamps.fromNanos(span.startNanos() + (term.isEmpty() ? 1 : SEARCHED_NANOS)))
                 .setLimit(1)
                 .build());
+        if (reply.getTracesCount() > 0
+                && reply.getTraces(0).getTraceId().equals(span.traceId().toString())) {
+            terms.add(term);
+        }
+        return reply;
     }
 
     private Message statistics() {

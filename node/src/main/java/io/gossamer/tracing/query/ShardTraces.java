@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads traces by id from this node's store, for {@link TraceFetcher}. */
 final class ShardTraces {
@@ -47,7 +49,12 @@ final class ShardTraces {
         budget = new RecordBudget(request.getMaxBytes());
     }
 
-    static void fetch(TraceStore store, String node, ShardRequest request, ShardReply.Builder reply)
+    static void fetch(
+            TraceStore store,
+            String node,
+            ShardRequest request,
+            ShardReply.Builder reply,
+            @Nullable BiConsumer<String, List<SpanRecord>> direct)
             throws StorageException {
         ShardTraces read = new ShardTraces(store, request);
         if (request.getFetch().getOutlineRows() > 0) {
@@ -59,7 +66,12 @@ final class ShardTraces {
             read.loadImportant(read.matching(request.getFetch().getTraceqlList(), node));
         }
         read.load(span -> true);
-        Otlp.resourceSpans(List.copyOf(read.records)).forEach(spans -> reply.addResourceSpans(spans.toByteString()));
+        if (direct != null && !read.budget.isExceeded()) {
+            Otlp.byOrigin(List.copyOf(read.records)).forEach(spans -> direct.accept(node, spans));
+        } else {
+            Otlp.resourceSpans(List.copyOf(read.records))
+                    .forEach(spans -> reply.addResourceSpans(spans.toByteString()));
+        }
         read.arrivals.forEach(
                 (id, nanos) -> reply.addArrivalsBuilder().setTraceId(id.bytes()).setStartNanos(nanos));
         reply.setTruncated(read.budget.isExceeded());

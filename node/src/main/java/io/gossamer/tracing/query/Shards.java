@@ -2,11 +2,14 @@ package io.gossamer.tracing.query;
 
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The mesh as a query sees it: one shard per node, identified by the node's name. Implementations are thread-safe. */
 public interface Shards {
@@ -18,6 +21,12 @@ public interface Shards {
 
     /** Sends one request to several nodes and waits until each has answered or failed. */
     Replies ask(Set<String> nodes, ShardRequest request);
+
+    /** The same, but a shard in this process may pass the spans that it fetched to {@code direct}, and leave them out of its reply. */
+    default Replies ask(
+            Set<String> nodes, ShardRequest request, @Nullable BiConsumer<String, List<SpanRecord>> direct) {
+        return ask(nodes, request);
+    }
 
     /** The nodes that have left the mesh and are still remembered. */
     default Set<String> departed() {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /** Reads whole traces by id in bounded memory. A batch that turns out too large is split. */
 public final class TraceFetcher {
@@ -45,6 +46,9 @@ public final class TraceFetcher {
 
     /** Two lookups, and about two holders. */
     private static final int DIRECTORY_CALLS_PER_TRACE = 4;
+
+    /** Spans of one origin that were read from this node's own store, and so were never encoded. */
+    private record OwnSpans(String node, List<SpanRecord> spans) {}
 
     private TraceFetcher() {}
 
@@ -121,15 +125,24 @@ public final class TraceFetcher {
         ShardRequest.Builder request = ShardRequest.newBuilder()
                 .setMaxBytes(Math.max(NODE_BYTES_MIN, BATCH_BYTES / Math.max(1, nodes.size())));
         ids.forEach(id -> request.getFetchBuilder().addTraceIds(id.bytes()));
-        Map<String, ShardReply> replies = new TreeMap<>(run.ask(nodes, request));
-        replies.values().removeIf(reply -> reply.getResourceSpansCount() == 0 && !reply.getTruncated());
-        List<String> cut = replies.entrySet().stream()
-                .filter(reply -> reply.getValue().getTruncated())
-                .map(Map.Entry::getKey)
-                .toList();
+        List<OwnSpans> own = new ArrayList<>();
+        Map<String, ShardReply> replies = new TreeMap<>();
+        List<String> cut = new ArrayList<>();
+        run.ask(nodes, request, (node, spans) -> own.add(new OwnSpans(node, spans)))
+                .forEach((node, reply) -> {
+                    if (reply.getResourceSpansCount() > 0
+                            || reply.getTruncated()
+                            || (!own.isEmpty() && own.get(0).node().equals(node))) {
+                        replies.put(node, reply);
+                    }
+                    if (reply.getTruncated()) {
+                        cut.add(node);
+                    }
+                });
         if (!cut.isEmpty() && ids.size() > 1) {
             Set<String> holders = Set.copyOf(replies.keySet());
             replies.clear();
+            own.clear();
             fetch(run, holders, ids.subList(0, ids.size() / 2), filters, sink);
             fetch(run, holders, ids.subList(ids.size() / 2, ids.size()), filters, sink);
             return;
@@ -141,10 +154,13 @@ public final class TraceFetcher {
                     .filter(reply -> !reply.getKey().equals(node))
                     .mapToInt(reply -> reply.getValue().getSerializedSize())
                     .sum();
+            others += own.stream()
+                    .mapToInt(each -> HeapSize.encoded(each.spans()))
+                    .sum();
             replies.putAll(
                     run.ask(List.of(node), request.setMaxBytes(Math.max(NODE_BYTES_MIN, TRACE_BYTES_MAX - others))));
         }
-        List<AssembledTrace> traces = assemble(run, replies);
+        List<AssembledTrace> traces = assemble(run, replies, own);
         Set<String> partial = new HashSet<>(cut);
         partial.removeIf(node -> !Objects.requireNonNull(replies.get(node)).getTruncated());
         replies.clear();
@@ -186,22 +202,30 @@ public final class TraceFetcher {
         trace.addHeapBytes(bytes);
     }
 
-    private static List<AssembledTrace> assemble(QueryRun run, Map<String, ShardReply> replies) {
+    private static List<AssembledTrace> assemble(QueryRun run, Map<String, ShardReply> replies, List<OwnSpans> own) {
         Placement placement = new Placement(run.shards()::nodeAt);
         Map<TraceId, AssembledTrace> traces = new LinkedHashMap<>();
         replies.forEach((node, reply) -> {
+            ObjLongConsumer<List<SpanRecord>> add = (records, parsedBytes) -> {
+                for (SpanRecord record : records) {
+                    AssembledTrace trace =
+                            traces.computeIfAbsent(record.traceId(), id -> new AssembledTrace(id, placement));
+                    charge(run, trace, parsedBytes / records.size() + TREE_NODE_BYTES);
+                    trace.add(record, node);
+                }
+            };
+            for (OwnSpans each : own) {
+                if (each.node().equals(node)) {
+                    add.accept(each.spans(), HeapSize.parsed(each.spans()));
+                }
+            }
             for (ByteString bytes : reply.getResourceSpansList()) {
                 try {
                     long parsedBytes = HeapSize.parsed(ResourceSpans.getDescriptor(), bytes);
                     run.memory().charge(parsedBytes);
                     List<SpanRecord> records = Otlp.spans(List.of(ResourceSpans.parseFrom(bytes)));
                     run.memory().release(parsedBytes);
-                    for (SpanRecord record : records) {
-                        AssembledTrace trace =
-                                traces.computeIfAbsent(record.traceId(), id -> new AssembledTrace(id, placement));
-                        charge(run, trace, parsedBytes / records.size() + TREE_NODE_BYTES);
-                        trace.add(record, node);
-                    }
+                    add.accept(records, parsedBytes);
                 } catch (IOException malformed) {
                     run.warn("Spans from " + node + " could not be decoded and are left out.");
                 }

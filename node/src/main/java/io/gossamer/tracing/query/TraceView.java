@@ -20,6 +20,7 @@ import io.opentelemetry.proto.trace.v1.Span;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -40,6 +41,7 @@ final class TraceView {
     private final List<CriticalPath.Section> criticalPath;
     private final TraceAttribution calls;
     private final Map<SpanNode, Long> offsets = new HashMap<>();
+    private final Set<String> hosts = new LinkedHashSet<>();
     private final long originNanos;
 
     TraceView(AssembledTrace trace, ProbeHistory probes, boolean rawTimes) {
@@ -47,12 +49,13 @@ final class TraceView {
         this.rawTimes = rawTimes;
         spans = trace.tree().spans();
         clocks = rawTimes ? Map.of() : ClockOffset.ofHosts(trace.tree(), probes);
-        originNanos = spans.stream()
-                .filter(span -> span.timed)
-                .mapToLong(span -> corrected(span, span.startNanos))
-                .min()
-                .orElse(0);
+        long earliest = Long.MAX_VALUE;
         for (SpanNode span : spans) {
+            earliest = span.timed ? Math.min(earliest, corrected(span, span.startNanos)) : earliest;
+        }
+        originNanos = earliest == Long.MAX_VALUE ? 0 : earliest;
+        for (SpanNode span : spans) {
+            hosts.add(span.host);
             offsets.put(
                     span,
                     span.timed
@@ -60,7 +63,7 @@ final class TraceView {
                             : offsets.getOrDefault(span.parent(), 0L));
         }
         criticalPath = CriticalPath.of(trace.tree().root(), this::offset);
-        calls = new TraceAttribution(trace.tree(), criticalPath, this::offset, probes, trace.placement());
+        calls = new TraceAttribution(trace.tree(), criticalPath, this::offset, probes, trace.hops());
     }
 
     /** The verdict on each cross-host call, by its client span. */
@@ -77,10 +80,10 @@ final class TraceView {
     }
 
     private long durationNanos() {
-        long read = spans.stream()
-                .mapToLong(span -> offset(span) + span.durationNanos)
-                .max()
-                .orElse(0);
+        long read = 0;
+        for (SpanNode span : spans) {
+            read = Math.max(read, offset(span) + span.durationNanos);
+        }
         if (!trace.isPartial()) {
             return read;
         }
@@ -96,6 +99,16 @@ final class TraceView {
     TraceSummary summary(Set<String> link) {
         SpanNode root = trace.outline().root();
         List<SpanNode> all = trace.outline().spans();
+        int errors = 0;
+        int missingParents = 0;
+        Set<String> services = new LinkedHashSet<>();
+        for (SpanNode span : all) {
+            errors += span.error ? 1 : 0;
+            missingParents += span.isParentMissing() ? 1 : 0;
+            if (services.size() < SERVICES_MAX) {
+                services.add(span.service);
+            }
+        }
         TraceSummary.Builder summary = TraceSummary.newBuilder()
                 .setTraceId(trace.id().toString())
                 .setService(root.service)
@@ -103,15 +116,10 @@ final class TraceView {
                 .setDurationSeconds(durationNanos() / 1e9)
                 .setStart(Timestamps.fromNanos(trace.startNanos(0)))
                 .setSpans(all.size())
-                .setErrors((int) all.stream().filter(span -> span.error).count())
-                .setMissingParents(
-                        (int) all.stream().filter(SpanNode::isParentMissing).count())
-                .addAllServices(all.stream()
-                        .map(span -> span.service)
-                        .distinct()
-                        .limit(SERVICES_MAX)
-                        .toList())
-                .addAllNodes(spans.stream().map(span -> span.host).distinct().toList());
+                .setErrors(errors)
+                .setMissingParents(missingParents)
+                .addAllServices(services)
+                .addAllNodes(hosts);
         calls.summarize(link, summary);
         return summary.build();
     }
@@ -136,7 +144,7 @@ final class TraceView {
                     .setScope((origin.scope().getName() + " " + origin.scope().getVersion()).strip());
         }
         if (!rawTimes) {
-            spans.stream().map(span -> span.host).distinct().forEach(host -> {
+            hosts.forEach(host -> {
                 ClockOffset offset = clocks.getOrDefault(host, ClockOffset.ZERO);
                 reply.addClocksBuilder()
                         .setNode(host)

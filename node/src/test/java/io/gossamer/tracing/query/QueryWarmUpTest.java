@@ -45,6 +45,28 @@ final class QueryWarmUpTest {
     }
 
     @Test
+    void aValueThatLaterTracesShareIsSearchedOnlyOnce() throws Exception {
+        SpanRecord first = stored(span.with("http.route", "/a"));
+        SpanRecord later = new TestSpan(2, 1, 0, "web", SpanKind.SPAN_KIND_SERVER)
+                .with("http.route", "/a")
+                .build();
+        long start = first.startNanos() + 1_000_000;
+        mesh.stores
+                .get("n1")
+                .appendSpans(List.of(new SpanRecord(
+                        later.origin(),
+                        later.span().toBuilder()
+                                .setStartTimeUnixNano(start)
+                                .setEndTimeUnixNano(start + 1)
+                                .build())));
+        rounds(first, 0);
+
+        assertThat(replies(SearchTracesReply.class))
+                .extracting(reply -> reply.getTraces(0).getTraceId())
+                .containsOnlyOnce(later.traceId().toString());
+    }
+
+    @Test
     void slowRoundsEndItEarly() throws Exception {
         assertThat(rounds(stored(span), QueryWarmUp.TIME_MAX.toNanos() / 2)).isEqualTo(2);
     }

@@ -6,6 +6,7 @@ import io.gossamer.logs.query.LogShard;
 import io.gossamer.metrics.otlp.TestMetrics;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Real stores and the real query engine, joined by direct calls. */
@@ -72,6 +74,11 @@ public final class TestMesh implements Shards, AutoCloseable {
 
     @Override
     public Replies ask(Set<String> nodes, ShardRequest request) {
+        return ask(nodes, request, null);
+    }
+
+    @Override
+    public Replies ask(Set<String> nodes, ShardRequest request, BiConsumer<String, List<SpanRecord>> direct) {
         scans += request.hasScan() ? 1 : 0;
         fetchedIds += request.getFetch().getTraceIdsCount();
         Replies replies = new Replies(new HashMap<>(), new HashMap<>());
@@ -85,7 +92,8 @@ public final class TestMesh implements Shards, AutoCloseable {
                         minute -> List.of(),
                         () -> node);
                 shard.readLogsWith(new LogShard(() -> node, new SkewedLogs(), () -> 0));
-                replies.answers().put(node, shard.read(request));
+                // The first node coordinates.
+                replies.answers().put(node, shard.read(request, node.equals("n1") ? direct : null));
             }
         }
         return replies;

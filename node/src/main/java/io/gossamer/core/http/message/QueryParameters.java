@@ -129,6 +129,10 @@ public final class QueryParameters {
     }
 
     private FieldDescriptor field(String name) {
+        FieldDescriptor scalar = type.findFieldByName(name);
+        if (scalar != null && scalar.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+            return scalar;
+        }
         List<FieldDescriptor> fields = fields(type);
         return fields.stream()
                 .filter(field ->

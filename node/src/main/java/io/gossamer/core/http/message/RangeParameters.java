@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,6 +31,8 @@ public final class RangeParameters {
             List.of("baseline_since", "baseline_start"),
             List.of("baseline_until", "baseline_end"),
             List.of("step", "step_seconds"));
+
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
     private RangeParameters() {}
 
@@ -65,14 +68,16 @@ public final class RangeParameters {
     }
 
     static String snakeCase(String parameter) {
-        return parameter.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+        return CAPITAL.matcher(parameter).replaceAll("_$0").toLowerCase(Locale.ROOT);
     }
 
     private static Optional<String> preferred(String name) {
-        return NAMES.stream()
-                .filter(names -> names.contains(name))
-                .map(names -> names.get(0))
-                .findFirst();
+        for (List<String> names : NAMES) {
+            if (names.contains(name)) {
+                return Optional.of(names.get(0));
+            }
+        }
+        return Optional.empty();
     }
 
     static boolean isTimestamp(FieldDescriptor field) {
