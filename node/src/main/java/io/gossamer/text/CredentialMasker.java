@@ -22,10 +22,11 @@ public final class CredentialMasker {
     /** By the trigram of a word's last two characters and its follower. */
     private static final Map<Integer, List<Trigger>> TRIGGERS = triggers();
 
-    private static final boolean[] IS_TRIGGER = new boolean[1 << 15];
+    /** A bit for each trigram. */
+    private static final long[] IS_TRIGGER = new long[(1 << 15) / Long.SIZE];
 
     static {
-        TRIGGERS.keySet().forEach(trigram -> IS_TRIGGER[trigram] = true);
+        TRIGGERS.keySet().forEach(trigram -> IS_TRIGGER[trigram >>> 6] |= 1L << trigram);
     }
 
     private static final int STATEMENT_LENGTH_MAX = 4_096;
@@ -73,7 +74,7 @@ public final class CredentialMasker {
         int trigram = 0;
         for (int at = 0; at < text.length(); at++) {
             trigram = nextTrigram(trigram, text.charAt(at));
-            if (IS_TRIGGER[trigram]) {
+            if ((IS_TRIGGER[trigram >>> 6] & (1L << trigram)) != 0) {
                 masker = masker == null ? new CredentialMasker(text) : masker;
                 masker.tryRules(trigram, at);
             }

@@ -18,11 +18,11 @@ import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.SeriesStore;
 import io.gossamer.storage.trace.LogEntry;
-import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.tracing.clean.SpanProcessor;
 import io.gossamer.tracing.config.TracingConfig;
 import io.gossamer.tracing.ingest.GrpcReceiver;
@@ -100,7 +100,7 @@ public final class TracingModule implements NodeModule {
 
     private final CompletableFuture<Void> storeUsed = new CompletableFuture<>();
     private final AtomicLong diskBytes = new AtomicLong();
-    private final Topic<List<SpanRecord>> spans = new Topic<>("stored spans");
+    private final Topic<SpanBatch> spans = new Topic<>("stored spans");
     private final Topic<List<LogEntry>> sentLogs = new Topic<>("received logs");
     private final Topic<List<LogEntry>> hostLogs = new Topic<>("host logs");
     private final Topic<List<LoggedRequest>> loggedRequests = new Topic<>("logged requests");
@@ -180,7 +180,7 @@ public final class TracingModule implements NodeModule {
     }
 
     /** The spans of each request once they are stored, without duplicates. Published on the ingest thread. */
-    public Topic<List<SpanRecord>> spans() {
+    public Topic<SpanBatch> spans() {
         return spans;
     }
 

@@ -20,6 +20,7 @@ import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.alerts.Processes;
 import io.gossamer.tracing.alerts.RequestCounter;
@@ -127,9 +128,10 @@ final class ReplayedNode implements AutoCloseable {
                         now,
                         UNCOUNTED);
                 store.appendSpans(spans);
-                counter.add(spans);
-                watcher.add(spans);
-                access.addSpans(spans);
+                SpanBatch batch = new SpanBatch(spans);
+                counter.add(batch.requests());
+                watcher.add(batch);
+                access.addSpans(batch);
             }
             case LOGS ->
                 addLogs(cleaner.logs(

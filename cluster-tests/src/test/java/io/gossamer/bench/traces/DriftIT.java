@@ -35,10 +35,10 @@ final class DriftIT {
         IDLE_CLASSES(11_700, 10),
         /** Pools start and end their threads with the timing of calls. */
         IDLE_THREADS(40, 25),
-        BYTES_PER_SPAN(2_420, 20),
+        BYTES_PER_SPAN(1_460, 20),
         BYTES_PER_LOG_LINE(2_950, 20),
         BYTES_PER_SAMPLE(1_770, 20),
-        BYTES_PER_LOOKUP(1_110_000, 20);
+        BYTES_PER_LOOKUP(780_000, 20);
 
         final long recorded;
         final int headroomPercent;

@@ -1,7 +1,6 @@
 package io.gossamer.daemon.exporters;
 
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.storage.trace.SummaryCell;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.time.Clock;
 import java.time.Duration;
@@ -23,7 +22,7 @@ final class CalleeTracker {
     private static final Duration RECHECK_MAX = Duration.ofMinutes(10);
     private static final Duration IDLE = Duration.ofHours(1);
     private static final int TARGETS_MAX = 2_000;
-    private static final int HELD_MAX = 20_000;
+
     private static final int LOOKUPS_MAX = 2;
 
     /** Finds the service that answered a client span. Must not block. */
@@ -33,13 +32,11 @@ final class CalleeTracker {
 
     /** If the server is not {@code traced}, its name is an address. */
     interface Sink {
-        void add(String client, String server, boolean traced, boolean failed, long nanos, long count);
+        void add(String client, String server, boolean traced, OutcomeSeries.Counts calls);
     }
 
     /** A span without an address is told apart by its operation. */
     private record Key(String client, String address, String operation) {}
-
-    private record Held(boolean failed, int bin) {}
 
     private record Example(TraceId trace, long spanId, boolean failed, long seenNanos) {}
 
@@ -51,8 +48,8 @@ final class CalleeTracker {
         long usedNanos;
         long checkedNanos;
         long recheckNanos = RECHECK_MIN.toNanos() / 2;
-        /** The number of calls and the sum of their durations. */
-        final Map<Held, long[]> held = new HashMap<>();
+        /** The calls before the first check. */
+        final OutcomeSeries.Counts held = new OutcomeSeries.Counts();
 
         @Nullable
         Example example;
@@ -65,7 +62,7 @@ final class CalleeTracker {
     private final Clock clock;
     private final Sink sink;
     private final Map<Key, Target> targets = new HashMap<>();
-    private int held;
+
     private int lookups;
 
     CalleeTracker(Lookup lookup, Clock clock, Sink sink) {
@@ -74,12 +71,13 @@ final class CalleeTracker {
         this.sink = sink;
     }
 
-    void add(SpanRecord span, String client, String operation, String address) {
+    /** @param span one of the calls, which have all failed or all succeeded */
+    void add(SpanRecord span, String client, String operation, String address, OutcomeSeries.Counts calls) {
         Key key = new Key(client, address, address.isEmpty() ? operation : "");
         Target target =
                 targets.size() < TARGETS_MAX ? targets.computeIfAbsent(key, absent -> new Target()) : targets.get(key);
         if (target == null) {
-            sink.add(client, OutcomeSeries.OVERFLOW, false, span.error(), span.durationNanos(), 1);
+            sink.add(client, OutcomeSeries.OVERFLOW, false, calls);
             return;
         }
         long now = clock.monotonicNanos();
@@ -91,14 +89,11 @@ final class CalleeTracker {
                 : example.failed() && !span.error()) {
             target.example = new Example(span.traceId(), span.spanId(), span.error(), now);
         }
-        if (target.checked || held >= HELD_MAX) {
-            emit(key, target, span.error(), span.durationNanos(), 1);
-            return;
+        if (target.checked) {
+            emit(key, target, calls);
+        } else {
+            target.held.add(calls);
         }
-        long[] sums = target.held.computeIfAbsent(
-                new Held(span.error(), SummaryCell.binOf(span.durationNanos())), absent -> new long[2]);
-        held += sums[0]++ == 0 ? 1 : 0;
-        sums[1] += span.durationNanos();
     }
 
     /** Takes the results of finished lookups and starts those that are due. */
@@ -131,19 +126,19 @@ final class CalleeTracker {
         lookups--;
         target.lookup = null;
         target.example = null;
-        target.checked = true;
         target.checkedNanos = now;
         target.service = service.orElse(target.service);
         target.recheckNanos = Math.min(RECHECK_MAX.toNanos(), (service.isPresent() ? 20 : 2) * target.recheckNanos);
-        target.held.forEach((calls, sums) -> emit(key, target, calls.failed(), sums[1] / sums[0], sums[0]));
-        held -= target.held.size();
-        target.held.clear();
+        if (!target.checked) {
+            target.checked = true;
+            emit(key, target, target.held);
+        }
     }
 
-    private void emit(Key key, Target target, boolean failed, long nanos, long count) {
+    private void emit(Key key, Target target, OutcomeSeries.Counts calls) {
         boolean traced = !target.service.isEmpty();
         if (traced || !key.address().isEmpty()) {
-            sink.add(key.client(), traced ? target.service : key.address(), traced, failed, nanos, count);
+            sink.add(key.client(), traced ? target.service : key.address(), traced, calls);
         }
     }
 }

@@ -12,12 +12,11 @@ import io.gossamer.model.Tally;
 import io.gossamer.network.targets.TargetScheduler;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
-import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.requests.LoggedRequest;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -144,13 +143,12 @@ final class MeshSeries {
         targetStates = new TargetStates(up, context.clock().monotonicNanos());
     }
 
-    void onSpans(List<SpanRecord> spans) {
+    void onSpans(SpanBatch spans) {
         Map<String, OutcomeSeries.Counts> batch = new LinkedHashMap<>();
-        for (SpanRecord span : spans) {
-            SpanKind kind = span.kind();
-            if (kind == SpanKind.SPAN_KIND_SERVER || kind == SpanKind.SPAN_KIND_CONSUMER || span.parentId() == 0) {
-                batch.computeIfAbsent(span.service(), absent -> new OutcomeSeries.Counts())
-                        .add(span.error(), span.durationNanos(), 1);
+        for (SpanBatch.Group group : spans.groups()) {
+            if (group.shape().isEntry()) {
+                batch.computeIfAbsent(group.shape().service(), absent -> new OutcomeSeries.Counts())
+                        .add(group);
             }
         }
         batch.forEach(

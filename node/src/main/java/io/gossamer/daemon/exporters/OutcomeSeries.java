@@ -2,6 +2,8 @@ package io.gossamer.daemon.exporters;
 
 import io.gossamer.model.DelayHistogram;
 import io.gossamer.model.LinkSummary;
+import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
@@ -43,6 +45,9 @@ final class OutcomeSeries implements MultiCollector {
         10,
         Double.POSITIVE_INFINITY
     };
+    private static final long[] BOUND_NANOS = Arrays.stream(BOUNDS)
+            .mapToLong(seconds -> Math.round(seconds * 1e9))
+            .toArray();
     private static final long SWEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Names names;
@@ -78,9 +83,28 @@ final class OutcomeSeries implements MultiCollector {
             observe(nanos, count);
         }
 
+        void add(SpanBatch.Group group) {
+            List<SpanRecord> spans = group.spans();
+            for (int i = 0; i < spans.size(); i++) {
+                add(group.shape().failed(), spans.get(i).durationNanos(), 1);
+            }
+        }
+
+        void add(Counts other) {
+            attempts += other.attempts;
+            failures += other.failures;
+            sumSeconds += other.sumSeconds;
+            for (int i = 0; i < buckets.length; i++) {
+                buckets[i] += other.buckets[i];
+            }
+        }
+
         void observe(long nanos, long count) {
-            int found = Arrays.binarySearch(BOUNDS, nanos / 1e9);
-            buckets[found < 0 ? -found - 1 : found] += count;
+            int bucket = 0;
+            while (nanos > BOUND_NANOS[bucket]) {
+                bucket++;
+            }
+            buckets[bucket] += count;
             sumSeconds += nanos / 1e9 * count;
         }
     }
@@ -109,14 +133,6 @@ final class OutcomeSeries implements MultiCollector {
         }
     }
 
-    synchronized void addRequest(List<String> labels, boolean failed, long nanos) {
-        addRequests(labels, failed, nanos, 1);
-    }
-
-    synchronized void addRequests(List<String> labels, boolean failed, long nanos, long count) {
-        counts(labels).add(failed, nanos, count);
-    }
-
     /** For requests that are counted elsewhere. */
     synchronized void addFailures(List<String> labels, long count) {
         counts(labels).failures += count;
@@ -124,11 +140,7 @@ final class OutcomeSeries implements MultiCollector {
 
     /** Adds requests that the caller has summed, which is cheaper than finding the label set for each. */
     synchronized void addAll(List<String> labels, Counts batch) {
-        Counts counts = counts(labels);
-        counts.attempts += batch.attempts;
-        counts.failures += batch.failures;
-        counts.sumSeconds += batch.sumSeconds;
-        Arrays.setAll(counts.buckets, i -> counts.buckets[i] + batch.buckets[i]);
+        counts(labels).add(batch);
     }
 
     private Counts counts(List<String> labels) {

@@ -1,5 +1,6 @@
 package io.gossamer.daemon.exporters;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerFailures {
     private static final int SAMPLE_MAX = 100;
     private static final int BATCHES_MAX = 8;
+    private static final int CLIENT_SLOT_BITS = 14;
     private static final long PERIOD_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** Finds the client spans that recorded no failure, by their failed server spans. Must not block. */
@@ -52,10 +54,33 @@ final class ServerFailures {
     private @Nullable CompletableFuture<Map<SpanRecord, SpanRecord>> reading;
     private double weight;
 
+    /** Some recent calls whose client span arrived here and has failed too. Their traces need not be read. */
+    private long[] failedClients = {};
+
     ServerFailures(Lookup lookup, Clock clock, Sink sink) {
         this.lookup = lookup;
         this.clock = clock;
         this.sink = sink;
+    }
+
+    void addFailedClient(SpanRecord client) {
+        if (failedClients.length == 0) {
+            failedClients = new long[1 << CLIENT_SLOT_BITS];
+        }
+        long call = callHash(client, client.spanId());
+        failedClients[(int) (call >>> (Long.SIZE - CLIENT_SLOT_BITS))] = call;
+    }
+
+    private boolean hasFailedClient(SpanRecord server) {
+        long call = callHash(server, server.parentId());
+        return server.parentId() != 0
+                && failedClients.length > 0
+                && failedClients[(int) (call >>> (Long.SIZE - CLIENT_SLOT_BITS))] == call;
+    }
+
+    private static long callHash(SpanRecord span, long clientId) {
+        return Hashing.komihash5_0()
+                .hashLongLongLongToLong(span.traceId().high(), span.traceId().low(), clientId);
     }
 
     void add(SpanRecord server) {
@@ -76,6 +101,8 @@ final class ServerFailures {
                     Span.newBuilder()
                             .setTraceId(server.traceId().bytes())
                             .setSpanId(Ids.toBytes(server.spanId()))
+                            // The parent of a shared span is not its client.
+                            .setParentSpanId(Ids.toBytes(server.shared() ? server.spanId() : server.parentId()))
                             .build());
             if (slot == batch.sample.size()) {
                 batch.sample.add(identity);
@@ -101,7 +128,8 @@ final class ServerFailures {
                 && clock.monotonicNanos() - batches.getFirst().lastNanos >= CalleeTracker.SETTLE.toNanos()) {
             Batch batch = batches.remove();
             weight = (double) batch.spans / batch.sample.size();
-            reading = lookup.unawareClients(batch.sample);
+            batch.sample.removeIf(this::hasFailedClient);
+            reading = batch.sample.isEmpty() ? null : lookup.unawareClients(batch.sample);
         }
     }
 }

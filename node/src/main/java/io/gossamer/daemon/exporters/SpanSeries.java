@@ -2,15 +2,14 @@ package io.gossamer.daemon.exporters;
 
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
-import io.opentelemetry.proto.trace.v1.Status.StatusCode;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,8 +26,6 @@ final class SpanSeries {
     private static final String USER = "user";
 
     private static final String VIRTUAL = "virtual_node";
-
-    private record Shape(String service, String name, SpanKind kind, StatusCode status) {}
 
     private final OutcomeSeries spans;
     private final OutcomeSeries graph;
@@ -72,60 +69,60 @@ final class SpanSeries {
         registry.register(graph);
     }
 
-    synchronized void onSpans(List<SpanRecord> records) {
-        Map<Shape, OutcomeSeries.Counts> batch = new LinkedHashMap<>();
-        for (SpanRecord span : records) {
-            String service = label(span.service());
-            SpanKind kind = span.kind() == SpanKind.UNRECOGNIZED ? SpanKind.SPAN_KIND_UNSPECIFIED : span.kind();
-            String name =
-                    span.flat() == null ? span.span().getName() : span.flat().name();
-            StatusCode status = (span.flat() == null ? span.span() : span.flat().rest())
-                    .getStatus()
-                    .getCode();
-            batch.computeIfAbsent(new Shape(service, name, kind, status), absent -> new OutcomeSeries.Counts())
-                    .add(false, span.durationNanos(), 1);
-            switch (kind) {
-                case SPAN_KIND_SERVER -> {
-                    if (span.parentId() == 0 && !span.shared()) {
-                        graph.addRequest(List.of(USER, service, VIRTUAL), span.error(), span.durationNanos());
-                    } else if (span.error()) {
-                        serverFailures.add(span);
-                    }
-                }
-                case SPAN_KIND_CLIENT, SPAN_KIND_PRODUCER, SPAN_KIND_CONSUMER -> addCall(span, service, name);
-                default -> {}
-            }
-        }
-        batch.forEach((shape, counts) -> spans.addAll(
-                List.of(
-                        shape.service(),
-                        admit(spanNames, shape.service(), label(shape.name())),
-                        shape.kind().name(),
-                        shape.status().name()),
-                counts));
+    synchronized void onSpans(SpanBatch batch) {
+        batch.groups().forEach(this::add);
     }
 
-    private void addCall(SpanRecord span, String service, String operation) {
-        Peer peer = Peer.of(span);
+    private void add(SpanBatch.Group group) {
+        SpanBatch.Shape shape = group.shape();
+        String service = label(shape.service());
+        SpanKind kind = shape.kind() == SpanKind.UNRECOGNIZED ? SpanKind.SPAN_KIND_UNSPECIFIED : shape.kind();
+        OutcomeSeries.Counts counts = new OutcomeSeries.Counts();
+        counts.add(group);
+        spans.addAll(
+                List.of(
+                        service,
+                        admit(spanNames, service, label(shape.name())),
+                        kind.name(),
+                        shape.status().name()),
+                counts);
+        switch (kind) {
+            case SPAN_KIND_SERVER -> {
+                if (shape.root()) {
+                    graph.addAll(List.of(USER, service, VIRTUAL), counts);
+                } else if (shape.failed()) {
+                    group.spans().forEach(serverFailures::add);
+                }
+            }
+            case SPAN_KIND_CLIENT, SPAN_KIND_PRODUCER, SPAN_KIND_CONSUMER -> addToGraph(group, service, counts);
+            default -> {}
+        }
+    }
+
+    private void addToGraph(SpanBatch.Group group, String service, OutcomeSeries.Counts counts) {
+        SpanRecord span = group.spans().get(0);
+        Peer peer = group.shape().peer();
         boolean client = span.kind() == SpanKind.SPAN_KIND_CLIENT;
+        if (client && span.error()) {
+            group.spans().forEach(serverFailures::addFailedClient);
+        }
         if (client && (peer.type() == Peer.Type.ADDRESS || peer.type() == Peer.Type.NONE)) {
-            callees.add(span, service, operation, peer.name());
+            callees.add(span, service, group.shape().name(), peer.name(), counts);
         } else if (!peer.name().isEmpty()) {
             String other = admit(peerNames, service, label(peer.name()));
             String type =
                     !client || peer.type() == Peer.Type.QUEUE ? "messaging_system" : peer.isBackend() ? "database" : "";
-            graph.addRequest(
+            graph.addAll(
                     span.kind() == SpanKind.SPAN_KIND_CONSUMER
                             ? List.of(other, service, type)
                             : List.of(service, other, type),
-                    span.error(),
-                    span.durationNanos());
+                    counts);
         }
     }
 
-    private void addCalls(String client, String server, boolean traced, boolean failed, long nanos, long count) {
+    private void addCalls(String client, String server, boolean traced, OutcomeSeries.Counts counts) {
         String name = traced ? label(server) : admit(peerNames, client, label(server));
-        graph.addRequests(List.of(client, name, traced ? "" : VIRTUAL), failed, nanos, count);
+        graph.addAll(List.of(client, name, traced ? "" : VIRTUAL), counts);
     }
 
     /** Uses the labels under which the client's node counts the call. */

@@ -16,7 +16,7 @@ import io.gossamer.proto.HostSample;
 import io.gossamer.proto.MountSample;
 import io.gossamer.storage.archive.HistoryArchive;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 public final class HostsModule implements NodeModule {
     private final NodeContext context;
     private final LinksModule links;
-    private final Topic<List<SpanRecord>> spans;
+    private final Topic<SpanBatch> spans;
     private final HostsConfig config;
     private final Tally tally = new Tally("host");
     private final LocalServices services;
@@ -45,7 +45,7 @@ public final class HostsModule implements NodeModule {
             MembershipModule membership,
             LinksModule links,
             InstrumentModule instruments,
-            Topic<List<SpanRecord>> spans,
+            Topic<SpanBatch> spans,
             MirrorModule mirror) {
         this.context = context;
         this.links = links;

@@ -3,7 +3,7 @@ package io.gossamer.history.hosts;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
-import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,11 +33,11 @@ final class LocalServices {
     }
 
     @SuppressWarnings("ReferenceEquality") // the spans of a batch share their origin object
-    void observe(List<SpanRecord> spans) {
+    void observe(SpanBatch spans) {
         Origin last = null;
-        for (SpanRecord span : spans) {
-            if (span.origin() != last) {
-                last = span.origin();
+        for (SpanBatch.Group group : spans.groups()) {
+            if (group.shape().origin() != last) {
+                last = group.shape().origin();
                 if (last.node().isEmpty()) {
                     observe(last);
                 }

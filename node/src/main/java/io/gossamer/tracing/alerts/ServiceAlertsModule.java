@@ -106,7 +106,7 @@ public final class ServiceAlertsModule implements NodeModule {
         faultyLinks = new FaultyLinks(membership.directory(), queries, traces -> tracing.keep(traces, "link"));
         links.windows()
                 .subscribe(closed -> faultyLinks.observe(closed, context.clock().wallMillis()));
-        tracing.spans().subscribe(counter::add);
+        tracing.spans().subscribe(spans -> counter.add(spans.requests()));
         tracing.loggedRequests().subscribe(counter::addLogged);
     }
 

@@ -3,6 +3,7 @@ package io.gossamer.tracing.api;
 import io.gossamer.proto.CallAttribution;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.tracing.blame.Attribution;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
@@ -60,13 +61,11 @@ final class CapacityWatch {
         this.nanoTime = nanoTime;
     }
 
-    synchronized void onSpans(List<SpanRecord> spans) {
-        for (SpanRecord span : spans) {
+    synchronized void onSpans(SpanBatch spans) {
+        for (SpanBatch.Group group : spans.groups()) {
+            SpanRecord span = group.longest();
             if (span.kind() == Span.SpanKind.SPAN_KIND_CLIENT && span.durationNanos() >= CALL_NANOS_MIN) {
-                String key = span.service() + "\n"
-                        + (span.flat() == null
-                                ? span.span().getName()
-                                : span.flat().name());
+                String key = span.service() + "\n" + group.shape().name();
                 Chosen known = longest.get(key);
                 if (known == null
                         ? longest.size() < CALLS_MAX && !checkedNanos.containsKey(key)

@@ -47,7 +47,7 @@ public final class TraceQueryModule implements NodeModule {
     /** Ingest loads and compiles its own code first. */
     private static final Duration WARM_UP_DELAY = Duration.ofSeconds(10);
 
-    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(250);
+    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(50);
 
     private final CountDownLatch closed = new CountDownLatch(1);
     private final NodeContext context;
@@ -162,8 +162,8 @@ public final class TraceQueryModule implements NodeModule {
         watchCapacities();
         AtomicBoolean warmed = new AtomicBoolean();
         tracing.spans().subscribe(spans -> {
-            if (!spans.isEmpty() && !warmed.getAndSet(true)) {
-                SpanRecord first = spans.get(0);
+            if (!spans.groups().isEmpty() && !warmed.getAndSet(true)) {
+                SpanRecord first = spans.groups().get(0).longest();
                 Niceness.threads("gossamer-warm-up")
                         .newThread(() -> warmUp(first))
                         .start();

@@ -4,6 +4,7 @@ import io.gossamer.proto.Change;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.tracing.alerts.Processes;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,15 +44,29 @@ public final class ChangeWatcher {
         this.changes = changes;
     }
 
-    public void add(List<SpanRecord> spans) {
+    public void add(SpanBatch spans) {
         long nowMillis = clock.wallMillis();
         IdentityHashMap<Origin, ServiceChanges> seen = new IdentityHashMap<>();
-        for (SpanRecord span : spans) {
-            long atMillis = Math.min(nowMillis, (span.startNanos() + span.durationNanos()) / 1_000_000);
-            if (nowMillis - atMillis > AGE_MILLIS_MAX || span.service().isEmpty()) {
+        for (SpanBatch.Group group : spans.groups()) {
+            Origin origin = group.shape().origin();
+            if (nowMillis - group.lastEndNanos() / 1_000_000 <= AGE_MILLIS_MAX
+                    && !origin.service().isEmpty()
+                    && !seen.containsKey(origin)) {
+                for (SpanRecord span : group.spans()) {
+                    long atMillis = endMillis(span, nowMillis);
+                    if (nowMillis - atMillis <= AGE_MILLIS_MAX) {
+                        seen.put(origin, addProcess(origin, atMillis));
+                        break;
+                    }
+                }
+            }
+        }
+        for (SpanRecord span : spans.withEvents()) {
+            long atMillis = endMillis(span, nowMillis);
+            ServiceChanges service = seen.get(span.origin());
+            if (service == null || nowMillis - atMillis > AGE_MILLIS_MAX) {
                 continue;
             }
-            ServiceChanges service = seen.computeIfAbsent(span.origin(), origin -> addProcess(origin, atMillis));
             for (Span.Event event : SpanOutcome.rest(span).getEventsList()) {
                 Flags.read(event.getAttributesList(), (key, variant) -> service.addFlag(key, variant, atMillis));
             }
@@ -62,6 +76,10 @@ public final class ChangeWatcher {
             unsettled.forEach(ServiceChanges::settle);
             unsettled.clear();
         }
+    }
+
+    private static long endMillis(SpanRecord span, long nowMillis) {
+        return Math.min(nowMillis, (span.startNanos() + span.durationNanos()) / 1_000_000);
     }
 
     private ServiceChanges addProcess(Origin origin, long atMillis) {

@@ -22,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a batch through validation, plug-ins, redaction and truncation, in that order. Confined to the ingest thread. */
+@SuppressWarnings("ReferenceEquality") // an unchanged origin keeps its identity
 public final class Cleaner {
     /** The reason of a span that a plug-in dropped on purpose. */
     public static final String FILTERED = "filtered";
@@ -70,7 +71,7 @@ public final class Cleaner {
                     && scrubber.accepts(flat)
                     && flat.sizeBound() <= 2 * ELEMENTS_MAX
                     && !batch.originTooLarge) {
-                cleaned.add(new SpanRecord(origin, flat));
+                cleaned.add(origin == received.origin() ? received : new SpanRecord(origin, flat));
                 continue;
             }
             SpanRecord span = validator.process(received, batch);

@@ -7,6 +7,7 @@ import io.gossamer.storage.trace.EncodedAttribute;
 import io.gossamer.storage.trace.FlatSpan;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.internal.KeyValues;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -43,6 +44,9 @@ final class Scrubber implements SpanProcessor {
 
     /** Span names that recently needed no change. */
     private final @Nullable String[] cleanNames = new String[256];
+
+    /** Small origins that recently needed no change. */
+    private final @Nullable Origin[] cleanOrigins = new Origin[128];
 
     private boolean redacted;
     private boolean truncated;
@@ -122,7 +126,7 @@ final class Scrubber implements SpanProcessor {
             text(command, VALUE_CHARS_MAX);
         } else if (attribute.isString() && action == Redactor.Action.KEEP) {
             text(attribute.text(), valueCharsMax(key));
-        } else {
+        } else if (!attribute.isInteger() || action != Redactor.Action.KEEP) {
             scrubAttribute(attribute.toMessage());
         }
         if (foundNothing()) {
@@ -177,6 +181,10 @@ final class Scrubber implements SpanProcessor {
 
     /** Also forgets the node that a sender claims, and supplies OpenTelemetry's default for a missing service name. */
     Origin scrub(Origin origin, Report report) {
+        int slot = System.identityHashCode(origin) & (cleanOrigins.length - 1);
+        if (cleanOrigins[slot] == origin) {
+            return origin.withNode("");
+        }
         InstrumentationScope scope = origin.scope();
         String name = text(scope.getName(), NAME_CHARS_MAX);
         List<KeyValue> scopeAttributes = attributes(scope.getAttributesList());
@@ -189,6 +197,9 @@ final class Scrubber implements SpanProcessor {
                             Stream.of(Attributes.of(Attributes.SERVICE_NAME, "unknown_service")))
                     .toList();
         } else if (!redacted && !truncated) {
+            if (!invalidUtf8 && isSmall(origin)) {
+                cleanOrigins[slot] = origin;
+            }
             return finish(origin.withNode(""), report);
         }
         return finish(
@@ -205,6 +216,15 @@ final class Scrubber implements SpanProcessor {
                                 .build(),
                         origin.scopeSchemaUrl()),
                 report);
+    }
+
+    private static boolean isSmall(Origin origin) {
+        int bytes = origin.resource().getSerializedSize()
+                + origin.scope().getSerializedSize()
+                + origin.resourceSchemaUrl().length()
+                + origin.scopeSchemaUrl().length()
+                + origin.node().length();
+        return bytes <= 4_096 && RecordBudget.elements(origin) <= 128;
     }
 
     private <T> T finish(T result, Report report) {

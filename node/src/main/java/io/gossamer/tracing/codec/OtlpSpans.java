@@ -13,9 +13,9 @@ import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Reads an OTLP protobuf trace request into flat spans. Only the fields that have columns are decoded here; the rest go to the generated code. */
 public final class OtlpSpans {
@@ -37,11 +37,19 @@ public final class OtlpSpans {
             new RepeatCache<>(32, (in, budget) -> OtlpProto.read(in.view(), Span.newBuilder(), budget, SPAN_DEPTH)
                     .build());
 
+    private static final RepeatCache<Sender> SENDERS = new RepeatCache<>(64, 4_096, OtlpSpans::readSender);
+
+    /** A resource, which a process repeats in every request, and the origins of its scopes. */
+    private record Sender(ResourceSpans resource, RepeatCache<Origin> origins) {}
+
     private final ByteSource in;
     private final DecodeBudget budget;
+    private final SpanFields span = new SpanFields();
     private final SpanSlices.Sink<SpanRecord> sink;
     /** The fields of the current message that are left to the generated code. */
-    private final ByteArrayOutputStream others = new ByteArrayOutputStream();
+    private byte[] others = new byte[256];
+
+    private int othersSize;
 
     private OtlpSpans(ByteSource in, DecodeBudget budget, SpanSlices.Sink<SpanRecord> sink) {
         this.in = in;
@@ -59,21 +67,30 @@ public final class OtlpSpans {
 
     private void readResource() throws IOException, StorageException {
         int outer = in.enter();
-        ResourceSpans resource = OtlpProto.read(
-                        fieldsExcept(SCOPE_SPANS), ResourceSpans.newBuilder(), budget, SPAN_DEPTH - 2)
-                .build();
+        ByteSource fields = fieldsExcept(SCOPE_SPANS);
+        // The elements of a large request are counted whether or not they are cached.
+        Sender sender = budget.isLimited() ? readSender(fields, budget) : SENDERS.decode(fields, budget);
+        ResourceSpans resource = sender.resource();
         while (skipTo(SCOPE_SPANS)) {
             budget.spendScopes(resource.getResource(), resource.getSchemaUrl(), 1);
-            readScope(resource);
+            readScope(sender);
         }
         in.leave(outer);
     }
 
-    private void readScope(ResourceSpans resource) throws IOException, StorageException {
+    private static Sender readSender(ByteSource in, DecodeBudget budget) throws IOException {
+        ResourceSpans resource = OtlpProto.read(in.view(), ResourceSpans.newBuilder(), budget, SPAN_DEPTH - 2)
+                .build();
+        return new Sender(resource, new RepeatCache<>(16, 128, (fields, scopeBudget) -> {
+            ScopeSpans.Builder scope =
+                    OtlpProto.read(fields.view(), ScopeSpans.newBuilder(), scopeBudget, SPAN_DEPTH - 1);
+            return Otlp.origin(resource.getResource(), resource.getSchemaUrl(), scope.getScope(), scope.getSchemaUrl());
+        }));
+    }
+
+    private void readScope(Sender sender) throws IOException, StorageException {
         int outer = in.enter();
-        ScopeSpans.Builder scope = OtlpProto.read(fieldsExcept(SPANS), ScopeSpans.newBuilder(), budget, SPAN_DEPTH - 1);
-        Origin origin =
-                Otlp.origin(resource.getResource(), resource.getSchemaUrl(), scope.getScope(), scope.getSchemaUrl());
+        Origin origin = sender.origins().decode(fieldsExcept(SPANS), budget);
         while (skipTo(SPANS)) {
             sink.accept(readSpan(origin));
         }
@@ -92,24 +109,32 @@ public final class OtlpSpans {
     }
 
     /** Looks ahead, because a resource or scope may follow its spans. */
-    private ByteBuffer fieldsExcept(int unwanted) throws IOException {
-        others.reset();
+    private ByteSource fieldsExcept(int unwanted) throws IOException {
+        othersSize = 0;
         for (ByteSource ahead = new ByteSource(in.view()); ahead.hasMore(); ) {
             int start = ahead.position();
             int tag = ahead.varint32();
             ahead.skipField(tag);
             if (tag != unwanted) {
-                others.write(ahead.array(), start, ahead.position() - start);
+                addOther(start, ahead.position() - start);
             }
         }
-        return ByteBuffer.wrap(others.toByteArray());
+        return new ByteSource(others, 0, othersSize);
+    }
+
+    private void addOther(int start, int length) {
+        if (length > others.length - othersSize) {
+            others = Arrays.copyOf(others, Math.max(2 * others.length, othersSize + length));
+        }
+        System.arraycopy(in.array(), start, others, othersSize, length);
+        othersSize += length;
     }
 
     private SpanRecord readSpan(Origin origin) throws IOException {
         budget.spend(1);
         int outer = in.enter();
-        SpanFields span = new SpanFields();
-        others.reset();
+        span.clear();
+        othersSize = 0;
         while (in.hasMore()) {
             int start = in.position();
             int tag = in.varint32();
@@ -127,18 +152,19 @@ public final class OtlpSpans {
                 }
                 default -> {
                     in.skipField(tag);
-                    others.write(in.array(), start, in.position() - start);
+                    addOther(start, in.position() - start);
                 }
             }
         }
         in.leave(outer);
-        byte[] rest = others.toByteArray();
-        return span.build(origin, RESTS.decode(new ByteSource(rest, 0, rest.length), budget));
+
+        return span.build(origin, RESTS.decode(new ByteSource(others, 0, othersSize), budget));
     }
 
     /** Recognises a key followed by a string or an integer and nothing else. */
     private static EncodedAttribute readAttribute(ByteSource in, DecodeBudget budget) throws IOException {
-        ByteBuffer whole = in.view();
+        int start = in.position();
+        int length = in.remaining();
         if (isNext(in, KeyValue.KEY_FIELD_NUMBER)) {
             String key = NAMES.read(in, budget);
             int tag = isLast(in, KeyValue.VALUE_FIELD_NUMBER) && in.hasMore() ? in.varint32() : 0;
@@ -152,6 +178,7 @@ public final class OtlpSpans {
                 }
             }
         }
+        ByteBuffer whole = ByteBuffer.wrap(in.array(), start, length);
         return EncodedAttribute.of(OtlpProto.read(whole, KeyValue.newBuilder(), budget, SPAN_DEPTH + 1)
                 .build());
     }

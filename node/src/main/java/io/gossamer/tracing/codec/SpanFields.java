@@ -70,6 +70,19 @@ final class SpanFields {
         parentId = parent;
     }
 
+    /** Starts the next span. */
+    void clear() {
+        name = "";
+        kind = 0;
+        startNanos = 0;
+        endNanos = 0;
+        ids(NO_TRACE, 0, 0);
+        irregularTraceId = null;
+        irregularSpanId = null;
+        irregularParentId = null;
+        attributeCount = 0;
+    }
+
     void add(EncodedAttribute attribute) {
         if (attributeCount == attributes.length) {
             attributes = Arrays.copyOf(attributes, attributeCount * 2);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What became of the records of one request, by service. Not thread-safe. */
 final class BatchOutcome implements Cleaner.Listener {
@@ -33,8 +34,17 @@ final class BatchOutcome implements Cleaner.Listener {
 
     final Map<String, Counts> services = new HashMap<>();
 
+    /** Records mostly follow others of their service. */
+    private @Nullable String lastService;
+
+    private Counts last = new Counts();
+
     private Counts of(String service) {
-        return services.computeIfAbsent(service, name -> new Counts());
+        if (!service.equals(lastService)) {
+            lastService = service;
+            last = services.computeIfAbsent(service, name -> new Counts());
+        }
+        return last;
     }
 
     void add(BatchOutcome other) {

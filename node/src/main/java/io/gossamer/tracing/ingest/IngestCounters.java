@@ -20,6 +20,8 @@ public final class IngestCounters {
     private final MeterRegistry meters;
     private final Map<Signal, Map<String, BatchOutcome.Counts>> totals = new EnumMap<>(Signal.class);
 
+    private final Map<Signal, Counter> receivedCounters = new EnumMap<>(Signal.class);
+    private final Map<Signal, Counter> storedCounters = new EnumMap<>(Signal.class);
     private final RefusedSenders senders;
     private final LossTracker losses;
 
@@ -39,10 +41,19 @@ public final class IngestCounters {
 
     synchronized void add(Signal signal, int received, BatchOutcome outcome) {
         Map<String, BatchOutcome.Counts> services = totals.computeIfAbsent(signal, key -> new TreeMap<>());
-        counter("received", "Telemetry records decoded; equals stored plus rejected", "signal", signal.label())
+        receivedCounters
+                .computeIfAbsent(
+                        signal,
+                        first -> counter(
+                                "received",
+                                "Telemetry records decoded; equals stored plus rejected",
+                                "signal",
+                                signal.label()))
                 .increment(received);
-        Counter stored =
-                counter("stored", "Telemetry records written to the write-ahead log", "signal", signal.label());
+        Counter stored = storedCounters.computeIfAbsent(
+                signal,
+                first -> counter(
+                        "stored", "Telemetry records written to the write-ahead log", "signal", signal.label()));
         losses.received(signal, outcome);
         outcome.services.forEach((service, counts) -> {
             BatchOutcome.Counts total = services.computeIfAbsent(

@@ -12,6 +12,7 @@ import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Telemetry;
 import io.gossamer.storage.trace.Tier;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.clean.Cleaner;
 import io.gossamer.tracing.clean.RedactionRules;
@@ -57,7 +58,7 @@ public final class IngestPipeline {
     private final IngestCounters counters;
     private final List<SpanProcessor> plugins;
     private final Clock clock;
-    private final Consumer<List<SpanRecord>> onStored;
+    private final Consumer<SpanBatch> onStored;
     private final Consumer<List<LogEntry>> onLogs;
     private final OtlpStore metrics;
     private @Nullable RedactionRules rules;
@@ -73,7 +74,7 @@ public final class IngestPipeline {
             IngestCounters counters,
             List<SpanProcessor> plugins,
             Clock clock,
-            Consumer<List<SpanRecord>> onStored,
+            Consumer<SpanBatch> onStored,
             Consumer<List<LogEntry>> onLogs,
             OtlpStore metrics) {
         this.onLogs = onLogs;
@@ -242,11 +243,11 @@ public final class IngestPipeline {
 
     private BatchOutcome storeSpans(List<SpanRecord> spans) throws IOException, StorageException {
         BatchOutcome outcome = new BatchOutcome();
-        onStored.accept(append(
+        onStored.accept(new SpanBatch(append(
                 Signal.SPANS,
                 spans.size(),
                 cleaner().spans(checkCount(spans), nowNanos(), outcome, this::enriched),
-                outcome));
+                outcome)));
         return outcome;
     }
 

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,8 +102,14 @@ public final class Sampler {
         Set<TraceId> seen = new HashSet<>();
         Map<String, Set<TraceId>> failed = new HashMap<>();
         Map<String, Set<TraceId>> slow = new HashMap<>();
+        IdentityHashMap<Object, SlowSpans.Histogram> byGroup = new IdentityHashMap<>();
         position = store.follow(Tier.RECENT, position, seen::add, span -> {
-            boolean isSlow = slowSpans.observe(span.service(), span.operation(), span.kind(), span.durationNanos());
+            SlowSpans.Histogram usual = byGroup.get(span.group());
+            if (usual == null) {
+                usual = slowSpans.of(span.service(), span.operation(), span.kind());
+                byGroup.put(span.group(), usual);
+            }
+            boolean isSlow = usual.observe(span.durationNanos());
             if (span.error() || isSlow) {
                 (span.error() ? failed : slow)
                         .computeIfAbsent(span.service(), absent -> new HashSet<>())

@@ -18,23 +18,27 @@ final class SlowSpans {
 
     private final FairCache<Operation, Histogram> operations = new FairCache<>(OPERATIONS_MAX);
 
-    /** Records a span and returns whether it was slow compared with those before it. */
-    boolean observe(String service, String name, Span.SpanKind kind, long durationNanos) {
-        Histogram histogram = operations.computeIfAbsent(service, new Operation(service, name, kind), Histogram::new);
-        long micros = Math.max(BUCKETS_PER_DOUBLING, Math.min(durationNanos / 1000, (1L << 40) - 1));
-        int exponent = 63 - Long.numberOfLeadingZeros(micros);
-        int bucket = exponent * BUCKETS_PER_DOUBLING + (int) (micros >> exponent - 2 & 3);
-        boolean slow = bucket > histogram.lastNormalBucket && durationNanos >= SLOW_NANOS_MIN;
-        histogram.add(bucket);
-        return slow;
+    Histogram of(String service, String name, Span.SpanKind kind) {
+        return operations.computeIfAbsent(service, new Operation(service, name, kind), Histogram::new);
     }
 
-    private static final class Histogram {
-        final int[] counts = new int[40 * BUCKETS_PER_DOUBLING];
-        int total;
-        int lastNormalBucket = Integer.MAX_VALUE;
+    /** The durations of one operation. */
+    static final class Histogram {
+        private final int[] counts = new int[40 * BUCKETS_PER_DOUBLING];
+        private int total;
+        private int lastNormalBucket = Integer.MAX_VALUE;
 
-        void add(int bucket) {
+        /** Records a span and returns whether it was slow compared with those before it. */
+        boolean observe(long durationNanos) {
+            long micros = Math.max(BUCKETS_PER_DOUBLING, Math.min(durationNanos / 1000, (1L << 40) - 1));
+            int exponent = 63 - Long.numberOfLeadingZeros(micros);
+            int bucket = exponent * BUCKETS_PER_DOUBLING + (int) (micros >> exponent - 2 & 3);
+            boolean slow = bucket > lastNormalBucket && durationNanos >= SLOW_NANOS_MIN;
+            add(bucket);
+            return slow;
+        }
+
+        private void add(int bucket) {
             counts[bucket]++;
             if (++total % SAMPLES_MIN == 0) {
                 lastNormalBucket = Math.max(quantile(0.99), quantile(0.5) + BUCKETS_PER_DOUBLING);

@@ -2,7 +2,7 @@ package io.gossamer.tracing.requests;
 
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
-import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.ingest.SkewedLogs;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -56,10 +56,11 @@ public final class AccessLogs {
         return Attributes.find(attributes, STATUS) != null && Attributes.find(attributes, PATH) != null;
     }
 
-    public void addSpans(List<SpanRecord> spans) {
+    public void addSpans(SpanBatch spans) {
         long now = clock.monotonicNanos();
         String previous = "";
-        for (SpanRecord span : spans) {
+        for (SpanBatch.Group group : spans.groups()) {
+            SpanBatch.Shape span = group.shape();
             if (!span.service().equals(previous) && span.kind() == Span.SpanKind.SPAN_KIND_SERVER) {
                 previous = span.service();
                 if (tracedNanos.size() >= 10 * SITES_MAX) {

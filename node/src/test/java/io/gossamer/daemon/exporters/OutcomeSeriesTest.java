@@ -23,7 +23,9 @@ class OutcomeSeriesTest {
                 clock);
         try (MetricsRegistry metrics = new MetricsRegistry()) {
             metrics.meters().getPrometheusRegistry().register(series);
-            IntStream.range(0, 100).forEach(i -> series.addRequest(List.of("s" + i), false, 10_000_000));
+            OutcomeSeries.Counts request = new OutcomeSeries.Counts();
+            request.add(false, 10_000_000, 1);
+            IntStream.range(0, 100).forEach(i -> series.addAll(List.of("s" + i), request));
             assertThat(metrics.scrape())
                     .contains(
                             "calls_total{service=\"(other)\"} 98.0",

@@ -9,6 +9,7 @@ import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.ManualClock;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -53,7 +54,7 @@ final class SpanSeriesTest {
                 .setEndTimeUnixNano(250_000_001)
                 .setStatus(Status.newBuilder().setCodeValue(failed ? Status.StatusCode.STATUS_CODE_ERROR_VALUE : 0))
                 .addAttributes(Attributes.of(key, value));
-        series.onSpans(List.of(new SpanRecord(Origin.of(service), span.build())));
+        series.onSpans(new SpanBatch(List.of(new SpanRecord(Origin.of(service), span.build()))));
     }
 
     private void pass(int seconds) {
@@ -121,6 +122,26 @@ final class SpanSeriesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 0", "9, 1"})
+    void theTraceIsNotReadIfTheServersOwnClientHasFailedHere(long failedClient, int edges) {
+        Span.Builder span = Span.newBuilder()
+                .setTraceId(new TraceId(0, 2).bytes())
+                .setStatus(Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR));
+        Span client = span.setSpanId(Ids.toBytes(failedClient))
+                .setKind(SpanKind.SPAN_KIND_CLIENT)
+                .build();
+        Span server = span.setSpanId(Ids.toBytes(2))
+                .setParentSpanId(Ids.toBytes(1))
+                .setKind(SpanKind.SPAN_KIND_SERVER)
+                .build();
+        series.onSpans(new SpanBatch(
+                List.of(new SpanRecord(Origin.of("cart"), server), new SpanRecord(Origin.of("web"), client))));
+        pass(15);
+
+        assertThat(lines("traces_service_graph_request_failed_total")).hasSize(edges);
+    }
+
+    @ParameterizedTest
     @CsvSource({"2, 1, 0", "4000, 2000, 1000"})
     void aFailureThatOnlyTheServerRecordsCountsOnce(int failedServers, int expected, int tolerance) {
         for (int trace = 1; trace <= failedServers; trace++) {
@@ -131,7 +152,7 @@ final class SpanSeriesTest {
                     .setKind(SpanKind.SPAN_KIND_SERVER)
                     .setStatus(Status.newBuilder().setCodeValue(Status.StatusCode.STATUS_CODE_ERROR_VALUE))
                     .build();
-            series.onSpans(List.of(new SpanRecord(Origin.of("cart"), server)));
+            series.onSpans(new SpanBatch(List.of(new SpanRecord(Origin.of("cart"), server))));
         }
         pass(15);
 

@@ -10,6 +10,7 @@ import io.gossamer.proto.HostSample;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.ManualClock;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
@@ -51,7 +52,7 @@ class HostSamplerTest {
             resource.addAttributes(Attributes.of(attributes[i], attributes[i + 1]));
         }
         Origin origin = new Origin(resource.build(), "", InstrumentationScope.getDefaultInstance(), "");
-        services.observe(List.of(new SpanRecord(origin, Span.getDefaultInstance())));
+        services.observe(new SpanBatch(List.of(new SpanRecord(origin, Span.getDefaultInstance()))));
     }
 
     private void counters(int n) {

@@ -10,7 +10,7 @@ class SlowSpansTest {
     private final SlowSpans spans = new SlowSpans();
 
     private boolean isSlow(String operation, long millis) {
-        return spans.observe("web", operation, Span.SpanKind.SPAN_KIND_SERVER, millis * 1_000_000);
+        return spans.of("web", operation, Span.SpanKind.SPAN_KIND_SERVER).observe(millis * 1_000_000);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -86,9 +87,9 @@ class AccessLogsTest {
     @Test
     void aBacklogAndRequestsWithSpansAreNotCounted() {
         assertThat(read("access.log", "/", 500, Duration.ofHours(1))).isEmpty();
-        logs.addSpans(List.of(new SpanRecord(
+        logs.addSpans(new SpanBatch(List.of(new SpanRecord(
                 Origin.of("NGINX"),
-                Span.newBuilder().setKind(Span.SpanKind.SPAN_KIND_SERVER).build())));
+                Span.newBuilder().setKind(Span.SpanKind.SPAN_KIND_SERVER).build()))));
         assertThat(read("shop.access.log", "/", 500, Duration.ZERO)).isEmpty();
     }
 
