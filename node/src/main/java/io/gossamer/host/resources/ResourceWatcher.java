@@ -3,6 +3,7 @@ package io.gossamer.host.resources;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.host.HostWatchConfig;
 import io.gossamer.host.Phrases;
+import io.gossamer.host.Pods;
 import io.gossamer.host.ProcFiles;
 import io.gossamer.host.alerts.HostRule;
 import io.gossamer.host.programs.ProgramProblem;
@@ -110,6 +111,7 @@ public final class ResourceWatcher {
             Scope scope = Scope.of(group.getPath(), 0);
             return group.getServicesList().stream()
                     .findFirst()
+                    .or(() -> programs.pods().find(scope.pod()).map(Pods.Identity::service))
                     .or(() -> Optional.of(scope.unit()).filter(unit -> !unit.isEmpty()))
                     .or(() -> Optional.of(scope.shortContainer())
                             .filter(id -> !id.isEmpty())

@@ -69,9 +69,8 @@ final class Assessor {
                 + (workload.id.isJob()
                         ? ""
                         : "; " + workload.ready() + " of " + workload.desired() + " pods are ready");
-        Stream<String> events = workload.latestEvents()
-                .filter(event ->
-                        event.object().equals(pod.name()) && !event.reason().equals("BackOff"))
+        Stream<String> events = workload.eventsOf(pod)
+                .filter(event -> !event.reason().equals("BackOff"))
                 .map(WarningEvent::message)
                 .distinct()
                 .limit(3)

@@ -47,6 +47,13 @@ final class Workload {
         return controller.map(Controller::desired).orElseGet(() -> (int) live().count());
     }
 
+    /** Newest first, and without the scheduler's once the pod has a node. */
+    Stream<WarningEvent> eventsOf(Pod pod) {
+        return latestEvents()
+                .filter(event -> event.object().equals(pod.name())
+                        && (pod.node().isEmpty() || !event.reason().equals("FailedScheduling")));
+    }
+
     /** Newest first. */
     Stream<WarningEvent> latestEvents() {
         return events.stream().sorted(Comparator.comparingLong(event -> -event.atMillis()));

@@ -128,9 +128,8 @@ record WorkloadRules(
         if (run.isOomKill() || !STOP_CODES.contains(run.exitCode())) {
             return "";
         }
-        return workload.latestEvents()
-                .filter(event ->
-                        event.object().equals(pod.name()) && event.atMillis() > run.endedMillis() - STABLE_MILLIS)
+        return workload.eventsOf(pod)
+                .filter(event -> event.atMillis() > run.endedMillis() - STABLE_MILLIS)
                 .map(WarningEvent::message)
                 .filter(message -> message.startsWith("Liveness probe") || message.startsWith("Startup probe"))
                 .findFirst()
@@ -287,15 +286,12 @@ record WorkloadRules(
         }
         Pod pod = unready.get();
         if (!pod.unschedulable().isEmpty()) {
-            return pod.unschedulable().replaceFirst("\\. (no new claims|preemption).*", "");
+            return pod.unschedulable().replaceFirst("\\. (no new claims|preemption|not found$).*", "");
         }
         return pod.waiting()
                 .filter(container -> !container.message().isEmpty())
                 .map(Container::message)
-                .or(() -> workload.latestEvents()
-                        .filter(event -> event.object().equals(pod.name()))
-                        .map(WarningEvent::message)
-                        .findFirst())
+                .or(() -> workload.eventsOf(pod).map(WarningEvent::message).findFirst())
                 .orElse(pod.name() + " is " + pod.state());
     }
 }

@@ -182,9 +182,13 @@ public final class LocalPods implements Pods {
             boolean read = clock.wallMillis() - container.crash().orElseThrow().endedMillis() >= LINES_MILLIS;
             return earlier.isEmpty() || (read && !latest.isEmpty()) ? latest : earlier;
         }
+        return !pod.ready() || (pod.deleting() && pod.workload().isJob()) ? currentLines(pod) : List.of();
+    }
+
+    /** Of its first running container. */
+    List<String> currentLines(Pod pod) {
         return pod.containers().stream()
-                .filter(container ->
-                        (!pod.ready() || (pod.deleting() && pod.workload().isJob())) && container.isRunning())
+                .filter(Container::isRunning)
                 .findFirst()
                 .map(container -> linesOfRun(pod, container, container.restarts()))
                 .orElse(List.of());

@@ -117,11 +117,12 @@ public final class NodeWatcher implements AutoCloseable {
             List<PodReport.FullVolume> own = report.getVolumesList().stream()
                     .filter(volume -> !isOfHost(pod, volume))
                     .toList();
+            List<String> lines = local.lastLines(pod);
             reports.putPods(
                     pod.uid(),
                     report.clearVolumes()
                             .addAllVolumes(own)
-                            .addAllLastLines(local.lastLines(pod))
+                            .addAllLastLines(lines.isEmpty() && !own.isEmpty() ? local.currentLines(pod) : lines)
                             .setService(local.serviceOf(pod.workload()))
                             .build());
         }

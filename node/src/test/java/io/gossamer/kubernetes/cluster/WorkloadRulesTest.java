@@ -262,4 +262,11 @@ class WorkloadRulesTest {
         jobs.add(new JobRun(dump, "dump", NOW, "DeadlineExceeded"));
         assertThat(firstAlert()).endsWith("(DeadlineExceeded); last line: \"waiting for a lock\"");
     }
+
+    @Test
+    void aScheduledPodIsNotExplainedByTheScheduler() throws Exception {
+        events.add(new WarningEvent("shop", "Pod", "cart-1", "FailedScheduling", "no room", NOW));
+        assertThat(firstAlert(pod(CART, false, "", container(0, NOW, Optional.empty()))))
+                .endsWith("cart-1 is NotReady");
+    }
 }
