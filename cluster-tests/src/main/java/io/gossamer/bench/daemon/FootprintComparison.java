@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code footprint --against RELEASE [--settle T] [--seconds S] [--busy B]}: three voters and a non-voter of this build run beside those of
+ * {@code footprint --against RELEASE [--settle T] [--seconds S]}: three voters and a non-voter of this build run beside those of
  * another release. After T seconds (600), their memory and CPU time are measured over S idle seconds (120). Then each mesh's voters
- * receive the spans of 2.5 requests a second for B seconds (S).
+ * receive the spans of 2.5 requests a second for S seconds.
  */
 @NullMarked
 final class FootprintComparison {
@@ -46,7 +46,7 @@ final class FootprintComparison {
             comparison.measureIdle(seconds);
             current.awaitRole(VOTERS, false, VOTERS);
             released.awaitRole(VOTERS, false, VOTERS);
-            comparison.measureBusy(call.number("busy", seconds));
+            comparison.measureBusy(seconds);
             return comparison.report();
         }
     }
