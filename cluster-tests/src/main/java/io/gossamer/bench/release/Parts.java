@@ -270,7 +270,15 @@ final class Parts {
                 figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
                         .inReadme("Memory of an idle non-voter", relativeMemory, "that of " + PREVIOUS),
                 figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
+                figure(
+                        "Written pages of the class archive, non-voter",
+                        "current_nonvoter_private_archive_mb",
+                        MEGABYTES),
+                figure("Heap, non-voter", "current_nonvoter_private_heap_mb", MEGABYTES),
+                figure("Compiled code, non-voter", "current_nonvoter_private_code_mb", MEGABYTES),
+                figure("Other private memory, non-voter", "current_nonvoter_private_other_mb", MEGABYTES),
                 figure("File-backed memory of an idle non-voter", "current_nonvoter_file_mb", MEGABYTES),
+                figure("Clean pages of the class archive, non-voter", "current_nonvoter_file_archive_mb", MEGABYTES),
                 figure("Memory of an idle non-voter of " + PREVIOUS, "released_nonvoter_rss_mb", MEGABYTES),
                 relativeMemory,
                 figure("Private memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_private_ratio", TIMES),
@@ -283,7 +291,12 @@ final class Parts {
                         PERCENT),
                 figure("Memory of an idle voter", "current_rss_mb", MEGABYTES),
                 figure("Private memory of an idle voter", "current_private_mb", MEGABYTES),
+                figure("Written pages of the class archive, voter", "current_private_archive_mb", MEGABYTES),
+                figure("Heap, voter", "current_private_heap_mb", MEGABYTES),
+                figure("Compiled code, voter", "current_private_code_mb", MEGABYTES),
+                figure("Other private memory, voter", "current_private_other_mb", MEGABYTES),
                 figure("File-backed memory of an idle voter", "current_file_mb", MEGABYTES),
+                figure("Clean pages of the class archive, voter", "current_file_archive_mb", MEGABYTES),
                 figure("Memory of an idle voter, relative to " + PREVIOUS, "rss_ratio", TIMES)
                         .atMost(1),
                 figure("Share of a core that an idle voter uses", "current_core_percent", PERCENT)
