@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What else is known of a trouble, in words: of a node that does not answer, whether its host does; of a link, whether TCP gets through
@@ -49,14 +50,6 @@ public final class CheckWords {
                 .anyMatch(evidence -> Facts.of("", evidence).tcp() == CheckOutcome.CHECK_REFUSED);
     }
 
-    /** Whether somebody reaches its host, whatever its daemon does. */
-    public static boolean hostAnswers(MeshPicture picture, NodeId node) {
-        return picture.checks().getOrDefault(node, List.of()).stream()
-                .filter(evidence -> picture.isCounted(evidence.reporter()))
-                .map(evidence -> Facts.of("", evidence).tcp())
-                .anyMatch(tcp -> tcp == CheckOutcome.CHECK_SERVES || tcp == CheckOutcome.CHECK_REFUSED);
-    }
-
     private static Detection withHost(MeshPicture picture, Detection detection) {
         NodeId node = NodeId.parse(detection.finding().key());
         List<Facts> facts = new ArrayList<>();
@@ -67,10 +60,11 @@ public final class CheckWords {
                 (wasFaulty(picture, new LinkId(evidence.reporter(), node)) ? overFaultyLinks : facts).add(found);
             }
         }
-
+        boolean answers = Stream.concat(facts.stream(), overFaultyLinks.stream())
+                .anyMatch(each -> each.tcp() == CheckOutcome.CHECK_SERVES || each.tcp() == CheckOutcome.CHECK_REFUSED);
         return detection
                 .saying(ofNode(facts, overFaultyLinks))
-                .with(AlertDetails.newBuilder().setHostAnswers(hostAnswers(picture, node)));
+                .with(AlertDetails.newBuilder().setHostAnswers(answers));
     }
 
     /** A node that dies leaves one window with partial loss; more, or an alert, mean that the link was losing packets before. */

@@ -25,6 +25,10 @@ final class StandardLogs {
     /** By command without its version. A relative pattern is in /var/log. */
     private static final Map<String, List<String>> KNOWN = new HashMap<>();
 
+    private static final Pattern PLAIN_PATH = Pattern.compile("/[^*?\\p{Cntrl}]{1,500}");
+    private static final Pattern VERSION = Pattern.compile("[\\d.]+$");
+    private static final Pattern UNIT_SUFFIX = Pattern.compile("(@.*)?\\.service$");
+    private static final Pattern SERVER_SUFFIX = Pattern.compile("-server$");
     private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}\\d_.-]{2,63}");
     /** These say nothing about an application. */
     private static final Pattern RUNTIME =
@@ -86,7 +90,7 @@ final class StandardLogs {
         Set<String> patterns = new LinkedHashSet<>();
         List<String> arguments = arguments(program.getPid());
         addFromArguments(program.getPid(), arguments, isServer, patterns);
-        List<String> known = KNOWN.get(program.getCommand().replaceFirst("[\\d.]+$", ""));
+        List<String> known = KNOWN.get(VERSION.matcher(program.getCommand()).replaceFirst(""));
         if (known != null) {
             known.forEach(pattern -> patterns.add(pattern.startsWith("/") ? pattern : root + pattern));
         } else {
@@ -104,13 +108,13 @@ final class StandardLogs {
 
     private static List<String> names(Program program, List<String> arguments) {
         Matcher title = TITLE.matcher(arguments.isEmpty() ? "" : arguments.get(0));
-        String unit = program.getUnit().replaceFirst("(@.*)?\\.service$", "");
+        String unit = UNIT_SUFFIX.matcher(program.getUnit()).replaceFirst("");
         return Stream.of(
                         program.getName(),
                         program.getName().toLowerCase(Locale.ROOT),
                         program.getCommand(),
                         unit,
-                        unit.replaceFirst("-server$", ""),
+                        SERVER_SUFFIX.matcher(unit).replaceFirst(""),
                         title.find() ? title.group(1) : "")
                 .filter(name ->
                         NAME.matcher(name).matches() && !RUNTIME.matcher(name).matches())
@@ -124,7 +128,7 @@ final class StandardLogs {
             String argument = arguments.get(i);
             int equals = argument.indexOf('=');
             String value = argument.substring(equals + 1);
-            if (!value.matches("/[^*?\\p{Cntrl}]{1,500}")) {
+            if (!PLAIN_PATH.matcher(value).matches()) {
                 continue;
             }
             Path path = FileNames.path(value).normalize();
