@@ -50,6 +50,18 @@ public final class CheckWords {
                 .anyMatch(evidence -> Facts.of("", evidence).tcp() == CheckOutcome.CHECK_REFUSED);
     }
 
+    /** Whether somebody has tried to connect to its host, and nobody got an answer. */
+    public static boolean isHostSilent(MeshPicture picture, NodeId node) {
+        List<CheckOutcome> outcomes = picture.checks().getOrDefault(node, List.of()).stream()
+                .filter(evidence -> picture.isCounted(evidence.reporter()))
+                .map(evidence -> Facts.of("", evidence).tcp())
+                .filter(tcp -> tcp != CheckOutcome.CHECK_UNKNOWN)
+                .toList();
+        return !outcomes.isEmpty()
+                && List.of(CheckOutcome.CHECK_SILENT, CheckOutcome.CHECK_NO_ROUTE)
+                        .containsAll(outcomes);
+    }
+
     private static Detection withHost(MeshPicture picture, Detection detection) {
         NodeId node = NodeId.parse(detection.finding().key());
         List<Facts> facts = new ArrayList<>();

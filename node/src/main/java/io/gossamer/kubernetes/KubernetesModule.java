@@ -134,7 +134,9 @@ public final class KubernetesModule implements NodeModule {
         }
         rules.inhibitWith(members);
         rules.annotateWith(detection -> members.annotate(detection, membership.view()));
-        replication.keepEphemeral(members::isExpected);
+        replication.keepEphemeral(member -> members.isExpected(member)
+                || members.isReplaced(
+                        member, context.config().node().name(), context.clock().wallMillis()));
         registry.addProblems(this::problems);
         prepareReload(context.config()).run();
     }

@@ -287,6 +287,32 @@ class ChartIT {
         assertThat(expect(1)).isEqualTo(earlier);
     }
 
+    @Test
+    @Tag("soak")
+    void aQuotaAndAKilledChildAreNamedAndASlowNewAgentPagesNobody() throws IOException {
+        cluster.start(1);
+        cluster.install(CHART + " --set config.alerting.rules.workload_rollout_stuck.parameters.sustain_seconds=20");
+        cluster.await(120, "api workloads", "gossamer-voter");
+        cluster.sh("""
+                deploy pool "sleep 30; ($hog); $serve" "$limit"
+                kubectl create namespace tight
+                kubectl -n tight create quota none --hard pods=0
+                kubectl -n tight wait quota none --for 'jsonpath={.status.hard.pods}=0'
+                kubectl -n tight create job dump --image busybox:local -- true
+                """);
+        expect(
+                180,
+                "workload_rollout_stuck: tight/dump cannot create a pod: exceeded quota.*",
+                "host_oom_kill: The kernel killed 1 process of pool on node-1 .*");
+
+        cluster.sh("kubectl -n gossamer delete pod -l app.kubernetes.io/name=gossamer");
+        cluster.await(120, "kubectl -n gossamer logs daemonset/gossamer", "link.up");
+        cluster.sh("kill -STOP $(pgrep -nx java)");
+        cluster.await(60, "gossamer alerts -o json", "its pod has just been replaced");
+        cluster.sh("sleep 20; kill -CONT $(pgrep -nx java); sleep 15");
+        assertThat(expect(1)).isEmpty();
+    }
+
     /** Empty during an election. */
     private String leader() throws IOException {
         return JsonParser.parseString(cluster.sh("api raft"))

@@ -140,13 +140,17 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster) impleme
 
     /** On a busy node, a new agent can be silent while it starts, and the old one may not have managed to say that it stops. */
     private boolean isStarting(MeshPicture picture, Member agent) {
+        return !CheckWords.isHostSilent(picture, agent.id())
+                && isReplaced(agent, picture.nameOf(picture.self()), picture.wallUnixMillis());
+    }
+
+    /** Whether an agent has a pod that may still be starting. {@code voter} is this member's name. */
+    public boolean isReplaced(Member agent, String voter, long nowMillis) {
         // A daemon learns its tag only once it has started.
-String tag = SharedHosts.tagOf(agent).isEmpty() ? agent.name() : SharedHosts.tagOf(agent);
-return CheckWords.hostAnswers(picture, agent.id())
-                && cluster.get()
-                        .filter(watcher -> hasNewAgent(
-                                watcher.state, picture.nameOf(picture.self()), tag, picture.wallUnixMillis()))
-                        .isPresent();
+        String tag = SharedHosts.tagOf(agent).isEmpty() ? agent.name() : SharedHosts.tagOf(agent);
+        return cluster.get()
+                .filter(watcher -> hasNewAgent(watcher.state, voter, tag, nowMillis))
+                .isPresent();
     }
 
     /** The chart names the agents' DaemonSet RELEASE, and the voters RELEASE-voter-N. */
@@ -155,7 +159,8 @@ return CheckWords.hostAnswers(picture, agent.id())
                 .filter(workload ->
                         workload.id.kind().equals("DaemonSet") && voter.startsWith(workload.id.name() + "-voter-"))
                 .flatMap(Workload::live)
-                .anyMatch(pod -> SharedHosts.tagOf(pod.node()).equals(tag) && nowMillis - pod.createdMillis() < RETURN_NANOS / 1_000_000);
+                .anyMatch(pod -> SharedHosts.tagOf(pod.node()).equals(tag)
+                        && nowMillis - pod.createdMillis() < RETURN_NANOS / 1_000_000);
     }
 
     /** An overloaded node stalls its agent and its voters alike, and the first of their alerts speaks for all. */
@@ -260,6 +265,7 @@ return CheckWords.hostAnswers(picture, agent.id())
         String tag = finding.labels().getOrDefault(SharedHosts.TAG, "");
         if (!finding.kind().equals(Rules.NODE_UNREACHABLE)
                 || tag.isEmpty()
+                || detection.details().getHostAnswers()
                 || view.member(NodeId.parse(finding.key()))
                         .filter(NodeTrait.EPHEMERAL::isOn)
                         .isEmpty()) {

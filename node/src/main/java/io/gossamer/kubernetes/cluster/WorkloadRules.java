@@ -6,6 +6,7 @@ import io.gossamer.host.alerts.HostRule;
 import io.gossamer.kubernetes.local.ExitText;
 import io.gossamer.kubernetes.model.Container;
 import io.gossamer.kubernetes.model.Controller;
+import io.gossamer.kubernetes.model.JobRun;
 import io.gossamer.kubernetes.model.Pod;
 import io.gossamer.kubernetes.model.WarningEvent;
 import io.gossamer.proto.PodReport;
@@ -39,6 +40,8 @@ record WorkloadRules(
     /** An older failure is history, as when Gossamer has just been installed. */
     private static final long JOB_NEWS_MILLIS = Duration.ofMinutes(15).toMillis();
 
+    /** A controller tries to create a pod at least this often. */
+    private static final long RETRY_MILLIS_MAX = Duration.ofMinutes(20).toMillis();
     /** Time for a job's last lines to arrive. */
     private static final double LINES_SECONDS = 5;
 
@@ -246,6 +249,10 @@ record WorkloadRules(
                                         && nowMillis - each.readyChangedMillis() > 1000 * sustain(rule))))
                 .findFirst();
         if (!overdue && pod.isEmpty()) {
+            Optional<String> refusal = refusal(workload);
+            if (refusal.isPresent()) {
+                return Optional.of(new Trouble(rule, "cannot create a pod: " + refusal.get(), pod, sustain(rule)));
+            }
             // Any pod that becomes ready, even an old one, starts a Deployment's deadline again.
             return workload.live()
                     .filter(each -> !each.ready() && workload.controller.isPresent())
@@ -257,6 +264,21 @@ record WorkloadRules(
                         + workload.controller.orElseThrow().revision()
                 : "cannot start";
         return Optional.of(new Trouble(rule, what + ": " + reason(workload, pod), pod, 0));
+    }
+
+    /** Why the API server refuses its missing pods, as for a quota. Most controllers say so only in an event. */
+    private Optional<String> refusal(Workload workload) {
+        if (workload.live().count() >= (workload.id.isJob() ? 1 : workload.desired())) {
+            return Optional.empty();
+        }
+        long since = Math.max(
+                nowMillis - RETRY_MILLIS_MAX,
+                workload.lastRun.map(JobRun::endedMillis).orElse(0L));
+        return workload.latestEvents()
+                .filter(event -> event.reason().equals("FailedCreate") && event.atMillis() > since)
+                .findFirst()
+                .filter(event -> workload.pods.stream().allMatch(pod -> pod.createdMillis() <= event.atMillis()))
+                .map(event -> event.message().replaceFirst("^.* is forbidden: ", ""));
     }
 
     private Optional<Trouble> failedJob(Workload workload) {
@@ -277,11 +299,12 @@ record WorkloadRules(
     }
 
     /** Why a pod is not ready, or why there is none. */
-    private static String reason(Workload workload, Optional<Pod> unready) {
+    private String reason(Workload workload, Optional<Pod> unready) {
         if (unready.isEmpty()) {
             return workload.controller
                     .map(Controller::failure)
                     .filter(text -> !text.isEmpty())
+                    .or(() -> refusal(workload))
                     .orElse(workload.ready() + " of " + workload.desired() + " pods are ready");
         }
         Pod pod = unready.get();

@@ -269,4 +269,20 @@ class WorkloadRulesTest {
         assertThat(firstAlert(pod(CART, false, "", container(0, NOW, Optional.empty()))))
                 .endsWith("cart-1 is NotReady");
     }
+
+    @Test
+    void aRefusedPodAlertsOnlyWhileItIsMissing() throws Exception {
+        String refusal = "Error creating: pods \"x\" is forbidden: exceeded quota: q";
+        events.add(new WarningEvent("shop", "Deployment", "cart", "FailedCreate", refusal, NOW));
+        assertThat(firstAlert(pod(CART, true, ""))).isEmpty();
+        desired = 2;
+        assertThat(firstAlert(pod(CART, true, ""))).isEqualTo("600 shop/cart cannot create a pod: exceeded quota: q");
+        desired = 0;
+        WorkloadId dump = new WorkloadId("default", "Job", "dump");
+        events.add(new WarningEvent("default", "Job", "dump", "FailedCreate", refusal, NOW));
+        jobs.add(new JobRun(dump, "dump", 0, ""));
+        assertThat(firstAlert()).isEqualTo("600 dump cannot create a pod: exceeded quota: q");
+        jobs.set(0, new JobRun(dump, "dump", NOW + 1, ""));
+        assertThat(firstAlert()).isEmpty();
+    }
 }
