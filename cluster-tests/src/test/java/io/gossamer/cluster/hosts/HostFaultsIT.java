@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class HostFaultsIT {
     private static final String CONFIG = "host:\n  ignored_mounts: [/]\n  programs:\n    established_after: 9s\n";
     private static final String AT = "at \\d\\d:\\d\\d UTC";
-    private static final String CLIENT = "; used by python3 on db-1";
+    private static final String CLIENT = "; used by clients on db-1";
     /** Keeps one connection to each port that it is given, and renews it every second. */
     private static final String CLIENTS = """
             import socket, sys, time
@@ -60,6 +60,7 @@ class HostFaultsIT {
     @AfterEach
     void close() throws IOException {
         if (host != null) {
+            System.out.println(host.summaries("firing"));
             host.close();
         }
         if (memoryGroup != null) {
@@ -135,7 +136,7 @@ class HostFaultsIT {
 
         Await.until("the clients on the service map", 20, () -> host.get("dependencies")
                 .toString()
-                .contains("\"caller\":\"python3 on db-1\",\"callee\":\"PostgreSQL on db-1\""));
+                .contains("\"caller\":\"clients on db-1\",\"callee\":\"PostgreSQL on db-1\""));
 
         host.stop(retiring);
         host.stop(host.run("cat /mnt/nginx-80.pid"));

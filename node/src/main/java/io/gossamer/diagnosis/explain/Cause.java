@@ -113,6 +113,11 @@ public record Cause(
         return Mechanism.of(suspect).equals(Optional.of(Mechanism.LIMIT));
     }
 
+    /** Whether the culprit's process is suspended, which no shortage causes. */
+    public boolean isFrozen() {
+        return Mechanism.of(suspect).equals(Optional.of(Mechanism.FROZEN));
+    }
+
     /** Whether the culprit has ended, or has stopped answering as if it had. */
     public boolean mayHaveBeenKilled() {
         return Mechanism.of(suspect)

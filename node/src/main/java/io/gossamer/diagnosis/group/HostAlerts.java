@@ -87,10 +87,22 @@ final class HostAlerts {
         if (suspect.getKind().equals(Cause.HOST) || cause.isAtLimit()) {
             return true;
         }
+        if (cause.isFrozen() || (cause.mayHaveBeenKilled() && isDiskOfOthers(alert, cause))) {
+            return false;
+        }
         boolean guess = !cause.isConfident() && !suspect.getMechanism().isEmpty();
         long laterMillis = alert.getPendingAt().getWallUnixMillis() - Timestamps.toMillis(suspect.getOnset());
         return !guess
                 && laterMillis <= SAMPLE_LAG_MILLIS_MAX
                 && (!alert.getRule().equals("host_oom_kill") || cause.mayHaveBeenKilled());
+    }
+
+    /** Whether a file system is known to hold the files of other programs than the guilty one. */
+    private static boolean isDiskOfOthers(AlertRecord alert, Cause cause) {
+        String holders = alert.getLabelsOrDefault(HostRule.PROGRAMS_LABEL, alert.getLabelsOrDefault("program", ""));
+        return alert.containsLabels("mount")
+                && cause.suspect().getKind().equals(Cause.PROGRAM)
+                && !holders.isEmpty()
+                && !List.of(holders.split(", ")).contains(cause.locus().entity().name());
     }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The mesh at one evaluation.
@@ -77,8 +78,32 @@ record Mesh(
             return false;
         }
         return reports(alert, cause.suspect())
-                || HostAlerts.reports(alert, cause, name -> isService(name, alert))
+                || (HostAlerts.reports(alert, cause, name -> isService(name, alert))
+                        && !isSecondOfItsName(alert, cause))
                 || isLostWith(alert, cause);
+    }
+
+    /** The current alerts of other servers that have the same name and host. An analysis takes them all for one program. */
+    Stream<AlertRecord> namesakes(AlertRecord alert) {
+        if (!alert.getRule().startsWith("program_") || !alert.containsLabels("ports")) {
+            return Stream.empty();
+        }
+        return control.open().values().stream()
+                .filter(other -> other.getRule().startsWith("program_")
+                        && !other.hasClearSince()
+                        && other.containsLabels("ports")
+                        && !other.getLabelsOrThrow("ports").equals(alert.getLabelsOrThrow("ports"))
+                        && Stream.of("node", "program").allMatch(label -> other.getLabelsOrDefault(label, "")
+                                .equals(alert.getLabelsOrDefault(label, ""))));
+    }
+
+    /** A cause stands for only one such server, so that it does not hide the faults of the others. */
+    private boolean isSecondOfItsName(AlertRecord alert, Cause cause) {
+        Comparator<AlertRecord> byStart = Comparator.comparingLong(
+                        (AlertRecord each) -> each.getPendingAt().getWallUnixMillis())
+                .thenComparing(AlertRecord::getKey);
+        return cause.suspect().getKind().equals(Cause.PROGRAM)
+                && namesakes(alert).anyMatch(other -> byStart.compare(other, alert) < 0);
     }
 
     /** Whether a service of this name sends spans from the node of an alert about a program. */

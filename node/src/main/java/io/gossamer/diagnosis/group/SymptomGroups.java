@@ -48,6 +48,8 @@ final class SymptomGroups {
         this.config = config;
         waitNanos = wait.toNanos();
         symptoms = SymptomAlerts.withSigns(mesh.control()).stream()
+                .filter(alert -> mesh.leadOf(alert).isPresent()
+                        || mesh.namesakes(alert).findAny().isEmpty())
                 .filter(alert -> SymptomAlerts.isSymptom(alert)
                         || findings.explanation().components().containsKey(SymptomAlerts.service(alert))
                         || mesh.leadOf(alert).isPresent())

@@ -11,6 +11,7 @@ import io.gossamer.control.ControlState;
 import io.gossamer.detect.Detection;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Locus;
 import io.gossamer.metrics.model.Labels;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
@@ -22,6 +23,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.proto.StateStamp;
+import io.gossamer.topology.Entity;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.tracing.alerts.ServiceAlertConfig;
 import io.gossamer.tracing.alerts.ServiceRule;
@@ -620,6 +622,7 @@ class IncidentPlanTest {
         "host_memory, 0, failing, medium, false",
         "host_oom_kill, 0, error, high, false",
         "host_disk_full, 40, crashed, high, false",
+        "host_disk_full, 0, frozen, high, false",
         "host_oom_kill, 10, stopped, high, true",
         "host_disk_full, 10, error, high, true",
         "host_disk_full, 40, limit, high, true"
@@ -713,5 +716,33 @@ class IncidentPlanTest {
         incident("db").setKey(key).setPhase(AlertPhase.PHASE_RESOLVED);
         evaluate(600, once(cause("db", 0, "shop")));
         assertThat(plan.detections.get(0).finding().key()).isNotEqualTo(key);
+    }
+
+    @Test
+    void aCrashIsHiddenNeitherByAnotherProgramsDiskNorByANamesake() throws Exception {
+        alert("shop", "service_errors").putLabels("service", "shop");
+        alert("disk", "host_disk_full").putAllLabels(Map.of("node", "n2", "mount", "/db", "program", "PostgreSQL"));
+        for (String port : List.of("6379", "6380")) {
+            alert(port, "program_down")
+                    .putAllLabels(Map.of("node", "n2", "program", "Redis", "ports", port))
+                    .getPendingAtBuilder()
+                    .setStateNanos(1);
+        }
+        Cause plain = cause("Redis", 1, "shop");
+        Cause crash = new Cause(
+                plain.suspect().toBuilder()
+                        .setKind(Cause.PROGRAM)
+                        .setMechanism("crashed")
+                        .build(),
+                plain.service(),
+                plain.shares(),
+                true,
+                true,
+                1,
+                Set.of(),
+                true,
+                new Locus(Entity.instance("n2", "Redis"), Locus.Nature.EXPLAINED, List.of()));
+        assertThat(evaluate(60, twice(crash))).isEmpty();
+        assertThat(links.causes()).isEqualTo(Map.of("shop", "6379"));
     }
 }
