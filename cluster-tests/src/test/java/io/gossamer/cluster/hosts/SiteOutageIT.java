@@ -43,6 +43,7 @@ class SiteOutageIT {
                       scrape_configs: [{job_name: mysql, scrape_interval: 3s, static_configs: [{targets: ['localhost:9104']}]}]
                       objectives: [{service: shop, target: 99%}]""");
             host.start(2001, "sh -c 'for i in $(seq 1000); do curl -s -m 4 127.0.0.1 & sleep 0.25; done'");
+            Await.until("a leader", 60, () -> host.read("/mnt/output-65534").contains("is the leader in term"));
             host.run("/mnt/gossamer/bin/gossamer targets add http://127.0.0.1/ --name home");
             Await.until(
                     "healthy traffic",

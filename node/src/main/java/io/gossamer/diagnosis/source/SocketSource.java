@@ -199,7 +199,9 @@ public final class SocketSource implements Source {
                         case BACKED_UP -> UNSENT_BYTES_MIN;
                         default -> 1;
                     };
-            double value = median(now, gauge);
+            // A connection counts as lasting from its second sample, so the first of two cannot show it.
+            boolean skipFirst = gauge.kind() == Observation.Kind.KEEPS_OPEN && now.size() == 2;
+            double value = median(skipFirst ? now.subList(1, 2) : now, gauge);
             if (value >= limit && (gauge.kind() != Observation.Kind.KEEPS_OPEN || usual == 0)) {
                 long onset = past.descendingMap().entrySet().stream()
                         .takeWhile(each -> each.getValue().getOrDefault(gauge, 0.0) >= limit)
