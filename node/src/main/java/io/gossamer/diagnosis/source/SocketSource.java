@@ -199,8 +199,11 @@ public final class SocketSource implements Source {
                         case BACKED_UP -> UNSENT_BYTES_MIN;
                         default -> 1;
                     };
-            // A connection counts as lasting from its second sample, so the first of two cannot show it.
-            boolean skipFirst = gauge.kind() == Observation.Kind.KEEPS_OPEN && now.size() == 2;
+            // A lasting connection or a pending lookup counts from its second sample, so the first of two cannot show
+            // it.
+            boolean skipFirst =
+                    (gauge.kind() == Observation.Kind.KEEPS_OPEN || gauge.kind() == Observation.Kind.LOOKS_UP)
+                            && now.size() == 2;
             double value = median(skipFirst ? now.subList(1, 2) : now, gauge);
             if (value >= limit && (gauge.kind() != Observation.Kind.KEEPS_OPEN || usual == 0)) {
                 long onset = past.descendingMap().entrySet().stream()

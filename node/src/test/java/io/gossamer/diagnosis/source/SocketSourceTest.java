@@ -18,11 +18,16 @@ class SocketSourceTest {
                 .setAddress("/run/db.sock")
                 .setOpen(open)
                 .setLasting(lasting);
+        sample.addFlowsBuilder()
+                .addCallers("php")
+                .setAddress("192.0.2.53")
+                .setPort(53)
+                .setLookups(lasting);
         return sample.build();
     }
 
     @Test
-    void twoSamplesShowConnectionsThatStayOpen() {
+    void twoSamplesShowLastingConnectionsAndPendingLookups() {
         SocketSource source = new SocketSource("n1");
         source.add(sample(400_000, 0, 0));
         source.add(sample(605_000, 5, 0));
@@ -31,6 +36,6 @@ class SocketSourceTest {
         source.observe(new Inquiry(600_000, 608_000), facts);
         assertThat(new Topology(facts).about(Entity.instance("n1", "php")))
                 .extracting(Observation::kind)
-                .contains(Observation.Kind.KEEPS_OPEN);
+                .contains(Observation.Kind.KEEPS_OPEN, Observation.Kind.LOOKS_UP);
     }
 }
