@@ -21,12 +21,13 @@ public record Duty(AlertRecord alert, NotificationRecord record) {
         return now.nanosFor(alert) - record.getQueuedAt().getStateNanos() > PendingRecipients.GIVE_UP_NANOS;
     }
 
-    /** For routed receivers: each piece of evidence names the node that reported it. The leader that explains an incident or ranks suspects is no witness. */
+    /** For routed receivers: each piece of evidence names the node that reported it. The leader that explains an incident, judges a workload or ranks suspects is no witness. */
     public AlertNotification notification(NotifyDriver.Sender sender) {
         AlertRecord.Builder named = alert.toBuilder();
         for (EvidenceRecord.Builder evidence : named.getEvidenceBuilderList()) {
             String reporter = evidence.getReporter().size() == NodeId.BYTES
                             && !alert.getRule().equals(CausePlan.RULE)
+                            && !alert.containsLabels("workload_kind")
                             && !evidence.getStatement().startsWith(Cause.RANK_PREFIX)
                     ? nameOf(sender, NodeId.of(evidence.getReporter().toByteArray()))
                     : "";

@@ -53,4 +53,17 @@ class DutyTest {
                 .isEqualTo("n1 is unreachable: its last error was \"$1: full\"; n2 cannot reach it");
         assertThat(sent.getEvidenceList()).containsExactly("n1 stopped answering");
     }
+
+    @Test
+    void aPodsLineIsNotAttributedToTheLeader() {
+        AlertRecord.Builder alert = AlertRecord.newBuilder().putLabels("workload_kind", "Deployment");
+        alert.addEvidenceBuilder()
+                .setReporter(ByteString.copyFrom(new NodeId(1, 2).bytes()))
+                .setStatement("web-1 logged an error");
+
+        AlertNotification sent = new Duty(alert.build(), NotificationRecord.getDefaultInstance())
+                .notification(new NotifyDriver.Sender("mesh", "n2", node -> "n2"));
+
+        assertThat(sent.getEvidenceList()).containsExactly("web-1 logged an error");
+    }
 }
