@@ -185,6 +185,8 @@ class ExplanationTest {
         assertThat(cause.getExampleTracesList()).hasSize(3);
         assertThat(cause.getImpact(0).getErrorRatio()).as("since the onset").isGreaterThan(0.95);
         assertThat(cause.getEvidence(0).getText()).contains("the failure begins at calls from payments to mysql db1");
+        assertThat(cause.getEvidence(0).getBrief()).endsWith("to mysql db1.");
+        assertThat(cause.getEvidence(0).getQuotation()).isEqualTo("\"Lock wait timeout exceeded\"");
     }
 
     @Test

@@ -184,23 +184,27 @@ final class Trouble {
 
     /** The most common message, as an example if its details vary. */
     private String message() {
+        List<String> same = quotations();
+        return same.isEmpty() ? "" : (same.size() > 1 ? " with errors like " : " with ") + same.get(0);
+    }
+
+    private List<String> quotations() {
         List<String> messages = hypothesis.typical().stream()
                 .map(Charge::message)
                 .filter(text -> !text.isEmpty())
                 .toList();
         if (messages.isEmpty()) {
-            return "";
+            return List.of();
         }
         // Running out of memory fails requests in many ways.
         List<String> memory = messages.stream().filter(ErrorText::isOutOfMemory).toList();
         String template = Series.mostCommon(
                 (memory.isEmpty() ? messages : memory).stream().map(text -> Templates.ofLog(0, text)));
-        List<String> same = messages.stream()
+        return messages.stream()
                 .filter(text -> Templates.ofLog(0, text).equals(template))
                 .map(Phrases::quote)
                 .distinct()
                 .toList();
-        return (same.size() > 1 ? " with errors like " : " with ") + same.get(0);
     }
 
     CauseSuspect.Evidence evidence() {
@@ -225,12 +229,16 @@ final class Trouble {
         String text = example.kind() == Charge.Kind.HANGS
                 ? "In " + traces + " sampled traces, the spans end where " + example.message() + " usually follows"
                 : isFailure()
-                        ? "In " + traces + " sampled traces, the failure begins at " + seen + message()
+                        ? "In " + traces + " sampled traces, the failure begins at " + seen
                         : "In " + traces + " sampled traces, most of the added time, typically "
                                 + Phrases.time(hypothesis.millis()) + ", is spent in " + seen;
-        return CauseSuspect.Evidence.newBuilder()
-                .setSignal(signal)
-                .setText(text + ".")
-                .build();
+        CauseSuspect.Evidence.Builder evidence =
+                CauseSuspect.Evidence.newBuilder().setSignal(signal).setText(text + ".");
+        if (isFailure() && example.kind() != Charge.Kind.HANGS) {
+            quotations().stream().findFirst().ifPresent(quotation -> evidence.setText(text + message() + ".")
+                    .setQuotation(quotation)
+                    .setBrief(text + "."));
+        }
+        return evidence.build();
     }
 }

@@ -6,7 +6,6 @@ import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The template variables that state an explained incident without saying anything twice. Other alerts get them from their own fields. */
@@ -19,8 +18,6 @@ final class IncidentModel {
     private static final int AFFECTED_MAX = 8;
     /** Where a headline may cut a sentence short. */
     private static final Pattern CLAUSE_END = Pattern.compile("[:;] ");
-
-    private static final Pattern QUOTED_ERROR = Pattern.compile(" with \".*\"");
 
     private IncidentModel() {}
 
@@ -60,7 +57,7 @@ final class IncidentModel {
         boolean incident = isIncident(alert);
         List<String> findings = incident
                 ? cause.getEvidenceList().stream()
-                        .map(evidence -> withoutRepeatedError(evidence.getText(), cause.getDescription()))
+                        .map(evidence -> withoutRepeatedError(evidence, cause.getDescription()))
                         .filter(text -> !text.equals(cause.getDescription() + "."))
                         .toList()
                 : alert.getEvidenceList();
@@ -105,9 +102,10 @@ final class IncidentModel {
                 + (count > AFFECTED_MAX ? " and " + (count - AFFECTED_MAX) + " more" : "");
     }
 
-    private static String withoutRepeatedError(String evidence, String description) {
-        Matcher error = QUOTED_ERROR.matcher(evidence);
-        return error.find() && description.contains(error.group()) ? error.replaceFirst("") : evidence;
+    private static String withoutRepeatedError(CauseSuspect.Evidence evidence, String description) {
+        return !evidence.getBrief().isEmpty() && description.contains(evidence.getQuotation())
+                ? evidence.getBrief()
+                : evidence.getText();
     }
 
     private static String condition(AlertNotification alert) {

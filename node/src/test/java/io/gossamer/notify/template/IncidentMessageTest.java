@@ -17,7 +17,10 @@ class IncidentMessageTest {
               headline: "83% of POST /orders requests fail since checkout 1.1.0"
               description: 'checkout version 1.1.0: INSERT INTO orders fails with "no column gift_wrap"'
               onset { seconds: 47661 } affected_services: "storefront" example_traces: "789f9b59cbc5a23c04ecd7e1fdc4f865"
-              evidence { text: 'In 10 sampled traces, the failure begins at calls to postgresql with "no column gift_wrap".' }
+              evidence {
+                text: 'In 10 sampled traces, the failure begins at calls to postgresql with "no column gift_wrap".'
+                quotation: '"no column gift_wrap"' brief: "In 10 sampled traces, the failure begins at calls to postgresql."
+              }
               changes { at { seconds: 47660 } summary: "checkout 1.1.0 was deployed" }
             }
             """;
