@@ -95,7 +95,7 @@ class CommunityRulesIT extends ClusterTest {
         run("redis-cli -p " + redis + " config set maxmemory 1");
         Files.writeString(work.resolve("rollbacks.sql"), "begin; rollback;\n".repeat(20));
         run("psql -h 127.0.0.1 -p " + postgres + " -U postgres -c 'create database shop'");
-        Thread.sleep(8_000); // A counter needs a sample from before the fault.
+        Thread.sleep(12_000); // A counter needs a sample from before the fault.
         run("psql -h 127.0.0.1 -p " + postgres + " -U postgres shop -f rollbacks.sql");
         awaitSame("HostOomKillDetected", "PostgresqlHighRollbackRate");
 
@@ -144,12 +144,13 @@ class CommunityRulesIT extends ClusterTest {
         return database;
     }
 
+    /** While PostgreSQL is down, its exporter takes a second for each scrape, one at a time, so that job needs a longer timeout. */
     private void startMonitors(Path rules) throws Exception {
         String settings = """
                 global: {scrape_interval: 2s, evaluation_interval: 2s}
                 scrape_configs:
                 - {job_name: node, static_configs: [{targets: ['127.0.0.1:%d']}]}
-                - {job_name: postgres, static_configs: [{targets: ['127.0.0.1:%d']}]}
+                - {job_name: postgres, scrape_interval: 4s, static_configs: [{targets: ['127.0.0.1:%d']}]}
                 - {job_name: redis, static_configs: [{targets: ['127.0.0.1:%d', '127.0.0.1:%d']}]}
                 """.formatted(exporters, exporters + 1, exporters + 2, exporters + 3);
         Files.writeString(work.resolve("prometheus.yml"), settings + "rule_files: ['" + rules + "/*.yml']\n");
