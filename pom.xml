@@ -835,6 +835,9 @@
       <id>soak</id>
       <properties>
         <it.tier>soak</it.tier>
+        <it.serial>alone</it.serial>
+        <it.jvms>2</it.jvms>
+        <it.daemon.jvm/>
         <unit.skip>!soak</unit.skip>
       </properties>
     </profile>

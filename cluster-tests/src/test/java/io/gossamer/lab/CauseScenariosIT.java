@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A short form of {@code ./gossamer lab causes}, with a new lab for each scenario. */
 @Tag("soak")
+@Tag("alone")
 class CauseScenariosIT {
     private static final CauseRunner.Timing TIMING =
             new CauseRunner.Timing(Duration.ofSeconds(90), Duration.ofSeconds(45), Duration.ofMinutes(3));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Real nginx, PostgreSQL and Redis fail at once in different ways, watched by a daemon without privileges. Each fault is one page. */
 @Tag("soak")
+@Tag("alone")
 class HostFaultsIT {
     private static final String CONFIG = "host:\n  ignored_mounts: [/]\n  programs:\n    established_after: 9s\n";
     private static final String AT = "at \\d\\d:\\d\\d UTC";

@@ -81,6 +81,7 @@ class ChartIT {
 
     @Test
     @Tag("soak")
+    @Tag("alone")
     void eachFaultPagesOnceAndNoHarmlessEventDoes() throws Exception {
         cluster.start(2);
         // A tainted control plane, which takes no voter.
@@ -207,6 +208,7 @@ class ChartIT {
 
     @Test
     @Tag("soak")
+    @Tag("alone")
     void anUpgradeFromTheLastReleaseKeepsItsDataAndADrainedNodeIsRemovedQuietly() throws Exception {
         cluster.start(2);
         cluster.load(
@@ -252,6 +254,7 @@ class ChartIT {
 
     @Test
     @Tag("soak")
+    @Tag("alone")
     void serviceTargetsFollowTheLeaderAndLosingTwoVotersPagesOnce() throws Exception {
         cluster.start(2, 2);
         cluster.install(CHART);
@@ -289,6 +292,7 @@ class ChartIT {
 
     @Test
     @Tag("soak")
+    @Tag("alone")
     void aQuotaAndAKilledChildAreNamedAndASlowNewAgentPagesNobody() throws IOException {
         cluster.start(1);
         cluster.install(CHART + " --set config.alerting.rules.workload_rollout_stuck.parameters.sustain_seconds=20");

@@ -104,6 +104,7 @@ class SystemdIT {
 
     @Test
     @Tag("soak")
+    @Tag("alone")
     void stopsAreQuietAndEachFailureIsOnePageAlsoAcrossAReboot() throws Exception {
         host.sh(FUNCTIONS + """
                 unit store 'echo opening the ledger; exec busybox httpd -f -p 8001'

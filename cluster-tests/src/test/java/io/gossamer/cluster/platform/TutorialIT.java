@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs every command of the tutorial, and expects the pages that it quotes. Only the webhook's URL and the images' names are changed. */
 @Tag("soak")
+@Tag("alone")
 @NeedsRoot
 @Timeout(1_800)
 class TutorialIT {
