@@ -17,6 +17,7 @@ import io.gossamer.tracing.blame.Placement;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,6 +51,7 @@ final class AnalysisNodes implements Sampler.Nodes {
     private final Map<String, NodeRef> stores = new TreeMap<>();
     private final Map<String, String> missing = new TreeMap<>();
     private final Map<String, Optional<String>> places = new HashMap<>();
+    private final Set<String> silent = new HashSet<>();
     private final int asked;
 
     AnalysisNodes(Access access, Duration timeout) {
@@ -121,6 +123,7 @@ final class AnalysisNodes implements Sampler.Nodes {
     private void fail(String node, String reason) {
         stores.remove(node);
         missing.put(node, reason);
+        silent.add(node);
     }
 
     @Override
@@ -134,6 +137,11 @@ final class AnalysisNodes implements Sampler.Nodes {
     @Override
     public Optional<String> nodeAt(String address) {
         return address.isEmpty() ? Optional.empty() : places.computeIfAbsent(address, access.nodeAt());
+    }
+
+    /** The missing nodes that are alive, and were asked in vain. */
+    Set<String> silent() {
+        return Set.copyOf(silent);
     }
 
     Set<String> missing() {

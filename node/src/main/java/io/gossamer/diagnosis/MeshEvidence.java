@@ -52,7 +52,8 @@ final class MeshEvidence implements Evidence {
         MeshInfrastructure infrastructure = infrastructure(scope.range(), scope.baseline(), scope.firing());
         Explainer.Context context =
                 new Explainer.Context(infrastructure, scope.absent(), changes(scope.range()), scope.failing());
-        Explanation explanation = infrastructure.qualify(Explainer.explain(sample, baseline, context, scope.service()));
+        Explanation explanation =
+                infrastructure.qualify(Explainer.explain(sample, baseline, context, scope.service()), nodes.silent());
         warnings.addAll(infrastructure.warnings);
         return explanation;
     }

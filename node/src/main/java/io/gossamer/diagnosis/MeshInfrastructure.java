@@ -11,6 +11,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.HostFinding;
+import io.gossamer.proto.HostFindingsReply;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.tracing.blame.Attribution;
 import io.gossamer.tracing.query.TraceQueries;
@@ -40,6 +41,7 @@ final class MeshInfrastructure implements Infrastructure {
     /** What could not be checked. */
     final Set<String> warnings = new TreeSet<>();
 
+    private final Set<String> hostsUnchecked = new TreeSet<>();
     private boolean networkUnchecked;
 
     /** @param alerts those that were firing in the range */
@@ -52,11 +54,17 @@ final class MeshInfrastructure implements Infrastructure {
         this.baseline = baseline;
     }
 
-    /** Lowers the confidence in suspects that rest on slow calls, if their links could not be checked. */
-    Explanation qualify(Explanation explanation) {
+    /**
+     * Lowers the confidence in suspects of slowness whose links or host could not be checked.
+     *
+     * @param silent the live nodes that sent no sample of their spans
+     */
+    Explanation qualify(Explanation explanation, Set<String> silent) {
         return new Explanation(
                 explanation.causes().stream()
-                        .map(each -> networkUnchecked && each.isConfident() && restsOnCalls(each.suspect())
+                        .map(each -> each.isConfident()
+                                        && ((networkUnchecked && restsOnCalls(each.suspect()))
+                                                || mayBeStarved(each.suspect(), silent))
                                 ? each.with(each.suspect().toBuilder()
                                         .setConfidence(Cause.MEDIUM)
                                         .build())
@@ -64,6 +72,15 @@ final class MeshInfrastructure implements Infrastructure {
                         .toList(),
                 explanation.components(),
                 explanation.facts());
+    }
+
+    /** A starved host answers no query, and without their spans its services look like slow dependencies. */
+    private boolean mayBeStarved(CauseSuspect suspect, Set<String> silent) {
+        return suspect.getSymptom().equals("latency")
+                && !List.of(Cause.HOST, Cause.NETWORK).contains(suspect.getKind())
+                && suspect.getNodesCount() == 1
+                && silent.contains(suspect.getNodes(0))
+                && hostsUnchecked.contains(suspect.getNodes(0));
     }
 
     private static boolean restsOnCalls(CauseSuspect suspect) {
@@ -130,10 +147,13 @@ final class MeshInfrastructure implements Infrastructure {
 
     private List<HostFinding> measuredShortages(Set<String> names) {
         try {
-            return hosts.findings(names, range, baseline)
-                    .get(HOSTS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .getFindingsList();
+            HostFindingsReply reply =
+                    hosts.findings(names, range, baseline).get(HOSTS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            reply.getUnreachedList()
+                    .forEach(each -> hostsUnchecked.add(each.getNode().getName()));
+            return reply.getFindingsList();
         } catch (ExecutionException | TimeoutException | CallFailure failed) {
+            hostsUnchecked.addAll(names);
             warnings.add(
                     "Host resources were not checked, because the hosts did not answer in time or refused the range.");
         } catch (InterruptedException stopping) {
