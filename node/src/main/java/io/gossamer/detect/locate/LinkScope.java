@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,9 +24,12 @@ import org.jspecify.annotations.NullMarked;
  * and of the nodes with the worst links, healthy ones included, so that the cost does not grow with the mesh.
  *
  * @param outside the bad links that are not in {@code links}; a cause that is found explains those that pass through it
+ * @param hasAllLinks whether all links of a node are in {@code links}
  */
 @NullMarked
-public record LinkScope(List<LinkEvidence> links, List<LinkId> outside) {
+public record LinkScope(List<LinkEvidence> links, List<LinkId> outside, Predicate<NodeId> hasAllLinks) {
+    public static final LinkScope EMPTY = new LinkScope(List.of(), List.of(), node -> false);
+
     private static final int SUSPECTS_MAX = 32;
     private static final int JUDGED_LINKS_MAX = 2_048;
     private static final Pattern NODE_ID = Pattern.compile("[0-9a-f]{" + 2 * NodeId.BYTES + "}");
@@ -45,7 +49,7 @@ public record LinkScope(List<LinkEvidence> links, List<LinkId> outside) {
     /** @param badness of each bad link */
     public static LinkScope around(MeshPicture picture, Map<LinkId, Integer> badness) {
         if (!picture.isLarge()) {
-            return new LinkScope(picture.links(), List.of());
+            return new LinkScope(picture.links(), List.of(), node -> true);
         }
         Map<NodeId, Integer> scores = new HashMap<>();
         badness.forEach((link, score) -> {
@@ -62,7 +66,7 @@ public record LinkScope(List<LinkEvidence> links, List<LinkId> outside) {
         BiPredicate<NodeId, NodeId> inScope =
                 (from, to) -> Witnesses.include(from, members) || suspects.contains(from) || suspects.contains(to);
         bad.removeIf(link -> inScope.test(link.from(), link.to()));
-        return new LinkScope(picture.selectLinks(inScope, Integer.MAX_VALUE), bad);
+        return new LinkScope(picture.selectLinks(inScope, Integer.MAX_VALUE), bad, suspects::contains);
     }
 
     /** Links that include enough of those through the component with this alert key to tell whether it has recovered. */
@@ -87,6 +91,11 @@ public record LinkScope(List<LinkEvidence> links, List<LinkId> outside) {
                         ends -> Way.of(picture, new LinkId(from, to)).components().stream()
                                 .anyMatch(component -> component.key().equals(key))),
                 JUDGED_LINKS_MAX);
+    }
+
+    /** False for a node that is seen only through its links to suspects and witnesses, which may all be bad while the node is not. */
+    public boolean canBlame(PathComponent component) {
+        return component.node().map(hasAllLinks::test).orElse(true);
     }
 
     /** The bad links outside the scope whose probes or replies pass through the component. */

@@ -34,10 +34,10 @@ public final class BlackHoleDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         if (!picture.anyDetailedLink(BlackHoleDetector::isBlackHole)) {
-            return faults.detect(picture, new TreeMap<>(), List.of(), "", Map.of());
+            return faults.detect(picture, new TreeMap<>(), LinkScope.EMPTY, "", Map.of());
         }
         LinkScope scope = LinkScope.around(picture, link -> isBlackHole(link) ? 1 : 0);
-        return faults.detect(picture, ways(picture, WayFaults.allOf(picture, scope)), scope.outside(), "", Map.of());
+        return faults.detect(picture, ways(picture, WayFaults.allOf(picture, scope)), scope, "", Map.of());
     }
 
     private static boolean isBlackHole(LinkEvidence link) {

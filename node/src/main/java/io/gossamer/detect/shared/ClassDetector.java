@@ -62,8 +62,8 @@ public final class ClassDetector implements Detector {
         byClass.keySet().retainAll(ways.keySet());
         ways.forEach((dscp, of) -> {
             WayFaults faults = byClass.computeIfAbsent(dscp, unseen -> new WayFaults(rule, sentences(dscp)));
-            detections.addAll(faults.detect(
-                    picture, of, scope.outside(), SUFFIX + dscp, Map.of("class", TrafficClass.name(dscp))));
+            detections.addAll(
+                    faults.detect(picture, of, scope, SUFFIX + dscp, Map.of("class", TrafficClass.name(dscp))));
         });
         return detections;
     }

@@ -110,7 +110,7 @@ public final class SharedRttDetector implements Detector {
                     }
                 });
         List<Detection> detections = new ArrayList<>();
-        for (Found found : SharedWays.locate(picture, states, outside)) {
+        for (Found found : SharedWays.locate(picture, scope, states, outside)) {
             covered.addAll(found.ways());
             String key = found.component().key();
             boolean clear = !picture.isFiring(rule(), key) && isClear(picture, found, scope.links());

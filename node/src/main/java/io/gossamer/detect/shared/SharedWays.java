@@ -49,7 +49,7 @@ final class SharedWays {
         }
     }
 
-    private SharedWays(MeshPicture picture, SortedMap<LinkId, State> ways) {
+    private SharedWays(MeshPicture picture, LinkScope scope, SortedMap<LinkId, State> ways) {
         this.ways = ways;
         // Comparing components builds their keys, so only the few bad ones are ordered.
         Map<PathComponent, List<Way>> all = new HashMap<>();
@@ -59,20 +59,18 @@ final class SharedWays {
                 all.computeIfAbsent(component, unseen -> new ArrayList<>()).add(way);
             }
         });
-        all.entrySet().removeIf(entry -> !isBad(entry.getKey(), entry.getValue()));
+        all.entrySet().removeIf(entry -> !scope.canBlame(entry.getKey()) || !isBad(entry.getKey(), entry.getValue()));
         candidates.putAll(all);
     }
 
-    /** Single ways are left out. */
-    static List<Found> locate(MeshPicture picture, SortedMap<LinkId, State> ways) {
-        boolean enough = ways.values().stream().filter(State.BAD::equals).count() >= BAD_MIN;
-        return enough ? new SharedWays(picture, ways).locate() : List.of();
-    }
-
-    /** As {@link #locate(MeshPicture, SortedMap)}, where each component also takes those of the {@code outside} bad ways that pass it. */
-    static List<Found> locate(MeshPicture picture, SortedMap<LinkId, State> ways, List<LinkId> outside) {
+    /** Single ways are left out. Each component also takes those of the {@code outside} bad ways that pass it. */
+    static List<Found> locate(
+            MeshPicture picture, LinkScope scope, SortedMap<LinkId, State> ways, List<LinkId> outside) {
+        if (ways.values().stream().filter(State.BAD::equals).count() < BAD_MIN) {
+            return List.of();
+        }
         List<Found> found = new ArrayList<>();
-        for (Found each : locate(picture, ways)) {
+        for (Found each : new SharedWays(picture, scope, ways).locate()) {
             Set<LinkId> all = new LinkedHashSet<>(each.ways());
             all.addAll(LinkScope.through(picture, outside, each.component(), false));
             found.add(new Found(each.component(), List.copyOf(all)));

@@ -87,14 +87,14 @@ final class WayFaults {
     }
 
     /**
-     * @param outside ways that are in {@code ways} only because they are bad, and so are no fair sample; see {@link LinkScope}
+     * @param scope its outside ways are in {@code ways} only because they are bad, and so are no fair sample
      * @param suffix of keys, where a rule tells of several sorts of trouble of one way; else ""
      * @param labels that each finding has besides those of its component
      */
     List<Detection> detect(
             MeshPicture picture,
             SortedMap<LinkId, State> ways,
-            List<LinkId> outside,
+            LinkScope scope,
             String suffix,
             Map<String, String> labels) {
         List<Detection> detections = new ArrayList<>();
@@ -109,9 +109,12 @@ final class WayFaults {
         long patience =
                 Math.max(OTHERS_NANOS_MIN, Math.min(LINKS_MAX, picture.members().size()) * OTHERS_NANOS_EACH);
         TreeMap<LinkId, State> sample = new TreeMap<>(ways);
-        outside.forEach(sample::remove);
+        scope.outside().forEach(sample::remove);
         for (Found shared : SharedWays.locate(
-                picture, sample, outside.stream().filter(alone::contains).toList())) {
+                picture,
+                scope,
+                sample,
+                scope.outside().stream().filter(alone::contains).toList())) {
             shared.ways().forEach(alone::remove);
             TreeSet<String> singles = new TreeSet<>();
             shared.ways().forEach(link -> singles.add(key(link) + suffix));

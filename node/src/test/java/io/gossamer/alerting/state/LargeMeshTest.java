@@ -6,8 +6,11 @@ import io.gossamer.aggregate.link.LinkEvidence;
 import io.gossamer.model.LinkId;
 import io.gossamer.proto.AlertRecord;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults among the last nodes of a mesh that is localised by sample, with background loss. */
 @Tag("slow")
@@ -160,5 +163,32 @@ class LargeMeshTest {
                 .filteredOn(alert -> alert.getRule().equals("many_alerts"))
                 .singleElement()
                 .returns(false, AlertRecord::hasClearSince);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 0, 1500, 1", "0, 0.1, 1500, 2", "0, 0, 1400, 2"})
+    void aFaultBetweenZonesIsOneAlertAlsoIfMostReportsAreLate(int millis, double loss, int mtu, int lateWindows) {
+        LargeMesh mesh = new LargeMesh(2_400);
+        mesh.run(3);
+        BiPredicate<Integer, Integer> hit = (from, to) -> between(from, to, 1, 2) || between(from, to, 2, 1);
+        mesh.extraMillis = (from, to) -> hit.test(from, to) ? millis : 0;
+        mesh.loss = (from, to) -> hit.test(from, to) ? loss : 0;
+        mesh.mtuBytes = (from, to) -> hit.test(from, to) ? mtu : 1_500;
+        // Only a delay needs two windows.
+        mesh.run(millis > 0 ? 1 : 0);
+        mesh.silent = node -> node >= 600;
+        mesh.run(lateWindows);
+        mesh.silent = node -> false;
+        mesh.run(4);
+
+        assertThat(mesh.notified.values()).extracting(AlertRecord::getSubject).containsExactly("z1 ↔ z2");
+    }
+
+    @Test
+    void aSlowNodeIsOneAlert() {
+        mesh.extraMillis = (from, to) -> from == LAST || to == LAST ? 10 : 0;
+        mesh.run(6);
+
+        assertThat(notified()).containsExactly("shared_rtt n" + LAST);
     }
 }
