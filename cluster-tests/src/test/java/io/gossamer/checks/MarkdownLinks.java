@@ -75,7 +75,9 @@ final class MarkdownLinks {
                     continue;
                 }
                 Path first = tree.resolve(word.replaceFirst("^\\./", "").split("/")[0]);
-                if (Files.isDirectory(first) && !Files.exists(tree.resolve(word))) {
+                if (word.startsWith("../")) {
+                    flaw(page, number, "names " + word + ", which is outside the checkout", "take it out");
+                } else if (Files.isDirectory(first) && !Files.exists(tree.resolve(word))) {
                     flaw(page, number, "names " + word + ", which is not there", "mend the path, or take it out");
                 }
             }
