@@ -28,8 +28,12 @@ final class Parts {
 
     static List<Part> all() {
         return List.of(
-                outages("outages", "Outages of stock software", "node,python,spring"),
-                outages("unmodified", "Outages of unmodified applications", "wordpress,redmine,keycloak"),
+                outages("outages", "Outages of stock software", "node,python,spring", "with spans"),
+                outages(
+                        "unmodified",
+                        "Outages of unmodified applications",
+                        "wordpress,redmine,keycloak",
+                        "with no SDK added"),
                 labelledFaults(),
                 scoreboard(),
                 failover(),
@@ -50,7 +54,7 @@ final class Parts {
         return Figure.of(label, key, unit);
     }
 
-    private static Part outages(String name, String title, String applications) {
+    private static Part outages(String name, String title, String applications, String kind) {
         return Part.of(
                         name,
                         title,
@@ -61,7 +65,8 @@ final class Parts {
                                         "Faults with exactly one page, which named the cause when first sent",
                                         "faults_right_at_first",
                                         "faults")
-                                .atLeastShare(9, 10),
+                                .atLeastShare(9, 10)
+                                .inReadme("Faults with exactly one page that named the cause, " + kind),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
@@ -80,10 +85,12 @@ final class Parts {
                                 .none(),
                         figure("Median time to the first page of a total outage", "total_median_seconds", SECONDS),
                         figure("Longest time to the first page of a total outage", "total_longest_seconds", SECONDS)
-                                .atMost(25),
+                                .atMost(25)
+                                .inReadme("Longest time to the page of a total outage, " + kind),
                         figure("Median time to the first page of a partial outage", "partial_median_seconds", SECONDS),
                         figure("Longest time to the first page of a partial outage", "partial_longest_seconds", SECONDS)
-                                .atMost(45),
+                                .atMost(45)
+                                .inReadme("Longest time to the page of a partial outage, " + kind),
                         figure("Problems of the lab itself, such as a step that failed", "lab_problems", COUNT)
                                 .none())
                 .needing(Part.ROOT);
