@@ -178,7 +178,8 @@ class ChartIT {
                 volume default db node-1 /var/lib/kubelet/plugins/db
                 kubectl create -f - <<<'{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "db"},
                   "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}'
-                deploy db "head -c 20000000 /dev/zero >/data/big; $serve" 'volumeMounts: [{name: d, mountPath: /data}]' 'volumes: [{name: d, persistentVolumeClaim: {claimName: db}}]'
+                # The runtime keeps the order of lines only within a stream.
+                deploy db "head -c 20000000 /dev/zero 2>&1 >/data/big; $serve" 'volumeMounts: [{name: d, mountPath: /data}]' 'volumes: [{name: d, persistentVolumeClaim: {claimName: db}}]'
                 kubectl exec deployment/search -- rm /metrics
                 """);
     }
