@@ -10,6 +10,7 @@ import io.gossamer.control.raft.ratis.RatisDivision.Peer;
 import io.gossamer.control.raft.voter.VoterPlan.Change;
 import io.gossamer.control.raft.voter.VoterPlan.Voter;
 import io.gossamer.model.Capability;
+import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
@@ -109,11 +110,26 @@ public final class Autopilot {
         }
         long now = setup.clock().monotonicNanos();
         Optional<Change> change = VoterPlan.next(inputs(status, view, now));
+        if (change.isEmpty() && status.voters().size() == 1 && isStopping(view)) {
+            // The quorum ends with this node, so a spare that has just failed is better than none.
+            forgetExclusions();
+            change = VoterPlan.next(inputs(status, view, now));
+        }
         boolean paused = pauseUntilNanos != Long.MIN_VALUE && now - pauseUntilNanos < 0;
         if (change.isPresent() && !paused) {
             carryOut(division, key, status.voters(), change.get());
         }
         return change.isPresent();
+    }
+
+    static boolean isStopping(MembershipView view) {
+        return view.member(view.self())
+                .filter(self -> self.state() == MemberState.STOPPED)
+                .isPresent();
+    }
+
+    private synchronized void forgetExclusions() {
+        excluded.clear();
     }
 
     private synchronized VoterPlan.Inputs inputs(RatisDivision.Status status, MembershipView view, long now) {

@@ -71,6 +71,10 @@ public final class Candidacy {
         if (request.getRaftEpoch() < newest) {
             return "epoch " + newest + " has replaced that group";
         }
+        if (seat.status().isEmpty() && seat.key().equals(Optional.of(key))) {
+            // Ratis closes a server that was voted out. A leader that is stopping cannot wait for the watchdog.
+            seat.reopen();
+        }
         boolean running = seat.status().isPresent(); // a voter whose server is down for a moment is a voter
         if (running && seat.key().equals(Optional.of(key)) && !seat.isVoter() && !seat.wasVoter()) {
             // The leader's last try failed before the change was in its log. With what that left behind Ratis can stage

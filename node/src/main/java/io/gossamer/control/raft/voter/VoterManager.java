@@ -78,10 +78,7 @@ public final class VoterManager {
             }
             return true;
         }
-        boolean stopping = view.member(setup.self())
-                .filter(self -> self.state() == MemberState.STOPPED)
-                .isPresent();
-        if (stopping && autopilot.failuresInRow() >= FAILURES_WHILE_STOPPING_MAX) {
+        if (Autopilot.isStopping(view) && autopilot.failuresInRow() >= FAILURES_WHILE_STOPPING_MAX) {
             return false;
         }
         return autopilot.tick(leading.get(), seat.key().get(), view);

@@ -285,6 +285,12 @@ public final class VoterSeat {
         }
     }
 
+    /** Starts a closed server again without the watchdog's delay. */
+    void reopen() {
+        stop();
+        rebuild(setup.clock().monotonicNanos());
+    }
+
     private void rebuild(long now) {
         try {
             start(stored.get());

@@ -3,10 +3,13 @@ package io.gossamer.control.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossamer.control.raft.PeerCalls;
 import io.gossamer.control.raft.node.LoopbackMesh.Host;
+import io.gossamer.control.raft.voter.VoterSeat;
 import io.gossamer.control.service.VoterShortage;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.PrepareVoterReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,6 +147,38 @@ class ChurnTest extends OnLoopback {
         commit();
         mesh.leader().leave();
         mesh.leader().leave();
+        assertNothingIsLost();
+    }
+
+    @Test
+    void aNodeWhoseServerHasJustClosedAcceptsAVote() throws Exception {
+        awaitSafe(mesh.meshOf(3));
+        commit();
+        Host leader = mesh.leader();
+        Host other = mesh.find(host -> host != leader).orElseThrow();
+        VoterSeat seat = other.node.voterSeat();
+        String peerId = seat.peerId();
+        seat.division().orElseThrow().close();
+        PrepareVoterReply reply = new PeerCalls(leader.id, leader::channel)
+                .prepare(other.id, seat.key().orElseThrow())
+                .join();
+        assertThat(reply.getProblem()).isEmpty();
+        assertThat(reply.getPeerId()).as("the peer keeps its log").isEqualTo(peerId);
+        assertNothingIsLost();
+    }
+
+    @Test
+    void theOnlyVoterAsksAgainWhenTheSpareFailsOnce() throws Exception {
+        Host voter = mesh.meshOf(2);
+        commit();
+        Host spare = mesh.hosts.get("n2");
+        spare.mesh = null;
+        ConsensusNode leader = voter.node;
+        Thread stopping = new Thread(voter::stop);
+        stopping.start();
+        LoopbackMesh.await("refusal", leader::promotionFailure);
+        spare.mesh = voter.mesh;
+        stopping.join();
         assertNothingIsLost();
     }
 
