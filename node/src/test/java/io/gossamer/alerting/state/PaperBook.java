@@ -16,12 +16,21 @@ import java.util.List;
 final class PaperBook {
     private final PaperMesh mesh;
     private final ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
-    private final Evaluator evaluator =
-            new Evaluator(AlertRules.shipped(Duration.ofMinutes(5)), List.of(), Duration.ofHours(4), new StateTime());
+    private Evaluator evaluator = newEvaluator();
     private long index;
 
     PaperBook(PaperMesh mesh) {
         this.mesh = mesh;
+    }
+
+    private static Evaluator newEvaluator() {
+        return new Evaluator(
+                AlertRules.shipped(Duration.ofMinutes(5)), List.of(), Duration.ofHours(4), new StateTime());
+    }
+
+    /** The next leader has seen nothing itself, and knows only the replicated state. */
+    void replaceLeader() {
+        evaluator = newEvaluator();
     }
 
     void run(int seconds) {

@@ -7,6 +7,8 @@ import io.gossamer.model.MemberState;
 import io.gossamer.proto.AlertRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SharedLossTest {
     private static final String[] NAMES = {"n1", "n2", "n3", "n4", "n5", "n6"};
@@ -81,6 +83,32 @@ final class SharedLossTest {
         mesh.loss("n5", "n1", 24, 80, 0);
         book.run(30);
         assertThat(book.firingWords()).containsExactly("link_loss n1 → n5");
+    }
+
+    private void replaceLeaderAfterAnOutage(int seconds) {
+        mesh.state("n5", MemberState.UNREACHABLE, "n1", "n2", "n3");
+        book.run(20);
+        mesh.state("n5", MemberState.ALIVE);
+        book.run(seconds);
+        book.replaceLeader();
+        loss("n5", 26, 13);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 20})
+    void aNewLeaderIgnoresTheLossOfARecentOutageUntilItOutlastsThePool(int seconds) {
+        replaceLeaderAfterAnOutage(seconds);
+        book.run(80 - seconds);
+        assertThat(book.firingWords()).isEmpty();
+        book.run(40);
+        assertThat(book.firingWords()).containsExactly("shared_loss n5");
+    }
+
+    @Test
+    void anOldOutageDoesNotDelayANewLeader() {
+        replaceLeaderAfterAnOutage(120);
+        book.run(20);
+        assertThat(book.firingWords()).containsExactly("shared_loss n5");
     }
 
     @Test
