@@ -57,6 +57,7 @@ class ApiClientsIT {
     private static Process client;
     private static BufferedReader results;
     private static JsonObject listed;
+    private static String incidentId;
 
     private final Set<String> called = new HashSet<>();
     private final List<Map<String, Object>> samples = new ArrayList<>();
@@ -85,7 +86,7 @@ class ApiClientsIT {
         server.add("env", new Gson().toJsonTree(environment));
         client = node("mcp.mjs", server.toString());
         results = client.inputReader(UTF_8);
-        mesh.causeIncident();
+        incidentId = mesh.causeIncident();
         listed = json(results.readLine());
     }
 
@@ -106,10 +107,9 @@ class ApiClientsIT {
     void theClientCallsEveryTool() throws Exception {
         String incidents = call("incidents", "{}");
         assertThat(incidents)
-                .contains("Lock wait timeout exceeded", "Cause: mysql db1")
+                .contains("Incident " + incidentId, "Lock wait timeout exceeded", "Cause: mysql db1")
                 .doesNotContain("PARTIAL");
-        assertThat(call("incidents", "{id: '" + find("Incident (\\w+)", incidents) + "'}"))
-                .contains("mysql db1");
+        assertThat(call("incidents", "{id: '" + incidentId + "'}")).contains("mysql db1");
         assertThat(call("alerts", "{all: true}")).contains("root_cause");
         assertThat(call("diagnose", "{service: 'checkout'}")).contains("mysql db1");
         assertThat(call("changes", "{service: 'payments', since: '1h'}")).contains("deploy\t", "1.1.0");

@@ -4,6 +4,8 @@ import static io.gossamer.waiting.Eventually.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import io.gossamer.cli.Main;
 import io.gossamer.cli.command.Terminal;
 import io.gossamer.control.security.Secrets;
@@ -63,15 +65,27 @@ final class SecuredShop implements AutoCloseable {
         adminToken = token("admin");
     }
 
-    /** Sends a healthy minute, a deploy, and failing requests until they are an incident. */
-    void causeIncident() throws Exception {
+    /** Sends a healthy minute, a deploy, and failing requests until they are one incident, whose id it returns. */
+    String causeIncident() throws Exception {
         send();
         post("/api/v1/add-change", "{\"service\":\"payments\",\"to\":\"1.1.0\"}");
         shop.lockDatabase();
-        await().pollInterval(Duration.ofMillis(300)).until(() -> {
-            send();
-            return get("/api/v1/list-incidents").contains("Lock wait timeout");
-        });
+        // Symptoms are listed by themselves until the evaluation after their incident opens.
+        List<JsonElement> incidents = await().pollInterval(Duration.ofMillis(300))
+                .until(
+                        () -> {
+                            send();
+                            return serviceIncidents();
+                        },
+                        found -> found.size() == 1 && found.toString().contains("Lock wait timeout"));
+        return incidents.get(0).getAsJsonObject().get("id").getAsString();
+    }
+
+    private List<JsonElement> serviceIncidents() throws Exception {
+        JsonElement reply = JsonParser.parseString(get("/api/v1/list-incidents"));
+        return reply.getAsJsonObject().getAsJsonArray("incidents").asList().stream()
+                .filter(incident -> incident.toString().matches(".*\"rule\":\"(service_|root_cause).*"))
+                .toList();
     }
 
     private Path init(String name, String... more) {
