@@ -4,7 +4,7 @@
 
   <groupId>io.gossamer</groupId>
   <artifactId>gossamer-parent</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Gossamer</name>
   <description>A peer-to-peer mesh that watches the network between hosts</description>
