@@ -8,6 +8,7 @@ import static io.gossamer.bench.release.Figure.share;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** The parts of a release run, with their figures and targets, in the order of the figures page. */
 final class Parts {
@@ -28,12 +29,12 @@ final class Parts {
 
     static List<Part> all() {
         return List.of(
-                outages("outages", "Outages of stock software", "node,python,spring", "with spans"),
+                outages("outages", "Outages of stock software", "node,python,spring", (figure, label) -> figure),
                 outages(
                         "unmodified",
                         "Outages of unmodified applications",
                         "wordpress,redmine,keycloak",
-                        "with no SDK added"),
+                        Figure::inReadme),
                 labelledFaults(),
                 scoreboard(),
                 failover(),
@@ -54,43 +55,53 @@ final class Parts {
         return Figure.of(label, key, unit);
     }
 
-    private static Part outages(String name, String title, String applications, String kind) {
+    /** @param headline gives a figure its label in the README, which shows only the harder of the two runs */
+    private static Part outages(
+            String name, String title, String applications, BiFunction<Figure, String, Figure> headline) {
         return Part.of(
                         name,
                         title,
                         "./gossamer lab outages run --application " + applications + " --output " + Part.OUTPUT_DIR,
                         42,
                         share("Faults that paged", "faults_paged", "faults"),
-                        share(
-                                        "Faults with exactly one page, which named the cause when first sent",
-                                        "faults_right_at_first",
-                                        "faults")
-                                .atLeastShare(9, 10)
-                                .inReadme("Faults with exactly one page that named the cause, " + kind),
+                        headline.apply(
+                                share(
+                                                "Faults with exactly one page, which named the cause when first sent",
+                                                "faults_right_at_first",
+                                                "faults")
+                                        .atLeastShare(9, 10),
+                                "Outages that paged once and named the cause"),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
                                 "faults"),
                         share("Pages that named the trigger, where there was one", "triggers_named", "triggers")
                                 .all(),
-                        share(
-                                        "First pages with high confidence that were right",
-                                        "high_confidence_right",
-                                        "high_confidence")
-                                .atLeastShare(19, 20),
-                        share("Harmless events without a page", "harmless_quiet", "harmless")
-                                .all(),
+                        headline.apply(
+                                share(
+                                                "First pages with high confidence that were right",
+                                                "high_confidence_right",
+                                                "high_confidence")
+                                        .atLeastShare(19, 20),
+                                "Pages that were sure of the cause, and were right"),
+                        headline.apply(
+                                share("Harmless events without a page", "harmless_quiet", "harmless")
+                                        .all(),
+                                "Harmless events that paged nobody"),
                         names("Scenarios that were wrong at first, or paged although harmless", "missed"),
                         figure("Pages outside the scenarios", "stray_pages", COUNT)
                                 .none(),
                         figure("Median time to the first page of a total outage", "total_median_seconds", SECONDS),
-                        figure("Longest time to the first page of a total outage", "total_longest_seconds", SECONDS)
-                                .atMost(25)
-                                .inReadme("Longest time to the page of a total outage, " + kind),
+                        headline.apply(
+                                figure(
+                                                "Longest time to the first page of a total outage",
+                                                "total_longest_seconds",
+                                                SECONDS)
+                                        .atMost(25),
+                                "Longest wait for the page when a site was down"),
                         figure("Median time to the first page of a partial outage", "partial_median_seconds", SECONDS),
                         figure("Longest time to the first page of a partial outage", "partial_longest_seconds", SECONDS)
-                                .atMost(45)
-                                .inReadme("Longest time to the page of a partial outage, " + kind),
+                                .atMost(45),
                         figure("Problems of the lab itself, such as a step that failed", "lab_problems", COUNT)
                                 .none())
                 .needing(Part.ROOT);
@@ -225,16 +236,14 @@ final class Parts {
         figures.addAll(List.of(
                 scaled("Time of the query", "gossamer_query_ms", 1e-3, SECONDS),
                 ratio("Time of the query, relative to Prometheus", "gossamer_query_ms", "prometheus_query_ms")
-                        .atMost(0.5)
-                        .inReadme("Time of a PromQL query, relative to Prometheus"),
+                        .atMost(0.5),
                 ratio("Time of the query, relative to VictoriaMetrics", "gossamer_query_ms", "victoria_query_ms")
                         .atMost(1)
-                        .inReadme("Time of a PromQL query, relative to VictoriaMetrics"),
+                        .inReadme("Time of one PromQL query, relative to VictoriaMetrics 1.79"),
                 figure("Memory after the load", "gossamer_rss_mb", MEGABYTES),
-                ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb")
-                        .inReadme("Memory with 100,000 series, relative to Prometheus"),
+                ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb"),
                 ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb")
-                        .inReadme("Memory with 100,000 series, relative to VictoriaMetrics"),
+                        .inReadme("Memory with 100,000 series, relative to VictoriaMetrics 1.79"),
                 figure("Traffic of the query to a node with 20,000 series", "peer_bytes_few_series_later_query", BYTES),
                 ratio(
                                 "Traffic to a node with 120,000 series, relative to that",
@@ -275,7 +284,7 @@ final class Parts {
                 BENCH + "footprint --against " + PREVIOUS + " --seconds 60",
                 14,
                 figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
-                        .inReadme("Memory of an idle non-voter", relativeMemory, "that of " + PREVIOUS),
+                        .inReadme("Memory of an idle daemon", relativeMemory, "that of " + PREVIOUS),
                 figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
                 figure(
                         "Written pages of the class archive, non-voter",
@@ -290,8 +299,7 @@ final class Parts {
                 relativeMemory,
                 figure("Private memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_private_ratio", TIMES),
                 figure("Share of a core that an idle non-voter uses", "current_nonvoter_core_percent", PERCENT)
-                        .atMost(1)
-                        .inReadme("Share of a core that an idle non-voter uses"),
+                        .atMost(1),
                 figure(
                         "Share of a core that an idle non-voter of " + PREVIOUS + " uses",
                         "released_nonvoter_core_percent",
@@ -345,8 +353,7 @@ final class Parts {
                         2,
                         figure("Median time from a crash to its page", "medianSeconds", SECONDS),
                         figure("Longest time from a crash to its page", "longestSeconds", SECONDS)
-                                .atMost(20)
-                                .inReadme("Longest time from a server's crash to its page"))
+                                .atMost(20))
                 .needing("redis-server");
     }
 
