@@ -112,17 +112,10 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
         boolean slow = alert.getRule().equals(ServiceRule.LATENCY.ruleName)
                 || alert.getRule().equals(Rules.TARGET_LATENCY);
         boolean absent = alert.getRule().equals(ServiceRule.ABSENT.ruleName);
-        String lossText = absent
-                ? entity.label()
-                        + (symptom.filter(each -> each.share() < 1).isPresent()
-                                ? " serves few requests"
-                                : " serves no requests")
-                : symptom.map(each -> Phrases.percent(each.share()) + " of requests to " + each.subject()
-                                + (slow ? " are slow" : " fail"))
-                        .orElse(entity.label()
-                                + (slow
-                                        ? " is slow"
-                                        : alert.getRule().equals(Rules.TARGET_DOWN) ? " is down" : " is failing"));
+        String state = absent
+                ? " serves no requests"
+                : slow ? " is slow" : alert.getRule().equals(Rules.TARGET_DOWN) ? " is down" : " is failing";
+        String lossText = symptom.map(Phrases::loss).orElse(entity.label() + state);
         return new Complaint(
                 SymptomAlerts.id(alert),
                 service,
@@ -131,7 +124,8 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
                         .orElse(pending - ALERT_LAG_MILLIS),
                 absent ? "absence" : slow ? "latency" : "errors",
                 symptom.filter(each -> each.entry() && service.hasRealUsers())
-                        .map(each -> Math.min(1, (slow ? 0.5 : 2) * each.certainShare()))
+                        .map(each ->
+                                slow ? each.certainShare() / 2 : each.loss().certain())
                         .orElse(0.0),
                 lossText);
     }

@@ -1,6 +1,7 @@
 package io.gossamer.alerting.dispatch;
 
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.alerting.state.LateFailureUpdates;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
@@ -9,6 +10,7 @@ import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.text.Escape;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -43,6 +45,10 @@ final class Notifications {
                 .setSequence(record.getSequence());
         if (resolved) {
             notification.setEndsAt(instant(alert.getResolvedAt())).setResolveReason(alert.getResolveReason());
+        }
+        List<String> late = LateFailureUpdates.news(alert, record);
+        if (!late.isEmpty()) {
+            notification.addAllLateFailures(late).setSummary("Now " + String.join("; ", late) + ". " + summary(alert));
         }
         if (!alert.hasAcknowledged()) {
             notification.addAllEscalatedFrom(record.getEscalatedFromList());

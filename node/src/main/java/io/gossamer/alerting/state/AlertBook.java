@@ -233,7 +233,7 @@ final class AlertBook {
                 && TelemetryDroppedDetector.hasWorsened(alert.getSummary(), summary)) {
             alert.setGrownAt(now);
         }
-        if (renamed || changed) {
+        if (renamed || changed || !alert.hasDescribedAt()) {
             alert.setSubject(subject)
                     .setSummary(summary)
                     .clearLabels()

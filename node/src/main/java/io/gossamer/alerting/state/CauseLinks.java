@@ -7,6 +7,7 @@ import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.LateFailure;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateMoment;
@@ -60,7 +61,8 @@ final class CauseLinks {
         String own = plan.severities().get(CausePlan.trouble(alert.getRule(), alert.getKey()));
         alert.setSeverity(own == null ? ofRule : own);
         if (own != null && rank(own) > rank(before) && wasSent(alert)) {
-            alert.setGrownAt(now);
+            // The message must state the loss that caused the rise.
+            alert.setGrownAt(now).clearDescribedAt();
         }
     }
 
@@ -90,11 +92,16 @@ final class CauseLinks {
                 .or(() -> find(view, alert.getInhibitedBy()))
                 .map(AlertRecord::getId)
                 .orElse(""));
+        LateFailureUpdates.add(alert, lateFailures(alert.getId()), now);
         CauseSuspect diagnosis = plan.diagnoses()
                 .getOrDefault(alert.getId(), plan.diagnoses().get(CausePlan.trouble(alert.getRule(), alert.getKey())));
         if (diagnosis != null && diagnosis.getSerializedSize() <= DIAGNOSIS_BYTES_MAX) {
             record(alert, diagnosis, now);
         }
+    }
+
+    private List<LateFailure> lateFailures(String leadId) {
+        return plan.lateFailures().getOrDefault(leadId, List.of());
     }
 
     private static void record(AlertRecord.Builder alert, CauseSuspect diagnosis, StateMoment now) {
@@ -162,6 +169,8 @@ final class CauseLinks {
             }
             Optional<AlertRecord> cover = Stream.concat(cause.stream(), earlier.stream())
                     .filter(each -> covers(each, alert, record.getReceiver(), now))
+                    .filter(each -> LateFailureUpdates.canAnnounce(each)
+                            || !LateFailureUpdates.contains(lateFailures(each.getId()), alert.getId()))
                     .findFirst();
             boolean covered = cover.isPresent();
             if (covered && !record.getRoute().isEmpty() && escalatesInstead(cover.get(), record.getRoute())) {

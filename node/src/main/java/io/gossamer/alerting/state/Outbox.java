@@ -146,6 +146,9 @@ final class Outbox {
      * comes and goes.
      */
     static boolean hasGrown(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
+        if (LateFailureUpdates.isDue(alert, last, now)) {
+            return true;
+        }
         long gap = Math.min(GROWTH_NANOS_MAX, GROWTH_NANOS << Math.min(GROWTH_SHIFT_MAX, last.getSequence() - 1));
         return alert.getGrownAt().getStateNanos() > last.getQueuedAt().getStateNanos()
                 && last.getState() != NotificationState.NOTIFICATION_QUEUED

@@ -4,6 +4,9 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.text.Escape;
+import io.gossamer.tracing.alerts.Loss;
+import io.gossamer.tracing.alerts.ServiceRule;
+import io.gossamer.tracing.alerts.Symptom;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -110,6 +113,18 @@ public final class Phrases {
 
     public static String name(String text) {
         return Escape.truncate(text, 64);
+    }
+
+    /** What users lose by a symptom, such as "80% of requests to shop fail". */
+    public static String loss(Symptom symptom) {
+        if (symptom.rule() == ServiceRule.ABSENT) {
+            return symptom.subject() + (symptom.share() < 1 ? " serves few requests" : " serves no requests");
+        }
+        Loss loss = symptom.loss();
+        return (loss.operation().isEmpty()
+                        ? percent(symptom.share()) + " of"
+                        : percent(loss.operationShare()) + " of " + name(loss.operation()))
+                + " requests to " + symptom.subject() + (symptom.rule() == ServiceRule.LATENCY ? " are slow" : " fail");
     }
 
     public static String percent(double share) {

@@ -49,6 +49,9 @@ public final class CauseDetector implements Detector {
     /** By id, when each open alert was last seen with its condition cleared. */
     private final Map<String, Long> clearMillis;
 
+    /** By id, the onset that the counts first gave for each service alert. Later ones move with the window. */
+    private final Map<String, Long> onsetsMillis;
+
     private Map<String, Set<String>> pairsByKey = Map.of();
     private final AtomicReference<Optional<IncidentPlan>> plan;
 
@@ -65,6 +68,7 @@ public final class CauseDetector implements Detector {
         this.stateNanos = stateNanos;
         dueNanos = new HashMap<>();
         clearMillis = new HashMap<>();
+        onsetsMillis = new HashMap<>();
         plan = new AtomicReference<>(Optional.empty());
     }
 
@@ -77,6 +81,7 @@ public final class CauseDetector implements Detector {
         stateNanos = earlier.stateNanos;
         dueNanos = earlier.dueNanos;
         clearMillis = earlier.clearMillis;
+        onsetsMillis = earlier.onsetsMillis;
         plan = earlier.plan;
     }
 
@@ -120,9 +125,13 @@ public final class CauseDetector implements Detector {
                 picture.wallUnixMillis(),
                 monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a)),
                 id -> now - dueNanos.getOrDefault(id, now),
+                onsetsMillis,
                 names -> NetworkAlerts.pairKey(picture, names),
                 pairsByKey,
                 monitor::servicesOn);
+        onsetsMillis.keySet().retainAll(picture.control().open().keySet());
+        symptoms.forEach(alert -> mesh.counts(alert)
+                .ifPresent(counts -> onsetsMillis.putIfAbsent(alert.getId(), counts.onsetUnixMillis())));
         IncidentPlan current = new IncidentPlan(mesh, analyst.findings(), config, waitMax);
         plan.set(Optional.of(current));
         return current.detections;

@@ -59,7 +59,8 @@ final class IncidentAlerts {
         }
 
         Optional<AlertRecord> open = incident.lead;
-        CauseSuspect suspect = Headline.addTo(suspect(incident));
+        CauseSuspect explanation = suspect(incident);
+        CauseSuspect suspect = Headline.addTo(withPresentLoss(explanation, incident));
         ServiceId service = incident.cause.map(Cause::service).orElseGet(() -> SymptomAlerts.service(worst(incident)));
         String key = open.map(AlertRecord::getKey).orElseGet(this::newKey);
         // An incident that only a target shows is routed like that target's alerts.
@@ -80,12 +81,7 @@ final class IncidentAlerts {
         detections.add(new Detection(IncidentText.finding(key, suspect, labels, open, mesh.self()), true));
         diagnoses.put(open.map(AlertRecord::getId).orElse(CausePlan.trouble(CausePlan.RULE, key)), suspect);
 
-        double loss = suspect.getKind().equals(Cause.UNKNOWN)
-                ? incident.symptoms.stream().mapToDouble(mesh::loss).max().orElse(0)
-                : incident.cause
-                        .filter(cause -> cause.suspect().getLoss().equals(suspect.getLoss()))
-                        .map(Cause::loss)
-                        .orElse(0.0);
+        double loss = loss(incident, explanation);
         boolean sent = open.filter(alert ->
                         mesh.stateNanos() - alert.getFiringAt().getStateNanos() > SymptomGroups.OPENING_NANOS / 2)
                 .isPresent();
@@ -99,6 +95,43 @@ final class IncidentAlerts {
                         .map(AlertRecord::getSeverity)
                         .reduce(Severity.of(loss, sent, config), Severity::max));
         signs.forEach(sign -> link(sign, incident));
+    }
+
+    /** A sudden rise of the counts may be a second fault, so it counts against an explained incident only once it has lasted. */
+    private double loss(OpenIncident incident, CauseSuspect explanation) {
+        if (counts(incident).anyMatch(Severity::staysCritical)) {
+            return 1;
+        }
+        return explanation.getKind().equals(Cause.UNKNOWN)
+                ? incident.symptoms.stream().mapToDouble(mesh::loss).max().orElse(0)
+                : incident.cause
+                        .filter(cause -> cause.suspect().getLoss().equals(explanation.getLoss()))
+                        .map(Cause::loss)
+                        .orElse(0.0);
+    }
+
+    /** An analysis gives the loss since the onset, and its explanation outlives it. The counts say how it is now. */
+    private CauseSuspect withPresentLoss(CauseSuspect suspect, OpenIncident incident) {
+        boolean outdated = suspect.getKind().equals(Cause.UNKNOWN)
+                || incident.lead
+                        .filter(lead -> mesh.stateNanos() - lead.getFiringAt().getStateNanos()
+                                > config.window().toNanos())
+                        .isPresent();
+        return counts(incident)
+                .filter(symptom -> symptom.entry() && symptom.rule() == ServiceRule.ERRORS)
+                .filter(symptom -> Severity.staysCritical(symptom)
+                        || (outdated && suspect.getSymptom().equals("errors")))
+                .max(Comparator.comparingDouble(Severity::loss)
+                        .thenComparing(symptom -> symptom.subject().equals(suspect.getLossSubject())))
+                .map(symptom -> Phrases.summarise(suspect.toBuilder()
+                                .setLoss(Phrases.loss(symptom))
+                                .setLossSubject(symptom.subject()))
+                        .build())
+                .orElse(suspect);
+    }
+
+    private Stream<Symptom> counts(OpenIncident incident) {
+        return incident.symptoms.stream().filter(SymptomAlerts::isDue).flatMap(alert -> mesh.counts(alert).stream());
     }
 
     /** The same until the replicated state shows the incident. If its commit is slow, the next evaluation's attempt to open it is then refused. */
@@ -195,7 +228,10 @@ final class IncidentAlerts {
                 .filter(cause -> incident.symptoms.stream()
                         .anyMatch(symptom -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN))
                 .findFirst();
-        return IncidentText.unclear(worst, incident.symptoms, onset, likely);
+        AlertRecord present = mesh.counts(worst)
+                .map(counts -> worst.toBuilder().setDetails(counts.details()).build())
+                .orElse(worst);
+        return IncidentText.unclear(present, incident.symptoms, onset, likely);
     }
 
     private AlertRecord worst(OpenIncident incident) {

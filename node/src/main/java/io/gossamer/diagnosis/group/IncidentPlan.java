@@ -68,7 +68,13 @@ final class IncidentPlan {
                 .filter(finding ->
                         QueryAlerts.owns(finding.key()) || finding.kind().equals(Rules.CERTIFICATE_EXPIRING))
                 .forEach(finding -> joinRuleAlert(finding, held));
-        return new CausePlan(true, held, alerts.links, alerts.diagnoses, alerts.severities);
+        return new CausePlan(
+                true,
+                held,
+                alerts.links,
+                alerts.diagnoses,
+                alerts.severities,
+                LateFailures.of(mesh, groups, alerts.severities));
     }
 
     /** A sign that leads an incident may itself be waiting for an analysis, and must not be overtaken. */

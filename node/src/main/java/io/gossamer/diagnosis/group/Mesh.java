@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param symptoms by {@link Symptom#id}, as the latest counts show them
  * @param waitedNanos for how long this leader has known a service alert to be due, by its id
+ * @param onsetsMillis the onset that the counts first gave for a service alert, by its id
  * @param pairKey gives the key of the link between two nodes, by their names
  * @param pairsByKey for network alerts about many links, the keys of those links
  * @param servicesOn gives the services that ran on a node, by its id
@@ -38,6 +39,7 @@ record Mesh(
         long wallUnixMillis,
         Map<String, Symptom> symptoms,
         ToLongFunction<String> waitedNanos,
+        Map<String, Long> onsetsMillis,
         Function<List<String>, String> pairKey,
         Map<String, Set<String>> pairsByKey,
         Function<NodeId, Set<ServiceId>> servicesOn) {
@@ -65,11 +67,14 @@ record Mesh(
                 .toList();
     }
 
+    /** What the latest counts say of a service alert. */
+    Optional<Symptom> counts(AlertRecord symptom) {
+        return Optional.ofNullable(symptoms.get(SymptomAlerts.id(symptom)));
+    }
+
     /** From 0 to 1, how much users lose by a symptom. */
     double loss(AlertRecord symptom) {
-        return Optional.ofNullable(symptoms.get(SymptomAlerts.id(symptom)))
-                .map(Severity::loss)
-                .orElse(0.0);
+        return counts(symptom).map(Severity::loss).orElse(0.0);
     }
 
     /** Whether an alert about a host, a program or a link reports the same fault as the cause. */

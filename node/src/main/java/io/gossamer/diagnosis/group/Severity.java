@@ -27,9 +27,16 @@ final class Severity {
 
     /** From 0 to 1, on the scale of {@link Cause#loss}. */
     static double loss(Symptom symptom) {
-        return symptom.entry() && symptom.service().hasRealUsers() && symptom.rule() != ServiceRule.LATENCY
-                ? Math.min(1, 2 * symptom.certainShare())
-                : 0;
+        return costsUsers(symptom) ? symptom.loss().certain() : 0;
+    }
+
+    static boolean costsUsers(Symptom symptom) {
+        return symptom.entry() && symptom.service().hasRealUsers() && symptom.rule() != ServiceRule.LATENCY;
+    }
+
+    /** Whether a symptom has been critical for so long that it does not merely waver around the threshold. */
+    static boolean staysCritical(Symptom symptom) {
+        return costsUsers(symptom) && symptom.loss().lasting() >= CRITICAL_LOSS;
     }
 
     /** @param sent whether somebody has been told of the incident already */

@@ -32,10 +32,14 @@ final class IncidentModel {
     }
 
     static boolean hasHeadline(AlertNotification alert) {
-        return isIncident(alert) || leadsIncident(alert);
+        return isIncident(alert) || leadsIncident(alert) || alert.getLateFailuresCount() > 0;
     }
 
     static String headline(AlertNotification alert) {
+        int late = alert.getLateFailuresCount();
+        if (late > 0) {
+            return "Now " + alert.getLateFailures(0) + (late > 1 ? " (and " + (late - 1) + " more)" : "");
+        }
         if (leadsIncident(alert)) {
 
             return Escape.truncate(
@@ -89,6 +93,9 @@ final class IncidentModel {
     }
 
     private static String description(AlertNotification alert) {
+        if (alert.getLateFailuresCount() > 0) {
+            return alert.getSummary();
+        }
         CauseSuspect cause = alert.getCause();
         if (isIncident(alert)) {
             return cause.getHeadline().endsWith(cause.getDescription()) ? "" : cause.getDescription() + ".";

@@ -142,7 +142,12 @@ final class BadShare {
     }
 
     double runSpans() {
-        return sampled * total(0, runPeriods());
+        return spans(runPeriods());
+    }
+
+    /** The spans of the newest periods. */
+    double spans(int periods) {
+        return sampled * total(0, periods);
     }
 
     /** The size of the run, as the number of steps of a total outage with as many bad requests. */

@@ -1,6 +1,7 @@
 package io.gossamer.tracing.alerts;
 
 import io.gossamer.proto.ServiceBaseline;
+import io.gossamer.tracing.requests.LoggedRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -133,6 +134,11 @@ final class OperationBaseline {
     long addFailure(long atMillis) {
         failingSinceMillis = failuresInRow++ == 0 ? atMillis : failingSinceMillis;
         return hasSucceeded && failuresInRow >= SymptomLimits.FAILURES_IN_ROW_MIN ? atMillis - failingSinceMillis : 0;
+    }
+
+    /** Whether users miss it if it fails: it used to work, and is not the route that all unknown paths share. */
+    boolean isInUse() {
+        return hasSucceeded && !name.endsWith(LoggedRequest.OTHER_PATHS);
     }
 
     /** Returns whether the refusal counts as a failure. */

@@ -75,6 +75,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private final Deque<Example> slowExamples = new ArrayDeque<>(0);
     private final Set<OperationBaseline> slowOperations = new LinkedHashSet<>(0);
     private final Map<String, Long> producedMillis = new HashMap<>(0);
+    private final FailingOperations failingOperations = new FailingOperations();
     private final Refusals abandoned = new Refusals();
     private String consumes = "";
 
@@ -162,6 +163,11 @@ final class ServiceCounter implements ShareEvidence.Counts {
             failed = operation.addRefusal(request.atMillis());
         } else if (!failed) {
             operation.addSuccess(cold ? OptionalDouble.empty() : request.millis(), request.atMillis());
+        }
+        if (!failed) {
+            failingOperations.addSuccess(operation.name, request.weight());
+        } else if (operation.isInUse()) {
+            failingOperations.addFailure(operation.name, request.weight(), nowMillis);
         }
         if (failed) {
             countBad(failures, request);
@@ -376,6 +382,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
             return true;
         }
         abandoned.learn(stepMillis * SymptomLimits.STEPS_PER_INTERVAL, isTroubled(nowMillis));
+        failingOperations.endInterval(nowMillis - stepMillis * SymptomLimits.STEPS_PER_SLOT * SymptomLimits.SLOTS);
         producedMillis.values().removeIf(millis -> nowMillis - millis > SymptomLimits.AGE_MILLIS_MAX);
         if (steps.sum(Field.COUNT) == 0) {
             return false;
@@ -443,6 +450,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
         describe(slowness, nowMillis).ifPresent(requests::setSlowness);
         describe(stalls, nowMillis).ifPresent(requests::setStalls);
         if (isTroubled(nowMillis) || hasEpisode()) {
+            requests.addAllFailingOperations(failingOperations.describe(nowMillis));
             slowOperations.forEach(operation ->
                     requests.putSlowMillis(Templates.ofOperation(operation.name), (float) operation.slowMillis()));
         }

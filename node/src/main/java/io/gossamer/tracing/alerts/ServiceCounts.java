@@ -60,14 +60,15 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 && (enough || !config.requestsMinSet());
         if (likely || overLimit) {
             ShareEvidence shown = all.level.compareTo(ShareEvidence.Level.LIKELY) >= 0 ? all : best;
+            double certainShare =
+                    likely ? shown.certainShare() : Surprise.atLeast(share, all.steps.spans(all.steps.periods()));
             return new Assessment.Troubled(symptom(
                     rule,
                     subject.get(),
                     likely ? shown.run : all.steps,
-                    likely ? shown.run.runPeriods() : all.steps.periods(),
-                    likely
-                            ? shown.certainShare()
-                            : Surprise.atLeast(share, sampled() * all.steps.total(0, all.steps.periods())),
+                    likely ? shown.recentPeriods() : all.steps.periods(),
+                    certainShare,
+                    shown.lastingShare(),
                     ripe,
                     overLimit,
                     unixMillis));
@@ -160,6 +161,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
             BadShare bad,
             int periods,
             double certainShare,
+            double lastingShare,
             boolean ripe,
             boolean overLimit,
             long unixMillis) {
@@ -171,6 +173,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 .mapToLong(node -> node.requests().getLeadMillis())
                 .max()
                 .orElse(0);
+        Loss loss = Loss.ofService(certainShare, lastingShare);
         String condition = String.format(
                 Locale.ROOT, "%.1f%% of %d requests to %s %s", 100 * share, Math.round(total), subject, rule.phrase);
         return new Symptom(
@@ -184,6 +187,14 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 overLimit,
                 share,
                 certainShare,
+                rule == ServiceRule.ERRORS
+                        ? OperationLoss.addTo(
+                                loss,
+                                nodes,
+                                share,
+                                periods * periodMillis,
+                                2 * config.window().toMillis())
+                        : loss,
                 nodes.stream().anyMatch(node -> node.requests().getEntry()),
                 Silence.Process.PROCESS_UNKNOWN,
                 nodes.stream()

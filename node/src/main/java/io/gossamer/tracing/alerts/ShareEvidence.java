@@ -15,7 +15,13 @@ final class ShareEvidence {
     private static final int TRICKLE_BAD_MIN = 25;
 
     /** Dividing a count by this widens its interval to about four standard deviations. */
-    private static final double REPEATED_LOOKS = 6;
+    static final double REPEATED_LOOKS = 6;
+
+    /** Two minutes and the current slot. */
+    static final int LASTING_SLOTS = 5;
+
+    /** So many requests give a share to within a few points. */
+    private static final int RECENT_REQUESTS = 100;
 
     /** In nats. A harmless rise of the level puts the share of slow requests near its limit for hours, where chance often passes it. */
     private static final double SLOW_OVER_LIMIT = 2 * SymptomLimits.SUSPICION;
@@ -101,6 +107,25 @@ final class ShareEvidence {
                     Surprise.atLeast(run.runShare(), run.runSpans() / REPEATED_LOOKS));
         }
         return Surprise.atLeast(run.runShare(), run.runSpans());
+    }
+
+    /** The largest share that the run proves for its last two minutes, or for any longer time up to now. */
+    double lastingShare() {
+        double share = 0;
+        for (int periods = LASTING_SLOTS; periods <= slots.runPeriods(); periods++) {
+            share = Math.max(share, Surprise.atLeast(slots.share(0, periods), slots.spans(periods) / REPEATED_LOOKS));
+        }
+        return share;
+    }
+
+    /** The newest periods of the run, which say how it is now: two minutes, or more if there are few requests. */
+    int recentPeriods() {
+        int periods = LASTING_SLOTS * SymptomLimits.STEPS_PER_SLOT / run.scale.steps;
+        while (periods < run.runPeriods()
+                && (run.spans(periods) < RECENT_REQUESTS || run.share(0, periods) <= tolerated)) {
+            periods++;
+        }
+        return Math.min(periods, run.runPeriods());
     }
 
     private BadShare series(Counts counts, BadShare.Scale scale) {

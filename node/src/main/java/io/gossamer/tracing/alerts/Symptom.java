@@ -32,6 +32,7 @@ public record Symptom(
         boolean overLimit,
         double share,
         double certainShare,
+        Loss loss,
         boolean entry,
         Silence.Process process,
         List<Part> parts) {
@@ -60,6 +61,7 @@ public record Symptom(
                 overLimit,
                 share,
                 share,
+                Loss.ofService(share, 0),
                 entry,
                 process,
                 parts);

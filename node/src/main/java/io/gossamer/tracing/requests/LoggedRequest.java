@@ -23,9 +23,12 @@ public record LoggedRequest(
     /** The status of a request whose client gave up, as nginx and Traefik log it. */
     public static final int ABANDONED = 499;
 
+    /** Follows the method in the route of the paths that have none of their own. */
+    public static final String OTHER_PATHS = " /*";
+
     /** False for the paths that have hardly ever succeeded, which share one route. */
     public boolean hasOwnRoute() {
-        return !route.endsWith(" /*");
+        return !route.endsWith(OTHER_PATHS);
     }
 
     public boolean failed() {

@@ -48,7 +48,7 @@ final class Routes {
                 return route;
             }
         }
-        return verb + " /*";
+        return verb + LoggedRequest.OTHER_PATHS;
     }
 
     private void add(String route) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.NotificationState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,5 +33,22 @@ class NotificationsTest {
         AlertNotification incident = sent("root_cause", "db fails.");
         assertThat(incident.getSummary()).isEqualTo("db fails.");
         assertThat(incident.getCause().getAffectedServicesList()).containsExactly("catalog", "orders");
+    }
+
+    @Test
+    void anUpdateBeginsWithTheFailuresThatItsReceiverHasNotBeenSent() {
+        AlertRecord.Builder alert =
+                AlertRecord.newBuilder().setRule("root_cause").setSummary("Redis has stopped.");
+        alert.addLateFailuresBuilder().setText("wiki is failing").setAddedStateNanos(5);
+        alert.addLateFailuresBuilder().setText("99% of requests to blog fail").setAddedStateNanos(20);
+        alert.addNotificationsBuilder()
+                .setSequence(2)
+                .setState(NotificationState.NOTIFICATION_SENT)
+                .getQueuedAtBuilder()
+                .setStateNanos(10);
+        AlertNotification update = Notifications.of(
+                alert.build(), NotificationRecord.newBuilder().setSequence(3).build(), "", "");
+        assertThat(update.getSummary()).isEqualTo("Now 99% of requests to blog fail. Redis has stopped.");
+        assertThat(update.getLateFailuresList()).containsExactly("99% of requests to blog fail");
     }
 }

@@ -21,6 +21,7 @@ import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.Command;
+import io.gossamer.proto.LateFailure;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -50,6 +51,7 @@ class CauseLinksTest {
             new Outbox(List.of(new Receiver("log", true)), Duration.ofHours(4), routing()));
     private Set<String> held = Set.of();
     private Map<String, String> causes = Map.of();
+    private Map<String, List<LateFailure>> late = Map.of();
     private String inhibitor = "";
     private long index;
     private int second;
@@ -99,7 +101,7 @@ class CauseLinksTest {
                                 !cause.hasFiringAt() && cause.getSilencedBy().isEmpty())
                         .isPresent();
         return new CausePlan(
-                true, opening ? Set.of(CausePlan.trouble(SYMPTOM, SYMPTOM)) : held, causes, Map.of(), Map.of());
+                true, opening ? Set.of(CausePlan.trouble(SYMPTOM, SYMPTOM)) : held, causes, Map.of(), Map.of(), late);
     }
 
     private void linkedPair(String symptomTeam) {
@@ -311,7 +313,7 @@ class CauseLinksTest {
                     .setSymptom(diagnosis.substring(diagnosis.indexOf(' ') + 1))
                     .build();
             StateMoment now = StateMoment.newBuilder().setStateNanos(++second).build();
-            new CauseLinks(new CausePlan(true, Set.of(), Map.of(), Map.of("c", suspect), Map.of()))
+            new CauseLinks(new CausePlan(true, Set.of(), Map.of(), Map.of("c", suspect), Map.of(), Map.of()))
                     .link(state.view(), cause, now);
             resent.add(cause.getGrownAt().equals(now));
         }
@@ -352,5 +354,36 @@ class CauseLinksTest {
                     }))
                     .containsExactly("c", "");
         });
+    }
+
+    @Test
+    void aLateFailureIsOneUpdateOfItsCause() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        reportLateFailure();
+        run(35);
+        assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(2);
+        assertThat(alert(CAUSE).getLateFailuresList()).hasSize(1);
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+    }
+
+    @Test
+    void aLateFailureGoesOutByItselfIfItsCauseSendsNoUpdates() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        silenceCause();
+        reportLateFailure();
+        run(2);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    private void reportLateFailure() {
+        late = Map.of(
+                alert(CAUSE).getId(),
+                List.of(LateFailure.newBuilder()
+                        .setAlertId(alert(SYMPTOM).getId())
+                        .build()));
     }
 }

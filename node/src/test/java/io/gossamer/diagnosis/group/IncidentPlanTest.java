@@ -131,6 +131,7 @@ class IncidentPlanTest {
                 second * 1_000L,
                 symptoms,
                 id -> waited * SECOND,
+                Map.of(),
                 names -> "pair",
                 Map.of("zone", Set.of("pair")),
                 node -> Set.of(ServiceId.of("stock")));

@@ -1,0 +1,116 @@
+package io.gossamer.lab.replay;
+
+import io.gossamer.config.ConfigLoader;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.lab.stock.Notification;
+import io.gossamer.lab.stock.Recording;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.EvidenceFrame;
+import io.gossamer.proto.ServiceHealthReport;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.tracing.requests.AccessLogs;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+
+/** Sites on one host that write access logs, and the daemon's own path from there to a receiver, in virtual time. */
+final class LoggedSites implements AutoCloseable {
+    static final class Route {
+        String site;
+        String method;
+        String path;
+        int perSecond;
+        double failedShare;
+    }
+
+    /** What the sites' server logs for each failure; empty if it logs nothing. */
+    String error = "";
+
+    private final VirtualClock clock = new VirtualClock(1_800_000_000_000L);
+    private final Random random = new Random(1);
+    private final List<Route> routes = new ArrayList<>();
+    private final ReplayedNode node;
+    private final ReplayedLeader leader;
+
+    LoggedSites(Path directory) throws Exception {
+        GossamerConfig defaults = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+        node = new ReplayedNode(
+                "h1",
+                "10.0.0.1",
+                directory.resolve("h1"),
+                defaults,
+                clock,
+                (sender, port) -> () -> ServiceHealthReport.Silence.Process.PROCESS_UNKNOWN,
+                change -> {});
+        leader = new ReplayedLeader(List.of(node), List.of(), defaults, clock);
+    }
+
+    Route add(String site, String method, String path, int perSecond) {
+        Route route = new Route();
+        route.site = site;
+        route.method = method;
+        route.path = path;
+        route.perSecond = perSecond;
+        routes.add(route);
+        return route;
+    }
+
+    /** Returns the firing notifications of this time. */
+    List<AlertRecord> run(int seconds) throws Exception {
+        leader.sent.clear();
+        for (int i = 0; i < seconds; i++) {
+            clock.unixMillis += 1_000;
+            ExportLogsServiceRequest.Builder logs = ExportLogsServiceRequest.newBuilder();
+            routes.forEach(route -> write(route, logs));
+            node.receive(new Recording.Frame(
+                    Recording.Type.EVIDENCE,
+                    clock.unixMillis,
+                    "h1",
+                    EvidenceFrame.newBuilder()
+                            .setLogs(logs.build().toByteString())
+                            .build()
+                            .toByteString()));
+            node.step(leader.monitor);
+            leader.tick();
+        }
+        return leader.sent.stream()
+                .filter(Notification::isFiring)
+                .map(Notification::alert)
+                .toList();
+    }
+
+    private void write(Route route, ExportLogsServiceRequest.Builder logs) {
+        for (int i = 0; i < route.perSecond; i++) {
+            boolean failed = random.nextDouble() < route.failedShare;
+            line(logs, route.site)
+                    .addAttributes(Attributes.of("http.request.method", route.method))
+                    .addAttributes(Attributes.of("url.path", route.path))
+                    .addAttributes(Attributes.of("http.response.status_code", failed ? 500 : 200));
+            if (failed && !error.isEmpty()) {
+                line(logs, "gunicorn")
+                        .setSeverityNumberValue(17)
+                        .getBodyBuilder()
+                        .setStringValue(error);
+            }
+        }
+    }
+
+    private LogRecord.Builder line(ExportLogsServiceRequest.Builder logs, String service) {
+        ResourceLogs.Builder resource = logs.addResourceLogsBuilder();
+        resource.getResourceBuilder()
+                .addAttributes(Attributes.of("service.name", service))
+                .addAttributes(Attributes.of(AccessLogs.PROGRAM, "gunicorn"));
+        return resource.addScopeLogsBuilder().addLogRecordsBuilder().setTimeUnixNano(clock.wallNanos());
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

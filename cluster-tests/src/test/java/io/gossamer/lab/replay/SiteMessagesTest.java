@@ -1,0 +1,113 @@
+package io.gossamer.lab.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.proto.AlertRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a receiver is sent about sites that only write access logs, with and without a known cause. */
+@Tag("slow")
+class SiteMessagesTest {
+    private static final String ERROR = "KeyError: 'currency'";
+
+    private LoggedSites sites;
+    private LoggedSites.Route home;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        sites = new LoggedSites(directory);
+        home = sites.add("shop", "GET", "/", 4);
+    }
+
+    @AfterEach
+    void stop() {
+        sites.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ERROR})
+    void aRouteThatOnlyFailsIsCriticalAndInTheHeadline(String error) throws Exception {
+        LoggedSites.Route checkout = sites.add("shop", "POST", "/checkout", 1);
+        sites.run(300);
+        sites.error = error;
+        checkout.failedShare = 1;
+        assertThat(sites.run(300)).singleElement().satisfies(page -> {
+            assertThat(page.getSeverity()).isEqualTo("critical");
+            assertThat(page.getCause().getHeadline())
+                    .startsWith("100% of POST /checkout requests to shop fail")
+                    .contains(error);
+        });
+    }
+
+    @Test
+    void aFewFailuresOnEveryRouteStayAWarning() throws Exception {
+        List<LoggedSites.Route> routes = Stream.of("/cart", "/search", "/help")
+                .map(path -> sites.add("shop", "GET", path, 1))
+                .toList();
+        sites.run(300);
+        routes.forEach(route -> route.failedShare = 0.15);
+        home.failedShare = 0.15;
+        assertThat(sites.run(1_200)).singleElement().satisfies(page -> {
+            assertThat(page.getSeverity()).isEqualTo("warning");
+            assertThat(page.getCause().getHeadline()).contains("% of requests to shop fail");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ERROR})
+    void severityAndShareFollowFailuresThatGrowSlowly(String error) throws Exception {
+        sites.run(300);
+        sites.error = error;
+        home.failedShare = 0.1;
+        assertThat(sites.run(600)).extracting(AlertRecord::getSeverity).containsExactly("warning");
+        List<AlertRecord> later = new ArrayList<>();
+        for (int minute = 0; minute < 15; minute++) {
+            home.failedShare = Math.min(0.35, home.failedShare + 0.025);
+            later.addAll(sites.run(60));
+        }
+        assertThat(later).singleElement().satisfies(rise -> {
+            assertThat(rise.getSeverity()).isEqualTo("critical");
+            assertThat(rise.getCause().getHeadline()).matches("(2[7-9]|3[0-9]|4[0-2])% of requests to shop fail.*");
+            assertThat(rise.getSummary())
+                    .containsPattern("(2[7-9]|3[0-9]|4[0-2])(\\.[0-9])?% of")
+                    .contains(error);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {45, 300})
+    void aSiteThatJoinsAnIncidentAfterItWasSentIsAnnouncedOnce(int laterSeconds) throws Exception {
+        LoggedSites.Route blog = sites.add("blog", "GET", "/", 4);
+        sites.run(300);
+        sites.error = ERROR;
+        home.failedShare = 1;
+        String incident = sites.run(laterSeconds).get(0).getId();
+        blog.failedShare = 1;
+        assertThat(sites.run(45)).singleElement().satisfies(update -> {
+            assertThat(update.getId()).isEqualTo(incident);
+            assertThat(update.getLateFailuresList()).singleElement().satisfies(late -> assertThat(late.getText())
+                    .endsWith("% of requests to blog fail"));
+        });
+        assertThat(sites.run(600)).isEmpty();
+    }
+
+    @Test
+    void sitesThatFailTogetherAreOneMessage() throws Exception {
+        LoggedSites.Route blog = sites.add("blog", "GET", "/", 1);
+        sites.run(300);
+        sites.error = ERROR;
+        home.failedShare = 1;
+        blog.failedShare = 0.5;
+        assertThat(sites.run(300)).hasSize(1);
+    }
+}
