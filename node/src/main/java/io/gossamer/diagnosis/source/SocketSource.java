@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.source;
 
+import java.util.HashMap;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
@@ -64,6 +65,7 @@ public final class SocketSource implements Source {
         history.removeIf(each -> now - each.getAtMillis() > Inquiry.HISTORY_MILLIS || each.getAtMillis() > now);
         recent.add(sample);
         restarts.add(sample);
+        forgetFormerNames(sample);
         if (history.isEmpty() || now - history.getLast().getAtMillis() >= SPACING_MILLIS) {
             history.add(sample);
         }
@@ -86,6 +88,38 @@ public final class SocketSource implements Source {
         relations
                 .values()
                 .removeIf(millis -> relations.size() > EDGES_MAX || now - millis > EDGE_MILLIS || millis > now);
+    }
+
+    /**
+     * A program is renamed when its pod or service becomes known, and a listener may pass to another program. The former name must not seem
+     * to stop when that listener closes later.
+     */
+    private void forgetFormerNames(SocketSample sample) {
+        Map<Entity, Long> holderStartedMillis = new HashMap<>();
+        Set<Relation> current = new HashSet<>();
+        for (SocketSample.Instance instance : sample.getInstancesList()) {
+            // A listener without a known owner may still be the same program's.
+            if (!instance.getName().startsWith("port ")) {
+                instance.getListenersList()
+                        .forEach(listener -> holderStartedMillis.put(endpoint(listener), instance.getStartedMillis()));
+            }
+            instance.getListenersList().forEach(listener -> current.add(
+                    new Relation(Entity.instance(node, instance.getName()), Edge.Kind.LISTENS_ON, endpoint(listener))));
+        }
+        Set<Entity> renamed = new HashSet<>();
+        relations.entrySet().removeIf(entry -> {
+            Relation relation = entry.getKey();
+            Long startedMillis = holderStartedMillis.get(relation.to());
+            if (relation.kind() != Edge.Kind.LISTENS_ON || startedMillis == null || current.contains(relation)) {
+                return false;
+            }
+            if (startedMillis <= entry.getValue()) {
+                renamed.add(relation.from());
+            }
+            return true;
+        });
+        sample.getInstancesList().forEach(instance -> renamed.remove(Entity.instance(node, instance.getName())));
+        relations.keySet().removeIf(relation -> renamed.contains(relation.from()));
     }
 
     private Entity endpoint(SocketSample.Listener listener) {
@@ -123,7 +157,6 @@ public final class SocketSource implements Source {
         }
     }
 
-    /** A listener that another program has taken over was only renamed or replaced. */
     private void observeListeners(SocketSample latest, Facts facts) {
         Set<Entity> open = new HashSet<>();
         Set<String> listening = new HashSet<>();

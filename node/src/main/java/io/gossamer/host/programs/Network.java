@@ -45,7 +45,7 @@ final class Network {
     private List<TcpSocket> listeners = List.of();
     private Map<Integer, PortUse> ports = Map.of();
     private Map<Call, Integer> calls = Map.of();
-    private final Set<HostAddress> addresses = new HashSet<>();
+    private Set<HostAddress> addresses = Set.of();
     private boolean attributed;
     private int connectionReads;
 
@@ -117,10 +117,10 @@ final class Network {
         }
         Map<Call, Integer> outgoing = new HashMap<>();
         Map<Long, Optional<ProcessEntry>> known = new HashMap<>();
-        addresses.clear();
+        Set<HostAddress> local = new HashSet<>();
         source.list(CONNECTED | (closed ? 1 << TcpSocket.TIME_WAIT : 0), socket -> {
-            if (addresses.size() < 16) {
-                addresses.add(socket.local());
+            if (local.size() < 16) {
+                local.add(socket.local());
             }
             PortUse use = uses.get(socket.localPort());
             if (use != null) {
@@ -140,6 +140,8 @@ final class Network {
                 Objects.requireNonNull(uses.get(socket.remotePort())).used = true; // a local client closed first
             }
         });
+        local.removeIf(address -> address.toInetAddress().isLoopbackAddress());
+        addresses = local.isEmpty() ? addresses : local;
         ports = uses;
         calls = outgoing;
         connectionOwners = known;
@@ -193,7 +195,7 @@ final class Network {
         return calls;
     }
 
-    /** The local addresses of its connections. */
+    /** The local addresses of its latest connections, except loopback. An idle container keeps them. */
     Set<HostAddress> addresses() {
         return addresses;
     }

@@ -123,6 +123,7 @@ public final class ProgramWatcher implements AutoCloseable {
         sampler = new SocketSampler(
                 table,
                 discovery,
+                pods,
                 family -> SocketSample.Instance.newBuilder()
                         .setName(name(family))
                         .setService(service(family).orElse(""))
@@ -220,6 +221,7 @@ public final class ProgramWatcher implements AutoCloseable {
         explaining = urgent;
         sampleQuickly = urgent || tracker.servers().stream().anyMatch(server -> server.queue.queued() > 0);
         if (!failure.isEmpty()
+                || pods.isStarting()
                 || ++scansSinceSample
                         < (sampleQuickly ? 1 : SCANS_PER_SAMPLE) * (1 + sampler.sockets() / SOCKETS_PER_SCAN)) {
             return Optional.empty();
@@ -581,7 +583,6 @@ public final class ProgramWatcher implements AutoCloseable {
         });
         if (listening.ownNetwork() && program.getAddressesCount() == 0) {
             listening.network().addresses().stream()
-                    .filter(address -> !address.toInetAddress().isLoopbackAddress())
                     .map(ProgramWatcher::text)
                     .sorted()
                     .forEach(program::addAddresses);

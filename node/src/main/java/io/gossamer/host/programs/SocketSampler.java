@@ -1,5 +1,8 @@
 package io.gossamer.host.programs;
 
+import io.gossamer.host.Pods;
+import io.netty.util.NetUtil;
+import java.util.Objects;
 import io.gossamer.network.bandwidth.passive.HostAddress;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Product;
@@ -53,6 +56,7 @@ final class SocketSampler {
 
     private final ProcessTable table;
     private final Discovery discovery;
+    private final Pods pods;
     private final Function<Family, SocketSample.Instance.Builder> describe;
     private final long ownPid;
 
@@ -65,10 +69,12 @@ final class SocketSampler {
     SocketSampler(
             ProcessTable table,
             Discovery discovery,
+            Pods pods,
             Function<Family, SocketSample.Instance.Builder> describe,
             long ownPid) {
         this.table = table;
         this.discovery = discovery;
+        this.pods = pods;
         this.describe = describe;
         this.ownPid = ownPid;
     }
@@ -141,9 +147,7 @@ final class SocketSampler {
             for (TcpSocket socket : listening.sockets()) {
                 List<HostAddress> bound = List.of(socket.local());
                 if (listening.ownNetwork()) {
-                    bound = listening.network().addresses().stream()
-                            .filter(address -> !address.toInetAddress().isLoopbackAddress())
-                            .toList();
+                    bound = containerAddresses(server, listening.network());
                     addresses.addAll(bound);
                 } else {
                     byPort.put(socket.localPort(), instance);
@@ -156,6 +160,16 @@ final class SocketSampler {
                                 .setQueued(socket.queued())
                                 .setBacklog(socket.backlog()));
             }
+        }
+
+        /** A new pod has no connections yet that would show its address. */
+        List<HostAddress> containerAddresses(Server server, Network network) {
+            Stream<HostAddress> ofPod = pods.find(server.scope.pod()).stream()
+                    .flatMap(pod -> pod.addresses().stream())
+                    .map(NetUtil::createInetAddressFromIpAddressString)
+                    .filter(Objects::nonNull)
+                    .map(HostAddress::of);
+            return Stream.concat(ofPod, network.addresses().stream()).distinct().toList();
         }
 
         void addConnection(TcpSocket socket) {

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.source;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.proto.SocketSample;
@@ -37,5 +38,47 @@ class SocketSourceTest {
         assertThat(new Topology(facts).about(Entity.instance("n1", "php")))
                 .extracting(Observation::kind)
                 .contains(Observation.Kind.KEEPS_OPEN, Observation.Kind.LOOKS_UP);
+    }
+
+    /** @param servers each a name and an address, with an @ between them */
+    private static SocketSample servers(long atMillis, String... servers) {
+        SocketSample.Builder sample = SocketSample.newBuilder().setAtMillis(atMillis);
+        for (String server : servers) {
+            String[] parts = server.split("@", -1);
+            sample.addInstancesBuilder().setName(parts[0]).setStartedMillis(1).addListenersBuilder().setAddress(parts[1]).setPort(6379);
+        }
+        return sample.build();
+    }
+
+    private static Topology after(SocketSample... samples) {
+        SocketSource source = new SocketSource("n1");
+        List.of(samples).forEach(source::add);
+        Facts facts = new Facts();
+        source.observe(new Inquiry(600_000, 608_000), facts);
+        return new Topology(facts);
+    }
+
+    private static List<String> stopped(Topology topology) {
+        return topology.instancesOn("n1").stream()
+                .filter(instance -> topology.about(instance).stream().anyMatch(each -> each.is(Observation.Kind.STOPPED)))
+                .map(Entity::name)
+                .toList();
+    }
+
+    @Test
+    void aReplacedPodLeavesNothingUnderTheNameThatItsProgramFirstHad() {
+        Topology topology = after(servers(10_000, "Redis@10.0.0.5"), servers(20_000, "cache@10.0.0.5"), servers(605_000, "cache@10.0.0.6"));
+        assertThat(stopped(topology)).isEmpty();
+        assertThat(topology.instancesOn("n1")).containsExactly(Entity.instance("n1", "cache"));
+    }
+
+    @Test
+    void aRenamedProgramStopsUnderItsLatestName() {
+        assertThat(stopped(after(servers(10_000, "java@::"), servers(20_000, "orders@::"), servers(605_000)))).containsExactly("orders");
+    }
+
+    @Test
+    void aProgramWhoseListenerBrieflyOutlivesItHasStillStopped() {
+        assertThat(stopped(after(servers(10_000, "Redis@::"), servers(20_000, "port 6379@::"), servers(605_000)))).contains("Redis");
     }
 }
