@@ -138,6 +138,7 @@ final class ServerTracker {
                 others.add(listening);
             }
         }
+        List.copyOf(matched.keySet()).forEach(server -> rejoinPredecessor(server, matched));
         for (Discovery.Listening listening : others) {
             servers.values().stream()
                     .filter(server -> !matched.containsKey(server) && isSuccessor(server, listening))
@@ -148,12 +149,51 @@ final class ServerTracker {
         return matched;
     }
 
+    /** A program may open other ports long before the one that shows which server it continues. */
+    private void rejoinPredecessor(Server starting, Map<Server, Discovery.Listening> matched) {
+        Discovery.Listening listening = Objects.requireNonNull(matched.get(starting));
+        Set<Integer> opened = listening.ports();
+        opened.removeAll(starting.ports);
+        if (opened.isEmpty() || starting.problem != null || (starting.established && starting.scansInUse > 0)) {
+            return;
+        }
+        servers.values().stream()
+                .filter(server -> server.established
+                        && !matched.containsKey(server)
+                        && !Collections.disjoint(server.ports, opened)
+                        && isSuccessor(server, listening))
+                .findFirst()
+                .ifPresent(predecessor -> {
+                    matched.remove(starting);
+                    remove(starting);
+                    matched.put(predecessor, listening);
+                });
+    }
+
+    private boolean areRandom(Set<Integer> ports) {
+        return ports.stream().allMatch(ephemeral::test);
+    }
+
+    /** The ports that a replacement must open. Random and unused ones count only if there are no others. */
+    private Collection<Integer> servicePorts(Server server) {
+        List<Integer> fixed = server.ports.stream().filter(port -> !ephemeral.test(port)).toList();
+        List<Integer> used = fixed.stream()
+                .filter(port -> {
+                    Server.PortHistory history = server.portHistory.get(port);
+                    return history == null || history.scansInUse > 0;
+                })
+                .toList();
+        return !used.isEmpty() ? used : !fixed.isEmpty() ? fixed : server.ports;
+    }
+
     private boolean isSuccessor(Server server, Discovery.Listening listening) {
         Family family = listening.family();
         if (isStranger(server, listening)) {
             return false;
         }
-        boolean samePort = !Collections.disjoint(server.ports, listening.ports());
+        // Random ports differ at each start, so only the name identifies a server that has no others.
+        boolean samePort = !Collections.disjoint(server.ports, listening.ports())
+                || (family != null && areRandom(server.ports) && areRandom(listening.ports()) && server.name.equals(names.apply(family)));
         if (server.network == null) { // known only from its alert
             return samePort
                     && server.problem != null
@@ -258,10 +298,11 @@ final class ServerTracker {
                 history.scansInUse += !ephemeral.test(port) && network.use(port).used ? 1 : 0;
             });
         }
+        boolean lasted = scan.nanos() - server.listeningSinceNanos >= scan.config().establishedAfter().toNanos();
+        // With only random ports, an expected program may still be starting.
         server.established |= server.matches(scan.config().expected())
-                || (server.scansInUse >= 2
-                        && scan.nanos() - server.listeningSinceNanos
-                                >= scan.config().establishedAfter().toNanos());
+                ? lasted || !areRandom(server.ports)
+                : lasted && server.scansInUse >= 2;
         if (server.established && server.queue.observe(listening, scan.nanos())) {
             stalled.add(network);
         }
@@ -368,7 +409,7 @@ final class ServerTracker {
         }
         Optional<Server> heir = matched.entrySet().stream()
                 .filter(other -> isInNetwork(server, other.getValue())
-                        && other.getValue().ports().containsAll(server.ports)
+                        && other.getValue().ports().containsAll(servicePorts(server))
                         && !isStranger(server, other.getValue()))
                 .filter(other -> server.process == null
                         || other.getValue().family() == null

@@ -51,6 +51,10 @@ final class FakeHost implements Exit.Source {
                 transitions::add);
     }
 
+    void expect(String pattern) {
+        config = new HostWatchConfig(true, Duration.ofMinutes(5), List.of(pattern), List.of(), List.of(), Path.of("/"));
+    }
+
     void write(String name, String text) {
         try {
             Files.createDirectories(root.resolve(name).getParent());
@@ -94,11 +98,9 @@ final class FakeHost implements Exit.Source {
     }
 
     void listen(int pid, int uid, int port) {
-        sockets.put(
-                pid,
-                new ArrayList<>(List.of(
+        sockets.computeIfAbsent(pid, first -> new ArrayList<>()).addAll(List.of(
                         socket(TcpSocket.LISTEN, port, 0, uid, inode++),
-                        socket(TcpSocket.ESTABLISHED, port, 0, uid, inode++))));
+                        socket(TcpSocket.ESTABLISHED, port, 0, uid, inode++)));
     }
 
     /** Replaces a server's client with a new connection to another host. */

@@ -1,5 +1,6 @@
 package io.gossamer.host.programs;
 
+import io.gossamer.host.alerts.HostRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.host.HostWatchConfig;
@@ -281,5 +282,52 @@ class ServerTrackerTest {
         host.pass(200);
         assertThat(host.pass(2)).singleElement().asString().startsWith("program_down");
         assertThat(host.transitions).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"41000, postgres", "41000, java", "12000, postgres"})
+    void aServerThatOpensARandomPortFirstIsOneProgramAcrossItsCrashes(int random, String expected) throws IOException {
+        host.expect(expected);
+        host.server(200, "java", 200, random);
+        host.pass(30);
+        host.listen(200, 200, 8080);
+        host.pass(340);
+        for (int run = 1; run <= 2; run++) {
+            host.end(199 + run, Exit.KILLED);
+            assertThat(host.pass(10)).singleElement().asString().startsWith("program_down: java on db-1 exited");
+            host.server(300 + run, "java", 200, random + 100 + run);
+            host.pass(10);
+            host.end(300 + run, SEGFAULT); // a start that fails
+            assertThat(host.pass(20)).hasSize(1);
+            host.server(200 + run, "java", 200, random + run);
+            host.pass(30);
+            assertThat(host.pass(2)).as("until it serves").hasSize(1);
+            host.listen(200 + run, 200, 8080);
+            host.pass(124);
+            assertThat(host.pass(2)).isEmpty();
+            assertThat(host.names()).containsExactly("PostgreSQL 5432", "java 8080," + (random + run));
+            assertThat(host.transitions).hasSize(run);
+        }
+    }
+
+    @Test
+    void aResumedAlertEndsThoughTheServersRandomPortHasChanged() throws IOException {
+        host.server(200, "java", 200, 8080);
+        host.pass(2);
+        host.tracker.resume(HostRule.PROGRAM_DOWN.condition("java:41000", "java", "java exited")
+                .putLabels("program", "java").putLabels("ports", "8080,41000").build(), 0);
+        assertThat(host.pass(2)).isEmpty();
+    }
+
+    @Test
+    void anExpectedServerWithOnlyARandomPortRecoversOnAnother() throws IOException {
+        host.expect("java");
+        host.server(200, "java", 200, 41_000);
+        host.pass(340);
+        host.end(200, SEGFAULT);
+        assertThat(host.pass(10)).hasSize(1);
+        host.server(201, "java", 200, 42_000);
+        host.pass(22);
+        assertThat(host.pass(2)).isEmpty();
     }
 }
