@@ -37,6 +37,11 @@ public interface Pods {
         return false;
     }
 
+    /** Whether the API server has listed the pods, but no longer answers. */
+    default boolean isApiDown() {
+        return false;
+    }
+
     /** Whether the first list of pods is about to arrive. */
     default boolean isStarting() {
         return false;

@@ -35,6 +35,11 @@ record Exit(Kind kind, String detail) {
 
         void release(ProcessEntry process);
 
+        /** Whether this host's API server has stopped answering. */
+        default boolean isKubernetesDown() {
+            return false;
+        }
+
         /** Whether its pod has been deleted, or the alerts about workloads speak for it. */
         default boolean isLeftToKubernetes(Scope scope) {
             return false;

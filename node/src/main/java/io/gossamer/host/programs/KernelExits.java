@@ -108,6 +108,11 @@ final class KernelExits implements Exit.Source, AutoCloseable {
         return (pods.areWatched() && !scope.pod().isEmpty()) || isDeleted(scope);
     }
 
+    @Override
+    public boolean isKubernetesDown() {
+        return pods.isApiDown();
+    }
+
     /** Kubernetes removes a pod's group with the pod, and keeps it when a container crashes. */
     private boolean isDeleted(Scope scope) {
         return !scope.pod().isEmpty()

@@ -478,7 +478,7 @@ public final class ProgramWatcher implements AutoCloseable {
         }
         if (!exits.seesAllExits()) {
             reply.addNotes(
-                    "Before Linux 6.15, only systemd can tell a planned stop from a crash. Drain this node before stopping other servers.");
+                    "Before Linux 6.15, only systemd can tell a planned stop from a crash. Other servers page only if a service or target suffers, or if they are in host.programs.expected.");
         }
         failure().ifPresent(reply::addNotes);
         return reply.build();
@@ -607,7 +607,7 @@ public final class ProgramWatcher implements AutoCloseable {
 
     private static String state(Server server) {
         if (server.listening == null) {
-            return server.problem == null && (server.exit == null || server.exit.kind() == Exit.Kind.PLANNED)
+            return server.problem == null && (server.exit == null || server.exit.kind() != Exit.Kind.CRASH)
                     ? "stopped"
                     : "down";
         }

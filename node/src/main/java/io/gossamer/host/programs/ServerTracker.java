@@ -390,7 +390,7 @@ final class ServerTracker {
         server.masterCrash = null;
         server.exhaustedReadings = 0;
         server.runnableNanos = scan.nanos();
-        if (exit.kind() != Exit.Kind.PLANNED && !exits.isLeftToKubernetes(server.scope)) {
+        if (isFailure(server, exit, scan) && !exits.isLeftToKubernetes(server.scope)) {
             server.crashNanos.add(server.lostNanos);
             server.lastCrash = exit;
         }
@@ -399,6 +399,20 @@ final class ServerTracker {
         } else {
             server.listeningSinceNanos = scan.nanos();
         }
+    }
+
+    /**
+     * An exit of unknown reason is most often a planned stop. If a service or target suffers from it, that one's incident names the server.
+     * An outage of the Kubernetes API has no such incident.
+     */
+    private boolean isFailure(Server server, Exit exit, Scan scan) {
+        return switch (exit.kind()) {
+            case CRASH -> true;
+            case PLANNED -> false;
+            case UNKNOWN -> server.problem != null
+                    || server.matches(scan.config().expected())
+                    || (exits.isKubernetesDown() && scan.nanos() - server.lostNanos <= PATIENCE_NANOS);
+        };
     }
 
     private void lost(Server server, Map<Server, Discovery.Listening> matched, Scan scan) {
@@ -531,7 +545,7 @@ final class ServerTracker {
                             Exit.UNKNOWN)
                     : null;
         }
-        if (exit.kind() == Exit.Kind.PLANNED || (exit.kind() == Exit.Kind.UNKNOWN && server.scope.isSession())) {
+        if (!isFailure(server, exit, scan) || (exit.kind() == Exit.Kind.UNKNOWN && server.scope.isSession())) {
             return expected && lostFor >= PATIENCE_NANOS
                     ? problem(
                             HostRule.PROGRAM_DOWN,

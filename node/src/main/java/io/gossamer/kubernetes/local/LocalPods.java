@@ -65,6 +65,7 @@ public final class LocalPods implements Pods {
     private volatile Map<String, Entry> byUid = Map.of();
     private volatile boolean listed;
     private volatile boolean watched;
+    private volatile boolean apiDown;
 
     public LocalPods(Clock clock, Optional<Path> logs) {
         this.clock = clock;
@@ -147,6 +148,15 @@ public final class LocalPods implements Pods {
 
     void setWatched(boolean now) {
         watched = now;
+    }
+
+    void setApiDown(boolean now) {
+        apiDown = now;
+    }
+
+    @Override
+    public boolean isApiDown() {
+        return apiDown;
     }
 
     public Collection<Entry> entries() {

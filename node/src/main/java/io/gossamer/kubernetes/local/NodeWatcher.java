@@ -74,6 +74,7 @@ public final class NodeWatcher implements AutoCloseable {
         if (!pods.hasListed()) {
             return;
         }
+        local.setApiDown(!pods.isCurrent());
         boolean servicesChanged = serviceChanges != services.changes();
         if (servicesChanged) {
             serviceChanges = services.changes();

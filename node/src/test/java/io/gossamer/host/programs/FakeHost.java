@@ -32,6 +32,7 @@ final class FakeHost implements Exit.Source {
     private long seconds = 1_000;
     private long inode = 5_000;
     long socketCgroup;
+    boolean kubernetesDown;
 
     FakeHost(Path root) {
         this.root = root;
@@ -188,4 +189,9 @@ final class FakeHost implements Exit.Source {
 
     @Override
     public void release(ProcessEntry process) {}
+
+    @Override
+    public boolean isKubernetesDown() {
+        return kubernetesDown;
+    }
 }

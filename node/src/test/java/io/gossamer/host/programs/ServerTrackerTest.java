@@ -72,7 +72,32 @@ class ServerTrackerTest {
     }
 
     @Test
-    void whereTheKernelGivesNoExitStatusAQuickRestartIsQuietAndALastingAbsenceAlerts() throws IOException {
+    void exitsOfUnknownReasonRaiseNothingByThemselves() throws IOException {
+        for (int pid = 100; pid < 105; pid++) {
+            host.end(pid, Exit.UNKNOWN);
+            assertThat(host.pass(4)).isEmpty();
+            host.server(pid + 1, "postgres", 105, 5432);
+            assertThat(host.pass(10)).isEmpty();
+        }
+        host.end(105, Exit.UNKNOWN);
+        assertThat(host.pass(600)).isEmpty();
+        assertThat(host.transitions).hasSize(5);
+    }
+
+    @Test
+    void anExitOfUnknownReasonAlertsIfKubernetesFailsWithIt() throws IOException {
+        host.server(200, "kube-apiserver", 200, 6443);
+        host.end(100, Exit.UNKNOWN);
+        host.pass(340);
+        host.end(200, Exit.UNKNOWN);
+        host.kubernetesDown = true;
+        host.pass(200);
+        assertThat(host.pass(2)).containsExactly("program_down: kube-apiserver on db-1 exited at 00:27 UTC");
+    }
+
+    @Test
+    void withoutAnExitStatusAnExpectedServerMayRestartButNotStayAway() throws IOException {
+        host.expect("postgres");
         host.end(100, Exit.UNKNOWN);
         assertThat(host.pass(10)).isEmpty();
         host.server(101, "postgres", 105, 5432);
@@ -133,6 +158,7 @@ class ServerTrackerTest {
 
     @Test
     void aServerThatAnotherReplacesOnItsPortIsNotMissed() throws IOException {
+        host.expect(":5432");
         host.end(100, Exit.UNKNOWN);
         host.pass(2);
         host.server(300, "pgbouncer", 106, 5432);
@@ -191,7 +217,8 @@ class ServerTrackerTest {
     }
 
     @Test
-    void aListenerWithoutAnyVisibleProcessAlertsWhenItVanishes() throws IOException {
+    void anExpectedListenerWithoutAnyVisibleProcessAlertsWhenItVanishes() throws IOException {
+        host.expect(":9000");
         host.listen(200, 200, 9000);
         host.pass(340);
         host.close(200);
