@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis.source;
 
-import java.util.HashMap;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
@@ -14,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +85,8 @@ public final class SocketSource implements Source {
         }
         sample.getFlowsList().forEach(flow -> callers(flow)
                 .forEach(caller -> relations.put(new Relation(caller, Edge.Kind.CALLS, endpoint(flow)), now)));
+        // Calls go first, so that a crawler does not erase the listeners of a server that has stopped.
+        relations.keySet().removeIf(relation -> relations.size() > EDGES_MAX && relation.kind() == Edge.Kind.CALLS);
         relations
                 .values()
                 .removeIf(millis -> relations.size() > EDGES_MAX || now - millis > EDGE_MILLIS || millis > now);
@@ -103,8 +105,9 @@ public final class SocketSource implements Source {
                 instance.getListenersList()
                         .forEach(listener -> holderStartedMillis.put(endpoint(listener), instance.getStartedMillis()));
             }
-            instance.getListenersList().forEach(listener -> current.add(
-                    new Relation(Entity.instance(node, instance.getName()), Edge.Kind.LISTENS_ON, endpoint(listener))));
+            instance.getListenersList()
+                    .forEach(listener -> current.add(new Relation(
+                            Entity.instance(node, instance.getName()), Edge.Kind.LISTENS_ON, endpoint(listener))));
         }
         Set<Entity> renamed = new HashSet<>();
         relations.entrySet().removeIf(entry -> {

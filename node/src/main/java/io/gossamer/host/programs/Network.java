@@ -14,15 +14,13 @@ import java.util.Set;
 
 /** The listeners and connections of one network namespace, and the programs that own them. For one thread. */
 final class Network {
-    static final int LISTENERS_MAX = 4_096;
-
     /** The end of one process among more than this many says little about a listener. */
     private static final int CANDIDATES_MAX = 64;
 
     private static final int CONNECTED =
             1 << TcpSocket.ESTABLISHED | 1 << TcpSocket.CLOSE_WAIT | 1 << TcpSocket.SYN_SENT;
-    /** Bounds the memory for connections that are remembered one by one. */
-    private static final int REMEMBERED_MAX = 20_000;
+    /** Of one program, so that a crawler leaves room for the others. */
+    private static final int DESTINATIONS_MAX = 1_000;
 
     /** The far end of a program's outgoing connections. */
     record Call(ProcessEntry caller, HostAddress address, int port) {}
@@ -58,7 +56,7 @@ final class Network {
         List<TcpSocket> found = new ArrayList<>();
         Set<Long> inodes = new HashSet<>();
         source.list(1 << TcpSocket.LISTEN, socket -> {
-            if (found.size() < LISTENERS_MAX && inodes.add(socket.inode())) {
+            if (found.size() < SocketLimits.LISTENERS_MAX && inodes.add(socket.inode())) {
                 found.add(socket);
             }
         });
@@ -117,6 +115,7 @@ final class Network {
         }
         Map<Call, Integer> outgoing = new HashMap<>();
         Map<Long, Optional<ProcessEntry>> known = new HashMap<>();
+        Map<ProcessEntry, Integer> destinations = new HashMap<>();
         Set<HostAddress> local = new HashSet<>();
         source.list(CONNECTED | (closed ? 1 << TcpSocket.TIME_WAIT : 0), socket -> {
             if (local.size() < 16) {
@@ -128,14 +127,15 @@ final class Network {
                 use.open += socket.state() == TcpSocket.ESTABLISHED ? 1 : 0;
                 if (socket.inode() != 0
                         && waiting.contains(socket.localPort())
-                        && use.accepted.size() < REMEMBERED_MAX) {
+                        && use.accepted.size() < SocketLimits.REMEMBERED_MAX) {
                     use.accepted.add(socket.inode());
                 }
             } else if (socket.inode() != 0) {
                 callerOf(socket, owners, known)
-                        .filter(caller -> outgoing.size() < REMEMBERED_MAX)
-                        .ifPresent(caller -> outgoing.merge(
-                                new Call(caller, socket.remote(), socket.remotePort()), 1, Integer::sum));
+                        .map(caller -> new Call(caller, socket.remote(), socket.remotePort()))
+                        .filter(call -> outgoing.containsKey(call)
+                                || destinations.merge(call.caller(), 1, Integer::sum) <= DESTINATIONS_MAX)
+                        .ifPresent(call -> outgoing.merge(call, 1, Integer::sum));
             } else if (socket.local().equals(socket.remote()) && uses.containsKey(socket.remotePort())) {
                 Objects.requireNonNull(uses.get(socket.remotePort())).used = true; // a local client closed first
             }
@@ -154,15 +154,14 @@ final class Network {
         if (sole.filter(family -> isCertain(socket, family.root())).isPresent()) {
             return sole.map(Family::root);
         }
-        if (known.size() >= REMEMBERED_MAX) {
-            return Optional.empty();
-        }
         boolean lasting = connectionOwners.containsKey(socket.inode());
         Optional<ProcessEntry> caller = connectionOwners.get(socket.inode());
         if (caller == null) {
             caller = sole.or(() -> owners.ofConnection(socket)).map(Family::root);
         }
-        known.put(socket.inode(), caller);
+        if (known.size() < SocketLimits.REMEMBERED_MAX) {
+            known.put(socket.inode(), caller);
+        }
         return caller.filter(process -> lasting || isCertain(socket, process));
     }
 

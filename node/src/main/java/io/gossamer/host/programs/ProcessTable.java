@@ -30,6 +30,14 @@ final class ProcessTable {
 
     private static final int MEMBERS_READ_MAX = 256;
 
+    /** A server's listeners are usually among this many. */
+    private static final int FIRST_DESCRIPTORS = 128;
+
+    /** The inodes of a process's sockets. Unless they are complete, it may hold any other too. */
+    record Sockets(Set<Long> inodes, boolean complete) {
+        static final Sockets UNKNOWN = new Sockets(Set.of(), false);
+    }
+
     /** Open descriptors and their limit. */
     record Descriptors(long open, long limit) {
         /** PostgreSQL fills 1,000 of 1,024 on purpose, so only the last few count. */
@@ -276,15 +284,16 @@ final class ProcessTable {
         return root;
     }
 
-    /** The inodes of a process's sockets, or null if this user may not list them. Reads at most {@code max} descriptors. */
+    /** Null if this user may not list them. Of more than {@code max} descriptors, only the first few are read. */
     @Nullable
-    Set<Long> socketsOf(ProcessEntry process, int max) {
+    Sockets socketsOf(ProcessEntry process, int max) {
         String[] names = proc.list(process.pid + "/fd");
         if (names == null) {
             return null;
         }
         Set<Long> inodes = new HashSet<>();
-        for (int i = 0; i < Math.min(max, names.length); i++) {
+        int count = names.length <= max ? names.length : Math.min(FIRST_DESCRIPTORS, names.length);
+        for (int i = 0; i < count; i++) {
             try {
                 ProcFiles.numberAfter(
                                 Files.readSymbolicLink(proc.path(process.pid + "/fd/" + names[i]))
@@ -297,7 +306,7 @@ final class ProcessTable {
                 // The descriptor was closed after the listing.
             }
         }
-        return inodes;
+        return new Sockets(inodes, count == names.length);
     }
 
     /** Of the member that is closest to its limit. Before Linux 6.2, other users' descriptors cannot be counted. */

@@ -46,12 +46,6 @@ public final class ProgramWatcher implements AutoCloseable {
     private static final Duration FULL_PERIOD = Duration.ofSeconds(20);
     private static final int LISTED_MAX = 200;
 
-    /** While nothing is wrong, sockets are sampled at every fifth scan. */
-    private static final int SCANS_PER_SAMPLE = 5;
-
-    /** A host with more sockets than this samples less often in proportion. */
-    private static final int SOCKETS_PER_SCAN = 10_000;
-
     /** Names the service whose spans a process sends. */
     public interface Services {
         Optional<String> of(long pid, String container);
@@ -65,6 +59,7 @@ public final class ProgramWatcher implements AutoCloseable {
     private final ProcFiles proc;
     private final Services services;
     private final Pods pods;
+    private final SocketLimits limits;
     private final Consumer<Change> changes;
     private final ProcessTable table;
     private final DiagSockets diag = new DiagSockets();
@@ -100,9 +95,11 @@ public final class ProgramWatcher implements AutoCloseable {
             Path dataDirectory,
             UnitJournal journal,
             Pods pods,
+            SocketLimits limits,
             Services services,
             Consumer<Change> changes) {
         this.pods = pods;
+        this.limits = limits;
         this.node = node;
         this.clock = clock;
         this.config = config;
@@ -124,6 +121,7 @@ public final class ProgramWatcher implements AutoCloseable {
                 table,
                 discovery,
                 pods,
+                limits,
                 family -> SocketSample.Instance.newBuilder()
                         .setName(name(family))
                         .setService(service(family).orElse(""))
@@ -193,6 +191,10 @@ public final class ProgramWatcher implements AutoCloseable {
                     + ". Check host.procfs.";
             return;
         }
+        if (discovery.networks().stream()
+                .anyMatch(network -> network.listeners().size() >= SocketLimits.LISTENERS_MAX)) {
+            limits.listenersCut.incrementAndGet();
+        }
         scannedMillis = clock.wallMillis();
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
         tracker.update(listening, discovery.families(), scan);
@@ -222,8 +224,7 @@ public final class ProgramWatcher implements AutoCloseable {
         sampleQuickly = urgent || tracker.servers().stream().anyMatch(server -> server.queue.queued() > 0);
         if (!failure.isEmpty()
                 || pods.isStarting()
-                || ++scansSinceSample
-                        < (sampleQuickly ? 1 : SCANS_PER_SAMPLE) * (1 + sampler.sockets() / SOCKETS_PER_SCAN)) {
+                || ++scansSinceSample < sampler.scansPerSample(urgent, sampleQuickly)) {
             return Optional.empty();
         }
         scansSinceSample = 0;
@@ -231,7 +232,7 @@ public final class ProgramWatcher implements AutoCloseable {
             List<UnixSocket> unix = new ArrayList<>();
             if (useDiag) {
                 diag.listUnix(socket -> {
-                    if (unix.size() < SOCKETS_PER_SCAN) {
+                    if (unix.size() < SocketLimits.REMEMBERED_MAX || socket.listening()) {
                         unix.add(socket);
                     }
                 });

@@ -176,7 +176,8 @@ final class ServerTracker {
 
     /** The ports that a replacement must open. Random and unused ones count only if there are no others. */
     private Collection<Integer> servicePorts(Server server) {
-        List<Integer> fixed = server.ports.stream().filter(port -> !ephemeral.test(port)).toList();
+        List<Integer> fixed =
+                server.ports.stream().filter(port -> !ephemeral.test(port)).toList();
         List<Integer> used = fixed.stream()
                 .filter(port -> {
                     Server.PortHistory history = server.portHistory.get(port);
@@ -193,7 +194,10 @@ final class ServerTracker {
         }
         // Random ports differ at each start, so only the name identifies a server that has no others.
         boolean samePort = !Collections.disjoint(server.ports, listening.ports())
-                || (family != null && areRandom(server.ports) && areRandom(listening.ports()) && server.name.equals(names.apply(family)));
+                || (family != null
+                        && areRandom(server.ports)
+                        && areRandom(listening.ports())
+                        && server.name.equals(names.apply(family)));
         if (server.network == null) { // known only from its alert
             return samePort
                     && server.problem != null
@@ -298,7 +302,8 @@ final class ServerTracker {
                 history.scansInUse += !ephemeral.test(port) && network.use(port).used ? 1 : 0;
             });
         }
-        boolean lasted = scan.nanos() - server.listeningSinceNanos >= scan.config().establishedAfter().toNanos();
+        boolean lasted = scan.nanos() - server.listeningSinceNanos
+                >= scan.config().establishedAfter().toNanos();
         // With only random ports, an expected program may still be starting.
         server.established |= server.matches(scan.config().expected())
                 ? lasted || !areRandom(server.ports)
@@ -409,9 +414,10 @@ final class ServerTracker {
         return switch (exit.kind()) {
             case CRASH -> true;
             case PLANNED -> false;
-            case UNKNOWN -> server.problem != null
-                    || server.matches(scan.config().expected())
-                    || (exits.isKubernetesDown() && scan.nanos() - server.lostNanos <= PATIENCE_NANOS);
+            case UNKNOWN ->
+                server.problem != null
+                        || server.matches(scan.config().expected())
+                        || (exits.isKubernetesDown() && scan.nanos() - server.lostNanos <= PATIENCE_NANOS);
         };
     }
 

@@ -3,10 +3,10 @@ package io.gossamer.host.programs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,8 @@ final class SocketOwners {
     private final ProcessTable table;
     private final List<Family> families;
     private final Map<Creator, List<Family>> candidates = new HashMap<>();
-    private final Map<Integer, Optional<Set<Long>>> sockets = new HashMap<>();
+    private final Map<Integer, ProcessTable.Sockets> sockets = new HashMap<>();
+    private final Map<Creator, Search> searches = new HashMap<>();
     private int descriptorsLeft = DESCRIPTORS_MAX;
 
     /** @param families those that may use this network namespace */
@@ -63,12 +64,12 @@ final class SocketOwners {
         });
     }
 
-    /** Empty if the descriptors may not be read, or if this scan has read too many. */
-    private Optional<Set<Long>> socketsOf(ProcessEntry process) {
+    /** No process gets more than half of what this scan may still read, so that a large one does not hide the others. */
+    private ProcessTable.Sockets socketsOf(ProcessEntry process) {
         return sockets.computeIfAbsent(process.pid, pid -> {
-            Set<Long> found = descriptorsLeft > 0 ? table.socketsOf(process, DESCRIPTORS_MAX) : null;
-            descriptorsLeft -= found == null ? 0 : found.size() + 8;
-            return Optional.ofNullable(found);
+            ProcessTable.Sockets found = descriptorsLeft > 0 ? table.socketsOf(process, descriptorsLeft / 2) : null;
+            descriptorsLeft -= found == null ? 0 : found.inodes().size() + 8;
+            return found == null ? ProcessTable.Sockets.UNKNOWN : found;
         });
     }
 
@@ -81,10 +82,10 @@ final class SocketOwners {
             TcpSocket listener, boolean isNew, @Nullable ProcessEntry former, Predicate<Family> listens) {
         List<Family> possible = new ArrayList<>();
         for (Family family : candidates(listener)) {
-            Optional<Set<Long>> held = socketsOf(family.root());
-            if (held.isPresent() && held.get().contains(listener.inode())) {
+            ProcessTable.Sockets held = socketsOf(family.root());
+            if (held.inodes().contains(listener.inode())) {
                 return new Attribution(Optional.of(family), List.of());
-            } else if (held.isEmpty() && (former == null || former.command.equals(family.command()))) {
+            } else if (!held.complete() && (former == null || former.command.equals(family.command()))) {
                 possible.add(family);
             }
         }
@@ -155,24 +156,38 @@ final class SocketOwners {
     /** The families that may hold a socket, newest first. {@code cgroup} is 0 if it is unknown. */
     List<Family> holders(long cgroup, int uid, long inode) {
         List<Family> all = candidates(cgroup, uid);
-        if (all.size() == 1) {
-            return all;
+        return all.size() == 1
+                ? all
+                : searches.computeIfAbsent(new Creator(cgroup, uid), creator -> new Search(all))
+                        .holders(inode);
+    }
+
+    /** Reads each candidate at most once, however many sockets are looked up. */
+    private final class Search {
+        private final Iterator<Family> unread;
+        private final Map<Long, List<Family>> certain = new HashMap<>();
+        private final List<Family> possible = new ArrayList<>();
+
+        Search(List<Family> candidates) {
+            unread = candidates.iterator();
         }
-        List<Family> possible = new ArrayList<>();
-        for (Family family : all) {
-            boolean excluded = true;
-            for (ProcessEntry member : family.members()) {
-                Optional<Set<Long>> held = socketsOf(member);
-                if (held.isPresent() && held.get().contains(inode)) {
-                    return List.of(family);
+
+        List<Family> holders(long inode) {
+            while (unread.hasNext() && !certain.containsKey(inode)) {
+                Family family = unread.next();
+                List<Family> holder = List.of(family);
+                boolean complete = true;
+                for (ProcessEntry member : family.members()) {
+                    ProcessTable.Sockets held = socketsOf(member);
+                    held.inodes().forEach(each -> certain.putIfAbsent(each, holder));
+                    complete &= held.complete();
                 }
-                excluded &= held.isPresent();
+                if (!complete) {
+                    possible.add(family);
+                }
             }
-            if (!excluded) {
-                possible.add(family);
-            }
+            return certain.getOrDefault(inode, possible);
         }
-        return possible;
     }
 
     private static Optional<Family> only(List<Family> families, Predicate<Family> test) {

@@ -1,22 +1,23 @@
 package io.gossamer.host.programs;
 
 import io.gossamer.host.Pods;
-import io.netty.util.NetUtil;
-import java.util.Objects;
 import io.gossamer.network.bandwidth.passive.HostAddress;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Product;
+import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,8 +39,24 @@ final class SocketSampler {
     private static final Pattern SYSTEM_SOCKET =
             Pattern.compile("(/var)?/run/(systemd|dbus|user|containerd|udev)/|/tmp/(\\.|ssh-|tmux-)");
 
-    private static final int CONNECTIONS_MAX = 20_000;
-    private static final int FLOWS_MAX = 256;
+    /** While nothing is wrong, sockets are sampled at every fifth scan. */
+    private static final int SCANS_PER_SAMPLE = 5;
+
+    /** A host with more sockets than this samples less often in proportion. */
+    private static final int SOCKETS_PER_SCAN = 10_000;
+
+    /** The analysis ignores a host whose latest sample is a minute old. */
+    private static final int SCANS_PER_SAMPLE_MAX = 15;
+
+    /** When a pass has collected this many flows, it drops all but the most telling. */
+    private static final int COLLECTED_FLOWS_MAX = 20_000;
+
+    private static final Comparator<SocketSample.Flow.Builder> MOST_TELLING_FIRST = Comparator.comparingInt(
+                    SocketSampler::troubled)
+            .thenComparingInt(SocketSample.Flow.Builder::getOpen)
+            .reversed();
+
+    private static final int UNIX_LISTENERS_MAX = 256;
     private static final int LISTENERS_MAX = 32;
     private static final int ADDRESSES_MAX = 64;
 
@@ -57,6 +74,7 @@ final class SocketSampler {
     private final ProcessTable table;
     private final Discovery discovery;
     private final Pods pods;
+    private final SocketLimits limits;
     private final Function<Family, SocketSample.Instance.Builder> describe;
     private final long ownPid;
 
@@ -70,18 +88,29 @@ final class SocketSampler {
             ProcessTable table,
             Discovery discovery,
             Pods pods,
+            SocketLimits limits,
             Function<Family, SocketSample.Instance.Builder> describe,
             long ownPid) {
         this.table = table;
         this.discovery = discovery;
         this.pods = pods;
+        this.limits = limits;
         this.describe = describe;
         this.ownPid = ownPid;
     }
 
-    /** The number of sockets that the latest sample read, which is what it cost. */
-    int sockets() {
-        return sockets;
+    /**
+     * @param explaining whether an incident needs two samples within seconds, whatever they cost
+     * @param queued whether connections wait to be accepted
+     */
+    int scansPerSample(boolean explaining, boolean queued) {
+        return explaining
+                ? 1
+                : Math.min(SCANS_PER_SAMPLE_MAX, (queued ? 1 : SCANS_PER_SAMPLE) * (1 + sockets / SOCKETS_PER_SCAN));
+    }
+
+    private static int troubled(SocketSample.Flow.Builder flow) {
+        return flow.getWaiting() + flow.getUnanswered() + flow.getLookups();
     }
 
     SocketSample sample(
@@ -94,14 +123,18 @@ final class SocketSampler {
         Pass pass = new Pass();
         sockets = unix.size() + udp.size();
         servers.forEach(pass::addServer);
-        tcp.list(STATES, pass::addConnection);
-        pass.addUnix(unix);
+        // Lookups and Unix sockets show a wait only if they are remembered, so they come first.
         udp.forEach(pass::addLookup);
+        pass.addUnix(unix);
+        tcp.list(STATES, pass::addConnection);
         discovery.families().stream()
                 .filter(family -> family.cpuCores() >= BUSY_CORES_MIN && family.root().pid != ownPid)
                 .forEach(pass::instance);
         discovery.networks().stream().skip(1).forEach(pass::addContainer);
         holders = pass.seen;
+        if (Math.max(holders.size(), unix.size()) >= SocketLimits.REMEMBERED_MAX) {
+            limits.rememberedCut.incrementAndGet();
+        }
         return pass.finish().setAtMillis(nowMillis).setCores(table.cores()).build();
     }
 
@@ -115,6 +148,10 @@ final class SocketSampler {
         final Map<FlowKey, SocketSample.Flow.Builder> flows = new LinkedHashMap<>();
         final Set<Integer> ownPorts = new HashSet<>();
         final Set<HostAddress> addresses = new LinkedHashSet<>();
+        /** Many sockets share one list of possible holders. */
+        final IdentityHashMap<List<Family>, List<Family>> callersOfStores = new IdentityHashMap<>();
+
+        boolean flowsCut;
 
         SocketSample.Instance.Builder instance(Family family) {
             return byRoot.computeIfAbsent(family.root(), root -> {
@@ -173,9 +210,8 @@ final class SocketSampler {
         }
 
         void addConnection(TcpSocket socket) {
-            if (++sockets > CONNECTIONS_MAX
-                    || ownPorts.contains(socket.localPort())
-                    || ownPorts.contains(socket.remotePort())) {
+            sockets++;
+            if (ownPorts.contains(socket.localPort()) || ownPorts.contains(socket.remotePort())) {
                 return;
             }
             addresses.add(socket.local());
@@ -209,8 +245,9 @@ final class SocketSampler {
             if (possible.size() == 1 && possible.get(0).root().pid == ownPid) {
                 return;
             }
-            List<Family> callers =
-                    likeliest(possible, Product.atPort(socket.remotePort()).isPresent());
+            List<Family> callers = Product.atPort(socket.remotePort()).isPresent()
+                    ? callersOfStores.computeIfAbsent(possible, all -> likeliest(all, true))
+                    : likeliest(possible, false);
             SocketSample.Flow.Builder flow = flow(callers, address, socket.remotePort());
             TcpSocket.Progress progress = socket.progress();
             if (progress.unanswered()) {
@@ -258,7 +295,9 @@ final class SocketSampler {
             List<Family> known = holders.getOrDefault(inode, List.of());
             List<Family> found =
                     known.size() == 1 && !known.get(0).root().gone ? known : owners.holders(cgroup, uid, inode);
-            seen.put(inode, found);
+            if (seen.size() < SocketLimits.REMEMBERED_MAX) {
+                seen.put(inode, found);
+            }
             return found;
         }
 
@@ -285,10 +324,24 @@ final class SocketSampler {
                     .distinct()
                     .sorted()
                     .toList();
+            if (flows.size() >= COLLECTED_FLOWS_MAX) {
+                trimFlows();
+            }
             return flows.computeIfAbsent(new FlowKey(names, address, port), key -> SocketSample.Flow.newBuilder()
                     .addAllCallers(names)
                     .setAddress(address)
                     .setPort(port));
+        }
+
+        void trimFlows() {
+            List<Map.Entry<FlowKey, SocketSample.Flow.Builder>> surplus = flows.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue(MOST_TELLING_FIRST))
+                    .skip(SocketLimits.FLOWS_MAX)
+                    .toList();
+            for (Map.Entry<FlowKey, SocketSample.Flow.Builder> flow : surplus) {
+                flowsCut |= flow.getValue().getOpen() + troubled(flow.getValue()) > 0;
+                flows.remove(flow.getKey());
+            }
         }
 
         void addUnix(List<UnixSocket> all) {
@@ -301,7 +354,7 @@ final class SocketSampler {
                     .filter(socket -> socket.listening()
                             && socket.path().startsWith("/")
                             && !SYSTEM_SOCKET.matcher(socket.path()).lookingAt())
-                    .limit(FLOWS_MAX)
+                    .limit(UNIX_LISTENERS_MAX)
                     .forEach(listener -> ownerOf(listener)
                             .ifPresent(owner -> addUnixServer(
                                     owner, listener, accepted.getOrDefault(listener.path(), List.of()), users)));
@@ -379,11 +432,9 @@ final class SocketSampler {
                     }));
             SocketSample.Builder sample = SocketSample.newBuilder();
             instances.values().forEach(sample::addInstances);
-            flows.values().stream()
-                    .sorted(Comparator.comparingInt(
-                            flow -> -flow.getOpen() - flow.getWaiting() - flow.getUnanswered() - flow.getLookups()))
-                    .limit(FLOWS_MAX)
-                    .forEach(sample::addFlows);
+            trimFlows();
+            limits.flowsCut.addAndGet(flowsCut ? 1 : 0);
+            flows.values().stream().sorted(MOST_TELLING_FIRST).forEach(sample::addFlows);
             addresses.stream()
                     .filter(address -> !address.toInetAddress().isLoopbackAddress())
                     .limit(ADDRESSES_MAX)

@@ -28,6 +28,7 @@ import io.gossamer.host.programs.FailedUnit;
 import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramDirectory;
 import io.gossamer.host.programs.ProgramWatcher;
+import io.gossamer.host.programs.SocketLimits;
 import io.gossamer.host.programs.UnitJournal;
 import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.mirror.MirrorModule;
@@ -97,6 +98,7 @@ public final class HostWatchModule implements NodeModule {
     private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
     private volatile long urgentUntilNanos;
     private final UnitJournal journal = new UnitJournal();
+    private final SocketLimits socketLimits = new SocketLimits();
     private final Topic<SocketSample> sockets = new Topic<>("socket samples");
     // The rest is confined to the thread.
     private OptionalLong leaderKnownNanos = OptionalLong.empty();
@@ -156,6 +158,7 @@ public final class HostWatchModule implements NodeModule {
             registry.addProblems(() -> failing
                     ? List.of("Checks of this host fail, so its alerts are out of date. See the log.")
                     : List.of());
+            socketLimits.register(registry.limits());
             registry.limits()
                     .watch(
                             "32,768 processes or 512 servers",
@@ -202,6 +205,7 @@ public final class HostWatchModule implements NodeModule {
                     context.dataDirectory(),
                     journal,
                     pods,
+                    socketLimits,
                     hosts::serviceOf,
                     changes::record);
             watchers = new Watchers(

@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis.source;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.proto.SocketSample;
@@ -9,6 +8,7 @@ import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SocketSourceTest {
@@ -45,7 +45,12 @@ class SocketSourceTest {
         SocketSample.Builder sample = SocketSample.newBuilder().setAtMillis(atMillis);
         for (String server : servers) {
             String[] parts = server.split("@", -1);
-            sample.addInstancesBuilder().setName(parts[0]).setStartedMillis(1).addListenersBuilder().setAddress(parts[1]).setPort(6379);
+            sample.addInstancesBuilder()
+                    .setName(parts[0])
+                    .setStartedMillis(1)
+                    .addListenersBuilder()
+                    .setAddress(parts[1])
+                    .setPort(6379);
         }
         return sample.build();
     }
@@ -60,25 +65,31 @@ class SocketSourceTest {
 
     private static List<String> stopped(Topology topology) {
         return topology.instancesOn("n1").stream()
-                .filter(instance -> topology.about(instance).stream().anyMatch(each -> each.is(Observation.Kind.STOPPED)))
+                .filter(instance ->
+                        topology.about(instance).stream().anyMatch(each -> each.is(Observation.Kind.STOPPED)))
                 .map(Entity::name)
                 .toList();
     }
 
     @Test
     void aReplacedPodLeavesNothingUnderTheNameThatItsProgramFirstHad() {
-        Topology topology = after(servers(10_000, "Redis@10.0.0.5"), servers(20_000, "cache@10.0.0.5"), servers(605_000, "cache@10.0.0.6"));
+        Topology topology = after(
+                servers(10_000, "Redis@10.0.0.5"),
+                servers(20_000, "cache@10.0.0.5"),
+                servers(605_000, "cache@10.0.0.6"));
         assertThat(stopped(topology)).isEmpty();
         assertThat(topology.instancesOn("n1")).containsExactly(Entity.instance("n1", "cache"));
     }
 
     @Test
     void aRenamedProgramStopsUnderItsLatestName() {
-        assertThat(stopped(after(servers(10_000, "java@::"), servers(20_000, "orders@::"), servers(605_000)))).containsExactly("orders");
+        assertThat(stopped(after(servers(10_000, "java@::"), servers(20_000, "orders@::"), servers(605_000))))
+                .containsExactly("orders");
     }
 
     @Test
     void aProgramWhoseListenerBrieflyOutlivesItHasStillStopped() {
-        assertThat(stopped(after(servers(10_000, "Redis@::"), servers(20_000, "port 6379@::"), servers(605_000)))).contains("Redis");
+        assertThat(stopped(after(servers(10_000, "Redis@::"), servers(20_000, "port 6379@::"), servers(605_000))))
+                .contains("Redis");
     }
 }

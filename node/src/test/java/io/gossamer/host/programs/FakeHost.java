@@ -2,8 +2,10 @@ package io.gossamer.host.programs;
 
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.host.HostWatchConfig;
+import io.gossamer.host.Pods;
 import io.gossamer.host.ProcFiles;
 import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.proto.SocketSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ final class FakeHost implements Exit.Source {
             new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of(), List.of(), Path.of("/"));
 
     private final Path root;
+    private final ProcessTable table;
     private final Discovery discovery;
     private final Map<Integer, List<TcpSocket>> sockets = new HashMap<>();
     private final Map<Integer, Exit> exits = new HashMap<>();
@@ -38,7 +41,7 @@ final class FakeHost implements Exit.Source {
         this.root = root;
         write("self/net/tcp", "");
         ProcFiles proc = new ProcFiles(root);
-        ProcessTable table = new ProcessTable(proc, new Cgroups(root, root.resolve("sys")), "");
+        table = new ProcessTable(proc, new Cgroups(root, root.resolve("sys")), "");
         discovery = new Discovery(proc, table, (states, each) -> sockets.values().stream()
                 .flatMap(List::stream)
                 .filter(socket -> (states & 1 << socket.state()) != 0)
@@ -50,6 +53,25 @@ final class FakeHost implements Exit.Source {
                 family -> KnownPrograms.name(family.command(), family.scope()),
                 port -> port >= 32_768,
                 transitions::add);
+    }
+
+    SocketSampler sampler(Pods pods, SocketLimits limits) {
+        return new SocketSampler(
+                table,
+                discovery,
+                pods,
+                limits,
+                family -> SocketSample.Instance.newBuilder().setName(family.command()),
+                0);
+    }
+
+    /** Lets the daemon read a process's descriptors, which are sockets with consecutive inodes. */
+    void descriptors(int pid, long firstInode, int count) throws IOException {
+        Path directory = Files.createDirectories(root.resolve(pid + "/fd"));
+        for (int i = 0; i < count; i++) {
+            Files.createSymbolicLink(
+                    directory.resolve(String.valueOf(i)), Path.of("socket:[" + (firstInode + i) + "]"));
+        }
     }
 
     void expect(String pattern) {
@@ -99,7 +121,8 @@ final class FakeHost implements Exit.Source {
     }
 
     void listen(int pid, int uid, int port) {
-        sockets.computeIfAbsent(pid, first -> new ArrayList<>()).addAll(List.of(
+        sockets.computeIfAbsent(pid, first -> new ArrayList<>())
+                .addAll(List.of(
                         socket(TcpSocket.LISTEN, port, 0, uid, inode++),
                         socket(TcpSocket.ESTABLISHED, port, 0, uid, inode++)));
     }

@@ -1,9 +1,9 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.alerts.HostRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.host.HostWatchConfig;
+import io.gossamer.host.alerts.HostRule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -341,8 +341,13 @@ class ServerTrackerTest {
     void aResumedAlertEndsThoughTheServersRandomPortHasChanged() throws IOException {
         host.server(200, "java", 200, 8080);
         host.pass(2);
-        host.tracker.resume(HostRule.PROGRAM_DOWN.condition("java:41000", "java", "java exited")
-                .putLabels("program", "java").putLabels("ports", "8080,41000").build(), 0);
+        host.tracker.resume(
+                HostRule.PROGRAM_DOWN
+                        .condition("java:41000", "java", "java exited")
+                        .putLabels("program", "java")
+                        .putLabels("ports", "8080,41000")
+                        .build(),
+                0);
         assertThat(host.pass(2)).isEmpty();
     }
 

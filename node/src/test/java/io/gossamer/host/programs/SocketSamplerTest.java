@@ -1,0 +1,120 @@
+package io.gossamer.host.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.core.module.Limits;
+import io.gossamer.host.Pods;
+import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.proto.SocketSample;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SocketSamplerTest {
+    private static final String LISTENER = "heading\n0: 00000000:18EB 00000000:0000 0A 0:0 00:0 0 999 0 77\n";
+    private static final String CLIENT = "1: 020011AC:18EB 010011AC:9C40 01 0:0 00:0 0 999 0 78\n";
+
+    private final SocketLimits limits = new SocketLimits();
+    private FakeHost host;
+
+    @BeforeEach
+    void createHost(@TempDir Path directory) {
+        host = new FakeHost(directory);
+    }
+
+    private static TcpSocket call(int destination, int port, int uid, long inode, int waitMillis) {
+        return new TcpSocket(
+                TcpSocket.ESTABLISHED,
+                HostAddress.ofInet(0x0a000001),
+                50_000,
+                HostAddress.ofInet(0x0a100000 + destination),
+                port,
+                0,
+                0,
+                uid,
+                inode,
+                0,
+                new TcpSocket.Progress(waitMillis, false, 0));
+    }
+
+    /** The kernel lists the one waiting connection last. */
+    private SocketSample sample(SocketSampler sampler, int idle, int destinations, int idleUid) throws IOException {
+        TcpSocket.Source sockets = (states, each) -> {
+            for (int i = 0; i < idle; i++) {
+                each.accept(call(i % destinations, 443, idleUid, 100 + i, 0));
+            }
+            each.accept(call(0, 5432, 100, 7, 3_000));
+        };
+        return sampler.sample(host.tracker.servers(), sockets, List.of(), List.of(), 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"30000|1|", "200000|10|", "200000|50000|512 groups", "260000|1|250,000 remembered"})
+    void aWaitIsSeenAmongIdleSocketsAndAReachedLimitIsShown(int idle, int destinations, String limit)
+            throws IOException {
+        host.process(100, "java", 100, "/");
+        host.process(200, "gateway", 200, "/");
+        host.pass(2);
+        Limits status = new Limits();
+        limits.register(status);
+        SocketSampler sampler = host.sampler(Pods.NONE, limits);
+
+        SocketSample.Flow first = sample(sampler, idle, destinations, 200).getFlows(0);
+
+        assertThat(first.getCallersList()).containsExactly("java");
+        assertThat(first.getWaiting()).isOne();
+        assertThat(status.reached(0)).hasSize(limit == null ? 0 : 1).allMatch(text -> text.contains(limit));
+        assertThat(sampler.scansPerSample(true, true)).isOne();
+        assertThat(ProgramWatcher.PERIOD.toSeconds() * sampler.scansPerSample(false, false))
+                .isEqualTo(30);
+    }
+
+    @Test
+    void aProcessWithManyDescriptorsNeitherLosesThemNorHidesAnothersOfItsUser() throws IOException {
+        host.process(100, "java", 100, "/");
+        host.descriptors(100, 7, 1);
+        host.pass(2);
+        host.process(200, "gateway", 100, "/");
+        host.descriptors(200, 100, 4_500);
+        host.pass(20);
+        assertThat(sample(host.sampler(Pods.NONE, limits), 4_500, 1, 100).getFlowsList())
+                .extracting(flow -> flow.getCallersList() + " " + flow.getOpen())
+                .containsExactly("[java] 1", "[gateway] 4500");
+    }
+
+    private List<String> listeners(Pods pods) throws IOException {
+        return sample(host.sampler(pods, limits), 0, 1, 0).getInstancesList().stream()
+                .flatMap(instance -> instance.getListenersList().stream())
+                .map(SocketSample.Listener::getAddress)
+                .toList();
+    }
+
+    @Test
+    void aContainerStillListensWhenItsClientsHaveLeft() throws IOException {
+        host.process(600, "redis-server", 999, "/docker/" + "a".repeat(64));
+        host.write("600/net/tcp", LISTENER + CLIENT);
+        host.pass(20);
+        host.write("600/net/tcp", LISTENER);
+        host.pass(20);
+        assertThat(listeners(Pods.NONE)).containsExactly("172.17.0.2");
+    }
+
+    @Test
+    void aNewPodListensBeforeItsFirstClient() throws IOException {
+        host.process(600, "redis-server", 999, "/kubepods/pod%1$.32s/%1$s".formatted("a".repeat(64)));
+        host.write("600/net/tcp", LISTENER);
+        host.pass(2);
+        Pods.Identity pod =
+                new Pods.Identity("shop", "cache", "cache-1", "cache", List.of("10.0.0.6"), Map.of(), List.of());
+        assertThat(listeners(uid -> Optional.of(pod))).containsExactly("10.0.0.6");
+    }
+}
