@@ -15,7 +15,7 @@ cli() {
 run_gossamer() {
     # shellcheck disable=SC2046 # a command with its arguments
     spawn "gossamer-$1" JAVA_HOME="$java_home" GOSSAMER_CDS=off GOSSAMER_CONFIG="$state/mesh/$1.yaml" \
-        GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dgossamer.evidence.file=$state/mesh/$1.evidence" $(gossamer_command) agent
+        GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0 -Dgossamer.evidence.file=$state/mesh/$1.evidence" $(gossamer_command) agent
 }
 
 add_receiver() {

@@ -132,6 +132,7 @@ public final class DaemonProcess implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().putAll(environment);
+        builder.environment().merge("GOSSAMER_JAVA_OPTS", Kernel.USUAL, (own, usual) -> usual + " " + own);
         process = Children.ofOurs(builder.start());
         mustRun = true;
         return this;

@@ -5,6 +5,7 @@ import io.gossamer.bench.report.Call;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.FreePorts;
+import io.gossamer.cluster.Kernel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * {@code program-crash [--n SERVERS]}: kills Redis servers one after another, and reports how long each page takes to reach a webhook
- * receiver. Only the time until a server counts as established differs from the defaults.
+ * receiver. Only the time until a server counts as established differs from the defaults. It needs Linux 6.15.
  */
 @NullMarked
 public final class ProgramCrashBench {
@@ -44,6 +45,7 @@ public final class ProgramCrashBench {
                     "host: {programs: {established_after: 10s}}\n"
                             + "alerting: {receivers: [{name: pager, type: webhook, url: '" + sink.url() + "/'}]}\n");
             daemon.addVariable("GOSSAMER_CONFIG", config.toString());
+            daemon.addVariable("GOSSAMER_JAVA_OPTS", Kernel.ACTUAL);
             daemon.start();
             for (int i = 0; i < call.number("n", 10); i++) {
                 int port = FreePorts.block();

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.Command;
+import io.gossamer.cluster.Kernel;
 import io.gossamer.cluster.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,7 @@ final class IsolatedHost implements AutoCloseable {
             """;
 
     private final Process holder;
+    private String kernel = Kernel.USUAL;
 
     IsolatedHost(String... programs) throws IOException {
         Needs.that(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "root");
@@ -72,6 +74,11 @@ final class IsolatedHost implements AutoCloseable {
         start(2099, "python3 /mnt/webhook.py");
     }
 
+    /** Lets the daemons that start from now on use all that this machine's kernel offers. */
+    void useActualKernel() {
+        kernel = Kernel.ACTUAL;
+    }
+
     /** Runs a shell script as root, and returns its output. It must succeed. */
     String run(String script) throws IOException {
         Command.Outcome outcome = attempt(script);
@@ -81,7 +88,15 @@ final class IsolatedHost implements AutoCloseable {
 
     Command.Outcome attempt(String script) throws IOException {
         return Command.run(
-                Map.of("PATH", "/usr/sbin:/usr/bin", "JAVA_HOME", "/mnt/java", "GOSSAMER_CDS", "off"),
+                Map.of(
+                        "PATH",
+                        "/usr/sbin:/usr/bin",
+                        "JAVA_HOME",
+                        "/mnt/java",
+                        "GOSSAMER_CDS",
+                        "off",
+                        "GOSSAMER_JAVA_OPTS",
+                        kernel),
                 60,
                 List.of(
                         "nsenter",

@@ -56,7 +56,7 @@ class SystemdIT {
                 dpkg -i --force-unsafe-io /opt/*.deb
                 cat >/etc/default/gossamer <<END
                 GOSSAMER_CDS=off
-                GOSSAMER_JAVA_OPTS=-XX:TieredStopAtLevel=1
+                GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0"
                 GOSSAMER_HOST__PROGRAMS__ESTABLISHED_AFTER=15s
                 END
                 gossamer init

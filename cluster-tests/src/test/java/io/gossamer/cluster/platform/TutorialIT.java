@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Kernel;
 import io.gossamer.cluster.Needs;
 import io.gossamer.cluster.environment.NeedsRoot;
 import java.io.IOException;
@@ -65,6 +66,7 @@ class TutorialIT {
                     web.file("/").toString());
             web.control("up");
             web.receivePages();
+            web.sh("systemctl set-environment GOSSAMER_JAVA_OPTS=" + Kernel.USUAL);
 
             assertThat(follow("Start a site")).contains("Visit 1");
             assertThat(follow("Install Gossamer")).contains("nginx", "Redis", "shop");
