@@ -13,16 +13,22 @@ import java.util.List;
 
 /** A real Prometheus on loopback, with {@code prometheus.yml} and {@code tsdb/} in one directory. */
 public final class PrometheusProcess implements AutoCloseable {
-    private final LocalHttp http = new LocalHttp(FreePorts.block());
+    private final LocalHttp http;
     private final Process process;
 
     public PrometheusProcess(Path directory, String config) throws IOException {
+        this(directory, config, FreePorts.block());
+    }
+
+    public PrometheusProcess(Path directory, String config, int port) throws IOException {
+        http = new LocalHttp(port);
         Path file = Files.writeString(directory.resolve("prometheus.yml"), config);
         process = Children.ofOurs(new ProcessBuilder(
                         "prometheus",
                         "--config.file=" + file,
                         "--storage.tsdb.path=" + directory.resolve("tsdb"),
                         "--storage.tsdb.retention.time=1y",
+                        "--web.enable-remote-write-receiver",
                         "--web.listen-address=127.0.0.1:" + http.port())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("prometheus.log").toFile())

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The routes, alert rules and loggers of the last release, which has all those of earlier releases, still exist. */
 @Tag("extended")
 class NamesCompatibilityIT {
-    private final Path released = PreviousRelease.V0_4.home();
+    private final Path released = PreviousRelease.V0_5.home();
 
     @Test
     void routesKeepTheirMethodsAndPermissions() throws IOException {
@@ -42,9 +44,10 @@ class NamesCompatibilityIT {
     }
 
     /** A logger is named after its class. If that class must move, list it in {@code MovedLoggers}, and translate it here. */
-    @Test
-    void loggersKeepTheirNames() throws IOException {
-        assertThat(classesThatLog(Jars.released(PreviousRelease.V0_4)))
+    @ParameterizedTest
+    @EnumSource(names = {"V0_4", "V0_5"})
+    void loggersKeepTheirNames(PreviousRelease release) throws IOException {
+        assertThat(classesThatLog(Jars.released(release)))
                 .contains("io.gossamer.daemon.config.MeshConfigModule")
                 .map(name -> name.replace("gossamer.host.logs.", "gossamer.logs.follow."))
                 .isSubsetOf(Jars.current().classNames("node"));

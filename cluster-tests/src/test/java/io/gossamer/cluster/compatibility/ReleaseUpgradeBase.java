@@ -44,7 +44,7 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
         assertThat(node.dataDir()).isDirectoryNotContaining("regex:.*(corrupt|quarantine).*");
     }
 
-    private void awaitMesh() {
+    void awaitMesh() {
         for (DaemonProcess node : mesh.daemons()) {
             Cli.awaitOutput(node, "status", "3/3 alive");
             Cli.awaitOutput(node, "status", "voters 3/3");

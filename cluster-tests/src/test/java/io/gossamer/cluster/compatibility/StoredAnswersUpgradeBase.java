@@ -31,9 +31,11 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
     Path work;
 
     private final Instant minute = Instant.now().truncatedTo(ChronoUnit.MINUTES).minusSeconds(180);
+    private final boolean releaseHasLogQl;
 
     StoredAnswersUpgradeBase(PreviousRelease release) {
         super(release);
+        releaseHasLogQl = release.compareTo(PreviousRelease.V0_5) >= 0;
     }
 
     /** Leaves the first node on the release, and the others upgraded. */
@@ -153,7 +155,7 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
     }
 
     /** More than fill a segment. */
-    private void sendLogs(DaemonProcess node, String word) throws IOException {
+    void sendLogs(DaemonProcess node, String word) throws IOException {
         String records = IntStream.range(0, 5_000)
                 .mapToObj(n -> "{\"timeUnixNano\":\"%d\",\"body\":{\"stringValue\":\"%s %s-%d\"}}"
                         .formatted((minute.toEpochMilli() + n) * 1_000_000, node.name(), word, n))
@@ -165,14 +167,14 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
     }
 
     /** The nodes after the asked one still run the release. */
-    private static void assertLogQlCoversOrNames(DaemonProcess asked, List<DaemonProcess> nodes) {
+    private void assertLogQlCoversOrNames(DaemonProcess asked, List<DaemonProcess> nodes) {
         String found = Cli.ok(asked, "logs -q released-77");
         String counted = Cli.ok(asked, "logs --top node -o csv");
         for (DaemonProcess node : nodes) {
-            boolean upgraded = nodes.indexOf(node) <= nodes.indexOf(asked);
+            boolean answers = releaseHasLogQl || nodes.indexOf(node) <= nodes.indexOf(asked);
             assertThat(found)
-                    .contains(node.name() + (upgraded ? " released-77" : " did not answer (it runs an older release"));
-            assertThat(counted).contains(node.name() + (upgraded ? ",5000" : " did not answer"));
+                    .contains(node.name() + (answers ? " released-77" : " did not answer (it runs an older release"));
+            assertThat(counted).contains(node.name() + (answers ? ",5000" : " did not answer"));
         }
     }
 
@@ -190,7 +192,7 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
         }
     }
 
-    private void post(DaemonProcess node, String signal, String json) throws IOException {
+    void post(DaemonProcess node, String signal, String json) throws IOException {
         Path body = Files.writeString(work.resolve("body.json"), json);
         String url = "http://127.0.0.1:" + node.port(4) + "/v1/" + signal;
         String reply = Cli.program(
