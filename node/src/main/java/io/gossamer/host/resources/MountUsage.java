@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The space and inodes of a file system, as df counts them.
  *
  * @param availableBytes for ordinary users, so without root's reserve
- * @param inodes 0 if the file system has no fixed number
+ * @param inodes 0 if the file system has no fixed number, or does not know how many are free
  * @param owners the users other than root who own its top directories, or servers' usual directories on it; looked up only when it is
  *     nearly full or read-only
  */
@@ -91,19 +91,27 @@ record MountUsage(
             // On 64-bit Linux: block size, fragment size, blocks, free, available, inodes, free, available.
             long[] result = new long[16];
             if (Native.POINTER_SIZE == 8 && Calls.statvfs((path + "\0").getBytes(UTF_8), result) == 0) {
-                return new MountUsage(
-                        (result[2] - result[3]) * result[1],
-                        result[4] * result[1],
-                        Math.max(0, result[5]),
-                        result[6],
-                        Set.of(),
-                        false);
+                return ofCounts(result[1], result[2], result[3], result[4], result[5], result[6]);
             }
         } catch (LinkageError noJna) {
             // Java alone knows the space, but not the inodes.
         }
         File file = new File(path);
-        return new MountUsage(file.getTotalSpace() - file.getFreeSpace(), file.getUsableSpace(), 0, 0, Set.of(), false);
+        return ofCounts(1, file.getTotalSpace(), file.getFreeSpace(), file.getUsableSpace(), 0, 0);
+    }
+
+    /** A file system reports a count that it does not know as -1, as CephFS does its free inodes. What depends on such a count becomes 0. */
+    static MountUsage ofCounts(
+            long blockBytes, long blocks, long freeBlocks, long availableBlocks, long inodes, long freeInodes) {
+        boolean knowsSpace = blocks >= 0 && freeBlocks >= 0 && availableBlocks != -1;
+        boolean knowsInodes = freeInodes >= 0 && freeInodes <= inodes;
+        return new MountUsage(
+                knowsSpace ? Math.max(0, blocks - freeBlocks) * blockBytes : 0,
+                knowsSpace ? Math.max(0, availableBlocks) * blockBytes : 0,
+                knowsInodes ? inodes : 0,
+                knowsInodes ? freeInodes : 0,
+                Set.of(),
+                false);
     }
 
     /** Touches no other file system, because that one may hang. */

@@ -90,7 +90,7 @@ class ResourceRulesTest {
     private List<String> disk(int duration, LongSupplier freeOf100Gib, long freeInodes) {
         return pass(duration, nanos -> {
             long free = freeOf100Gib.getAsLong();
-            data.usage = new MountUsage(100 * GIB - free, free, 100_000, freeInodes, Set.of(), false);
+            data.usage = MountUsage.ofCounts(1, 100 * GIB, free, free, 100_000, freeInodes);
             data.space.add(nanos, free);
             disks.judge(data, config);
         });
@@ -144,6 +144,20 @@ class ResourceRulesTest {
     void aBurstOfWritesIsNoForecast() {
         assertThat(disk(7_200, () -> seconds < 3_600 ? 24 * GIB : 12 * GIB, 50_000))
                 .isEmpty();
+    }
+
+    @Test
+    void unknownFreeInodesRaiseNothingAndSpaceIsStillWatched() {
+        assertThat(disk(600, () -> 90 * GIB, -1)).isEmpty();
+        assertThat(disk(600, () -> 0, -1)).anyMatch(alert -> alert.startsWith("host_disk_full: /data on db-1 is full"));
+    }
+
+    @Test
+    void impossibleCountsAreUnknown() {
+        MountUsage unknown = new MountUsage(0, 0, 0, 0, Set.of(), false);
+        assertThat(MountUsage.ofCounts(4_096, 100, -1, -1, 100, -1)).isEqualTo(unknown);
+        assertThat(MountUsage.ofCounts(4_096, 100, 90, -1, 100, 1_000_000)).isEqualTo(unknown);
+        assertThat(MountUsage.ofCounts(4_096, -1, 0, 0, -1, 0)).isEqualTo(unknown);
     }
 
     @Test
