@@ -9,12 +9,8 @@ import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -195,7 +191,7 @@ final class LogCoverage {
                 .map(step -> spot("no_requests", "No request has appeared in its logs.", step));
     }
 
-    static BlindSpot cannotRead(Path path, Exception cause) {
+    static BlindSpot cannotRead(Path path, String pattern, Exception cause) {
         String problem = "Cannot read the logs in " + Escape.line(FileNames.text(path));
         if (!(cause instanceof AccessDeniedException)) {
             return spot(
@@ -205,19 +201,7 @@ final class LogCoverage {
                             ? "Remove the link, or move the log."
                             : "Check host.logs.files.");
         }
-        String grant = "Grant the daemon's user read access.";
-        try {
-            PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class);
-            return file.permissions().contains(PosixFilePermission.GROUP_READ)
-                            && !file.group().getName().equals("root")
-                    ? spot(
-                            "unreadable",
-                            problem + ".",
-                            "Add the daemon's user to the group " + file.group().getName() + ".")
-                    : spot("unreadable", problem + ": only " + file.owner().getName() + " may.", grant);
-        } catch (IOException hidden) {
-            return spot("unreadable", problem + ".", grant);
-        }
+        return spot("unreadable", problem + ".", LogAccess.OF_DAEMON.remedy(path, pattern));
     }
 
     private static BlindSpot spot(String kind, String problem, String fix) {

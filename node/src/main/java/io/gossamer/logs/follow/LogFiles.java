@@ -299,7 +299,10 @@ final class LogFiles implements Closeable {
     }
 
     private void fail(FileSource source, Path path, Exception cause) {
-        failures.add(new Failure(source, LogCoverage.cannotRead(path, cause)));
+        // Access to a system log would not help, because discovery does not follow it.
+        if (!source.isDiscovered() || !StandardLogs.isSystemLog(path)) {
+            failures.add(new Failure(source, LogCoverage.cannotRead(path, source.pattern(), cause)));
+        }
     }
 
     LogPositions.Builder positions() {

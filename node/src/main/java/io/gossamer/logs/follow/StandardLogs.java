@@ -84,6 +84,11 @@ final class StandardLogs {
                 && (!Files.isSymbolicLink(file) || LOG_NAME.matcher(real).matches());
     }
 
+    /** Whether a file or directory holds logs of the system rather than of a program. */
+    static boolean isSystemLog(Path path) {
+        return SYSTEM_LOG.matcher(RotatedFiles.realPath(path) + "/").find();
+    }
+
     /** A server's files need not exist yet. Those of other programs must, or every process would add to each search. */
     List<String> patternsOf(Program program, FileSearch search) {
         boolean isServer = !program.getState().equals("running");
