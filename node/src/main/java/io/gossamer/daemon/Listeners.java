@@ -1,7 +1,6 @@
 package io.gossamer.daemon;
 
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.core.environment.OwnAddress;
 import io.gossamer.core.environment.StartupException;
 import io.gossamer.core.membership.MembershipNode;
 import io.gossamer.model.NodePorts;
@@ -12,9 +11,6 @@ import java.io.IOException;
 final class Listeners {
     private final GossamerConfig.Network network;
 
-    /** Where others find this node. */
-    record Open(String host, NodePorts ports) {}
-
     Listeners(GossamerConfig config) {
         this.network = config.network();
     }
@@ -24,7 +20,8 @@ final class Listeners {
         return String.valueOf(refused.getMessage()).contains("Cannot assign requested address");
     }
 
-    Open open(MembershipNode membership, LinkMeter meter, ApiServers servers, int raftPort) throws StartupException {
+    NodePorts open(MembershipNode membership, LinkMeter meter, ApiServers servers, int raftPort)
+            throws StartupException {
         int gossip;
         try {
             gossip = membership.bind(network.bind(), network.ports().gossip());
@@ -42,17 +39,6 @@ final class Listeners {
             throw new StartupException(taken);
         }
         servers.start();
-        return new Open(
-                ownHost(), new NodePorts(gossip, meter.stampPort(), raftPort, servers.grpcPort(), servers.httpPort()));
-    }
-
-    private String ownHost() throws StartupException {
-        try {
-            return OwnAddress.find(network.advertise(), network.bind(), network.join());
-        } catch (IOException unknown) {
-            throw new StartupException(
-                    "cannot determine the address to advertise: " + unknown.getMessage() + "; set network.advertise",
-                    unknown);
-        }
+        return new NodePorts(gossip, meter.stampPort(), raftPort, servers.grpcPort(), servers.httpPort());
     }
 }

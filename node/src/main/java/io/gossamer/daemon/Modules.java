@@ -52,6 +52,7 @@ import io.gossamer.logs.follow.HostLogsModule;
 import io.gossamer.metrics.MetricsModule;
 import io.gossamer.metrics.rules.RulesModule;
 import io.gossamer.mirror.MirrorModule;
+import io.gossamer.model.NodePorts;
 import io.gossamer.model.Tally;
 import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.network.links.LinksModule;
@@ -259,13 +260,13 @@ final class Modules implements AutoCloseable {
         AccessPolicy policy = get(TracingModule.class)
                 .recordingRefusals(get(SecurityModule.class).policy());
         ApiServers servers = open(new ApiServers(context, registry, policy));
-        Listeners.Open bound = new Listeners(config)
+        NodePorts ports = new Listeners(config)
                 .open(
                         membership.node(),
                         get(LinksModule.class).meter(),
                         servers,
                         replication.consensus().raftPort());
-        membership.announce(bound.host(), bound.ports(), replication.storedMesh());
+        membership.announce(ports, replication.storedMesh());
         for (NodeModule module : modules) {
             module.start();
         }

@@ -61,14 +61,7 @@ final class HostChecks {
     private void name() {
         try {
             InetAddress own = InetAddress.getLocalHost();
-            if (own.isLoopbackAddress()) {
-                results.add(CheckResult.warn(
-                        "own name",
-                        own.getHostName() + " is " + own.getHostAddress() + ", which other hosts cannot reach",
-                        "harmless if the host has one address; otherwise set network.advertise"));
-            } else {
-                results.add(CheckResult.ok("own name", own.getHostName() + " is " + own.getHostAddress()));
-            }
+            results.add(CheckResult.ok("own name", own.getHostName() + " is " + own.getHostAddress()));
         } catch (UnknownHostException unknown) {
             results.add(CheckResult.warn(
                     "own name",

@@ -12,6 +12,7 @@ import io.gossamer.control.security.JoinLines;
 import io.gossamer.control.security.Secrets;
 import io.gossamer.core.environment.OwnAddress;
 import io.gossamer.core.http.message.HttpReply;
+import io.gossamer.core.identity.AddressFile;
 import io.gossamer.model.Endpoint;
 import io.gossamer.proto.InviteReply;
 import io.gossamer.text.Escape;
@@ -75,7 +76,9 @@ public final class InitCommand extends Verb {
             throw new CommandException(ExitCode.USAGE, String.join("\ngossamer: ", invalid.problems()), invalid);
         }
         boolean forService = service || (file.equals(SystemService.CONFIG) && managesService());
-        Optional<InviteReply> invite = settings.join.isEmpty() ? Optional.of(invite(config)) : Optional.empty();
+        Optional<OwnAddress.Choice> address = address(config);
+        Optional<InviteReply> invite =
+                settings.join.isEmpty() ? address.map(own -> invite(config, own.address())) : Optional.empty();
         if (service && !SystemService.isInstalled()) {
             SystemService.install();
         }
@@ -91,7 +94,10 @@ public final class InitCommand extends Verb {
             SystemService.grantConfig(owner.get());
         }
         PrintStream out = terminal().out();
-        out.println("Wrote " + file + "\n");
+        out.println("Wrote " + file);
+        address.ifPresent(own -> out.println("This node's address is " + own.address() + ", " + own.reason()
+                + ". If other hosts cannot reach it, set network.advertise."));
+        out.println();
         if (service && SystemService.start()) {
             out.println("Started the service. `gossamer status --wait` shows when it is ready.");
         } else if (forService) {
@@ -170,11 +176,22 @@ public final class InitCommand extends Verb {
         return values;
     }
 
-    private static InviteReply invite(GossamerConfig config) throws IOException {
+    /** A node that joins may be set up before its network or name exists, as in a machine image. The first needs an address to invite to. */
+    private Optional<OwnAddress.Choice> address(GossamerConfig config) throws IOException {
+        try {
+            return Optional.of(OwnAddress.find(
+                    config.network(), new AddressFile(config.node().dataDir()).read(), List.of()));
+        } catch (IOException unknown) {
+            if (settings.join.isEmpty()) {
+                throw unknown;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static InviteReply invite(GossamerConfig config, String address) {
         GossamerConfig.Network network = config.network();
-        Endpoint seed = new Endpoint(
-                OwnAddress.find(network.advertise(), network.bind(), List.of()),
-                network.ports().gossip());
+        Endpoint seed = new Endpoint(address, network.ports().gossip());
         return JoinLines.of(config, network.secret(), List.of(seed));
     }
 

@@ -1,50 +1,108 @@
 package io.gossamer.core.environment;
 
+import io.gossamer.config.GossamerConfig;
 import io.gossamer.model.Endpoint;
 import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * Which of this host's addresses others are told: the one chosen in the configuration, else the one bound, else the one
- * from which the host would speak to its first reachable seed, else its first address that reaches beyond the link.
- *
- * <p>A link-local address is never told to others: it means nothing on another host. Blocking (name look-up): never on the
- * protocol thread.
- */
+/** Chooses the address that this node advertises. It looks up names, so it must not run on the protocol thread. */
 public final class OwnAddress {
     private OwnAddress() {}
 
-    /** An address as a literal; loopback where this host has no other. Throws when interfaces cannot be read or a name has no address. */
-    public static String find(Optional<String> advertise, Optional<String> bind, List<Endpoint> seeds)
+    /**
+     * An address as a literal, and why it was chosen.
+     *
+     * @param reason a phrase such as "on the default route"
+     */
+    public record Choice(String address, String reason) {}
+
+    /**
+     * Throws when the interfaces cannot be read or a configured name has no address.
+     *
+     * @param saved the address by which the mesh knew this node
+     * @param peers the members that this node knew
+     */
+    public static Choice find(GossamerConfig.Network network, Optional<String> saved, List<Endpoint> peers)
             throws IOException {
-        if (advertise.isPresent()) {
-            return literal(InetAddress.getByName(advertise.get()));
+        Optional<Choice> configured = ofSettings(network).or(() -> towardsSeeds(network.join()));
+        if (configured.isPresent()) {
+            return configured.get();
         }
-        if (bind.isPresent()) {
-            InetAddress bound = InetAddress.getByName(bind.get());
+        List<InetAddress> all = HostNetwork.addresses();
+        List<InetAddress> towardsPeers = peers.stream()
+                .flatMap(peer -> HostNetwork.sourceTowards(peer.host()).stream()
+                        // Every host with Docker has 172.17.0.1, so a peer at one of our addresses shows no route.
+                        .filter(source -> !literal(source).equals(peer.host())))
+                .distinct()
+                .toList();
+        // Up to 0.5, a node without seeds took the first address, and did not save it.
+        boolean tookFirst =
+                saved.isEmpty() && !peers.isEmpty() && network.join().isEmpty();
+        Stream<InetAddress> previous = all.stream()
+                .filter(address -> tookFirst || saved.equals(Optional.of(literal(address))))
+                .filter(address -> !HostNetwork.isHostOnly(address) || towardsPeers.contains(address));
+        return first(previous, "as the mesh knows it")
+                .or(() -> first(
+                        towardsPeers.stream().filter(address -> !HostNetwork.isHostOnly(address)),
+                        "on the route to its peers"))
+                .or(() -> first(HostNetwork.ofDefaultRoute().stream(), "on the default route"))
+                .or(() -> first(
+                        all.stream().sorted(Comparator.comparing(HostNetwork::isHostOnly)),
+                        "the first on a host without a default route"))
+                .orElseGet(() -> new Choice(literal(InetAddress.getLoopbackAddress()), "as this host has no network"));
+    }
+
+    private static Optional<Choice> ofSettings(GossamerConfig.Network network) throws IOException {
+        if (network.advertise().isPresent()) {
+            String host = network.advertise().get();
+            InetAddress advertised = InetAddress.getByName(host);
+            if (!advertised.isLoopbackAddress() || meansLoopback(host)) {
+                return Optional.of(new Choice(literal(advertised), "from network.advertise"));
+            }
+        }
+        if (network.bind().isPresent()) {
+            InetAddress bound = InetAddress.getByName(network.bind().get());
             if (!bound.isAnyLocalAddress()) {
-                return literal(bound);
+                return Optional.of(new Choice(literal(bound), "from network.bind"));
             }
         }
+        return Optional.empty();
+    }
+
+    /** Loopback counts only if no seed leads elsewhere. */
+    private static Optional<Choice> towardsSeeds(List<Endpoint> seeds) {
+        Optional<Choice> local = Optional.empty();
         for (Endpoint seed : seeds) {
-            Optional<String> towards = towards(seed);
-            if (towards.isPresent()) {
-                return towards.get();
+            Optional<InetAddress> source = HostNetwork.sourceTowards(seed.host());
+            Optional<Choice> choice = first(source.stream(), "on the route to " + seed.host());
+            if (source.isPresent() && !source.get().isLoopbackAddress()) {
+                return choice;
+            }
+            if (local.isEmpty() && meansLoopback(seed.host())) {
+                local = choice;
             }
         }
-        return ofInterfaces().stream()
-                .findFirst()
-                .map(OwnAddress::literal)
-                .orElseGet(() -> literal(InetAddress.getLoopbackAddress()));
+        return local;
+    }
+
+    /** Whether a host that leads to loopback here does so everywhere. Debian maps a host's own name to 127.0.1.1, but only on that host. */
+    private static boolean meansLoopback(String host) {
+        return isLiteral(host) || host.matches("(?i)(.*\\.|ip6-)?localhost[46]?(\\..*)?");
+    }
+
+    /** Whether the text is an IP address rather than a name. */
+    public static boolean isLiteral(String host) {
+        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+    }
+
+    private static Optional<Choice> first(Stream<InetAddress> addresses, String reason) {
+        return addresses.findFirst().map(address -> new Choice(literal(address), reason));
     }
 
     /** True while some interface still carries the address; a vanished one has to be replaced at run time. */
@@ -66,36 +124,13 @@ public final class OwnAddress {
         }
     }
 
-    private static Optional<String> towards(Endpoint seed) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            // Connecting a UDP socket sends nothing: it only asks the routing table.
-            socket.connect(new InetSocketAddress(InetAddress.getByName(seed.host()), seed.port()));
-            InetAddress local = socket.getLocalAddress();
-            return local == null || local.isAnyLocalAddress() || local.isLinkLocalAddress()
-                    ? Optional.empty()
-                    : Optional.of(literal(local));
-        } catch (IOException | RuntimeException noRoute) {
-            return Optional.empty();
+    /** Whether the address is loopback, or on a bridge for this host's containers or virtual machines. */
+    public static boolean isHostOnly(String address) {
+        try {
+            return HostNetwork.isHostOnly(InetAddress.getByName(address));
+        } catch (IOException unreadable) {
+            return false;
         }
-    }
-
-    private static List<InetAddress> ofInterfaces() throws IOException {
-        List<InetAddress> found = new ArrayList<>();
-        var interfaces = NetworkInterface.getNetworkInterfaces();
-        while (interfaces != null && interfaces.hasMoreElements()) {
-            NetworkInterface next = interfaces.nextElement();
-            if (!next.isUp()) {
-                continue;
-            }
-            next.getInetAddresses().asIterator().forEachRemaining(address -> {
-                if (!address.isLoopbackAddress() && !address.isLinkLocalAddress() && !address.isMulticastAddress()) {
-                    found.add(address);
-                }
-            });
-        }
-        // IPv4 first: it is what most meshes still share; within a family the kernel's order holds.
-        found.sort(Comparator.comparing(address -> address instanceof Inet4Address ? 0 : 1));
-        return found;
     }
 
     /** As RFC 5952 section 4 writes it, and without the interface scope that Java appends to IPv6 literals. */

@@ -16,6 +16,7 @@ final class AddressKeeper {
 
     private final Supplier<GossamerConfig> config;
     private final Supplier<OwnProfile> profile;
+    private final PeerPersistence persistence;
     private final EventLog events;
     private final Consumer<NodeProfile> publish;
     private volatile boolean noAddressSaid;
@@ -24,10 +25,12 @@ final class AddressKeeper {
     AddressKeeper(
             Supplier<GossamerConfig> config,
             Supplier<OwnProfile> profile,
+            PeerPersistence persistence,
             EventLog events,
             Consumer<NodeProfile> publish) {
         this.config = config;
         this.profile = profile;
+        this.persistence = persistence;
         this.events = events;
         this.publish = publish;
     }
@@ -41,25 +44,30 @@ final class AddressKeeper {
         return here;
     }
 
-    boolean isLoopback() {
-        return OwnAddress.isLoopback(profile.get().get().host());
+    /** Such an address may have been chosen before the host's network was up. */
+    boolean isHostOnly() {
+        return OwnAddress.isHostOnly(profile.get().get().host());
+    }
+
+    OwnAddress.Choice choose() throws IOException {
+        return OwnAddress.find(config.get().network(), persistence.savedAddress(), persistence.peersToCall());
     }
 
     /**
      * Of what this node found out by itself, that is; the loopback of a host that had no network at the start is replaced, too.
-     * While there is no other the old one stays: it may come back, and loopback means something else to everybody. Blocking (name
-     * look-up).
+     * While there is no other the old one stays: it may come back, and loopback or a container bridge means something else to
+     * everybody. Blocking (name look-up).
      */
     void find() {
         GossamerConfig.Network network = config.get().network();
         OwnProfile own = profile.get();
-        if (network.advertise().isPresent()) {
+        if (network.advertise().filter(host -> !OwnAddress.isLoopback(host)).isPresent()) {
             return;
         }
         boolean isLocal = OwnAddress.isLoopback(own.get().host());
         try {
-            String found = OwnAddress.find(network.advertise(), network.bind(), network.join());
-            if (OwnAddress.isLoopback(found)) {
+            String found = choose().address();
+            if (OwnAddress.isLoopback(found) || (OwnAddress.isHostOnly(found) && !isHostOnly())) {
                 sayNoAddress(own, isLocal);
             } else if (!found.equals(own.get().host())) {
                 events.add(

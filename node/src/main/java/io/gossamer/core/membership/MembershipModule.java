@@ -4,6 +4,7 @@ import io.gossamer.config.EdgeConfig;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.ScaleConfig;
 import io.gossamer.core.environment.NodeEnvironment;
+import io.gossamer.core.environment.StartupException;
 import io.gossamer.core.environment.Version;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.module.NodeContext;
@@ -23,6 +24,7 @@ import io.gossamer.proto.DepartureRecord;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.swim.MembershipEvent;
 import io.gossamer.swim.Swim;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -66,9 +68,10 @@ public final class MembershipModule implements NodeModule {
                 node::view, context.config().section(ScaleConfig.SECTION).directMax(), fanout, context.apiTally());
         this.orders = new ChangeOrders(
                 directory, ChangeOrders.seal(context.environment().keys()), context.apiTally());
-        this.address = new AddressKeeper(context.configs(), this::ownProfile, context.events(), this::publish);
-        this.seeds = new SeedDiscovery(context, node, address);
         this.persistence = new PeerPersistence(context, node);
+        this.address =
+                new AddressKeeper(context.configs(), this::ownProfile, persistence, context.events(), this::publish);
+        this.seeds = new SeedDiscovery(context, node, address);
     }
 
     @Override
@@ -104,17 +107,27 @@ public final class MembershipModule implements NodeModule {
     }
 
     /** Starts gossiping. Called once all ports are bound, because the profile advertises them. */
-    public void announce(String host, NodePorts ports, MembershipNode.StoredMesh mesh) {
+    public void announce(NodePorts ports, MembershipNode.StoredMesh mesh) throws StartupException {
         NodeEnvironment environment = context.environment();
         profile = OwnProfile.of(
                 context.config().node(),
-                host,
+                chooseAddress(),
                 ports,
                 Version.get(),
                 context.clock().wallMillis(),
                 context.config().section(EdgeConfig.SECTION).traits());
         node.start(
                 new Swim.Self(environment.signer(), environment.epoch(), profile()), mesh, persistence.peersToCall());
+    }
+
+    private String chooseAddress() throws StartupException {
+        try {
+            return address.choose().address();
+        } catch (IOException unknown) {
+            throw new StartupException(
+                    "cannot determine the address to advertise: " + unknown.getMessage() + "; set network.advertise",
+                    unknown);
+        }
     }
 
     @Override

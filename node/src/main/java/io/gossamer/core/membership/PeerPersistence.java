@@ -1,5 +1,7 @@
 package io.gossamer.core.membership;
 
+import io.gossamer.core.environment.OwnAddress;
+import io.gossamer.core.identity.AddressFile;
 import io.gossamer.core.identity.DataDirectoryException;
 import io.gossamer.core.identity.MeshFile;
 import io.gossamer.core.module.NodeContext;
@@ -19,19 +21,21 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Saves known members to the data directory, so that a restarted node can rejoin and notice who is missing. Runs on the file thread. */
+/** Saves known members and this node's address, so that a restarted node can rejoin and notice who is missing. Writes on the file thread. */
 final class PeerPersistence {
     private static final Logger LOG = LoggerFactory.getLogger(PeerPersistence.class);
 
     private final NodeContext context;
     private final MembershipNode membership;
     private final MemberMemory memory;
+    private final AddressFile addressFile;
     private volatile Map<NodeId, DepartureRecord> departures = Map.of();
     private long rememberedVersion = -1;
 
     PeerPersistence(NodeContext context, MembershipNode membership) {
         this.context = context;
         this.membership = membership;
+        this.addressFile = new AddressFile(context.dataDirectory());
         this.memory =
                 new MemberMemory(membership, context.environment().membersFile(), this::isDeparted, context.clock());
     }
@@ -75,6 +79,7 @@ final class PeerPersistence {
         }
         try {
             if (!peers.isEmpty()) {
+                saveAddress(view);
                 context.environment().peersFile().write(peers);
             }
         } catch (DataDirectoryException full) {
@@ -83,8 +88,24 @@ final class PeerPersistence {
         }
     }
 
+    /** A saved address that the host lacks is kept, because its interface, such as a VPN's, may only be late. */
+    private void saveAddress(MembershipView view) throws DataDirectoryException {
+        Optional<String> current =
+                view.member(view.self()).map(self -> self.profile().host());
+        Optional<String> saved = savedAddress();
+        if (current.isPresent()
+                && !current.equals(saved)
+                && saved.map(OwnAddress::isStillHere).orElse(true)) {
+            addressFile.write(current.get());
+        }
+    }
+
+    Optional<String> savedAddress() {
+        return addressFile.read().filter(OwnAddress::isLiteral);
+    }
+
     /** The saved peers, unless this node left their mesh and has been given other seeds since. */
-    List<Endpoint> peersToCall() {
+    synchronized List<Endpoint> peersToCall() {
         MeshFile mesh = context.environment().meshFile();
         try {
             if (mesh.hasLeft() && !seeds().isEmpty() && !mesh.seedsWhenLeft().equals(Optional.of(seeds()))) {

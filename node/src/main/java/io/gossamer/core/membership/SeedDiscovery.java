@@ -59,7 +59,7 @@ final class SeedDiscovery {
     /** Again and again, for names move; soon while one has no address. */
     private void followSeeds() {
         boolean all = resolveSeeds();
-        if (address.isLoopback()) {
+        if (address.isHostOnly()) {
             address.find();
         }
         long delay = all ? SEEDS_SECONDS : seedsAgainSeconds;
