@@ -10,6 +10,7 @@ import io.gossamer.cluster.Needs;
 import io.gossamer.cluster.ingest.PlainApplication;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.regex.Pattern;
 
 /** Types the commands of the README and the tour on three hosts, as an unprivileged user. Only the webhook's URL is changed. */
 final class QuickStart implements AutoCloseable {
+    static final String WEBHOOK_IN_README = "https://hooks.example.org/gossamer";
+
     private static final int WAIT_SECONDS = 180;
     private static final Map<String, String> ENVIRONMENT =
             Map.of("PATH", "/mnt/java/bin:/usr/bin:/usr/sbin", "HOME", "/mnt/home", "GOSSAMER_CDS", "off");
@@ -31,23 +34,41 @@ final class QuickStart implements AutoCloseable {
         Needs.that(Files.exists(TracingTools.JAVA_AGENT), "cluster-tests/tracing-tools has been run");
         String found = "";
         for (int number = 1; number <= 3; number++) {
-            Sandbox host = network.addHost(number, """
+            Sandbox host = network.addHost(
+                    number, """
                     install -d -m 700 -o 65534 -g 65534 /mnt/home
-                    install -m 644 '%s' /mnt/home/opentelemetry-javaagent.jar
-                    /mnt/java/bin/jar --create --file /mnt/home/shop.jar --main-class %s -C '%s' %s.class
+                    %s
                     %s
                     # This comes last, because the files above may be under /var/tmp.
                     mount -t tmpfs tmpfs /var/tmp
-                    """.formatted(
-                            TracingTools.JAVA_AGENT,
-                            PlainApplication.class.getName(),
-                            ClusterTest.checkout().resolve("cluster-tests/target/test-classes"),
-                            PlainApplication.class.getName().replace('.', '/'),
-                            setup));
+                    """.formatted(installShop(Path.of("/mnt/java"), Path.of("/mnt/home")), setup));
             hosts.add(host);
             found = succeed(host, install + "\necho \"$PATH\"").strip();
         }
         path = "PATH=" + found.substring(found.lastIndexOf('\n') + 1) + "; ";
+    }
+
+    /** A script that puts the README's application and the OpenTelemetry agent into a directory. */
+    static String installShop(Path jdk, Path home) {
+        String main = PlainApplication.class.getName();
+        return """
+                install -m 644 '%s' '%s/opentelemetry-javaagent.jar'
+                '%s/bin/jar' --create --file '%s/shop.jar' --main-class %s -C '%s' %s.class""".formatted(
+                        TracingTools.JAVA_AGENT,
+                        home,
+                        jdk,
+                        home,
+                        main,
+                        ClusterTest.checkout().resolve("cluster-tests/target/test-classes"),
+                        main.replace('.', '/'));
+    }
+
+    static String joinLine(String printedByInit) {
+        return printedByInit
+                .lines()
+                .filter(line -> line.contains("--join"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The lines of the shell blocks in a section, without comments. */
@@ -68,12 +89,7 @@ final class QuickStart implements AutoCloseable {
                 .isLessThanOrEqualTo(8);
         start(0, readme.get(1));
         hosts.get(0).awaitLog("agent", "Started node", WAIT_SECONDS);
-        String joinLine = hosts.get(0)
-                .log("agent")
-                .lines()
-                .filter(line -> line.contains("--join"))
-                .findFirst()
-                .orElseThrow();
+        String joinLine = joinLine(hosts.get(0).log("agent"));
         start(1, joinLine);
         start(2, joinLine);
         awaitOutput(0, "gossamer status", "voters 3/3");
@@ -82,7 +98,7 @@ final class QuickStart implements AutoCloseable {
         succeed(hosts.get(1), path + readme.get(2));
         awaitOutput(0, readme.get(3), "shop");
 
-        succeed(hosts.get(0), path + readme.get(4).replace("https://hooks.example.org/gossamer", network.webhookUrl()));
+        succeed(hosts.get(0), path + readme.get(4).replace(WEBHOOK_IN_README, network.webhookUrl()));
         succeed(hosts.get(0), path + readme.get(5));
         network.awaitWebhook("firing");
     }
