@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.bench.traces.TracingTools;
 import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Kernel;
 import io.gossamer.cluster.Needs;
 import io.gossamer.cluster.platform.DockerHost;
 import io.gossamer.cluster.platform.SystemdHost;
@@ -86,7 +87,8 @@ class DockerQuickStartIT {
         Files.copy(tarball, home.resolve(tarball.getFileName()));
         SystemdHost.run("sh", "-ec", QuickStart.installShop(Path.of(System.getProperty("java.home")), home));
         host.sh("chown -R user /home/user");
-        host.sh(asUser(command + "\necho \"export PATH=$PATH GOSSAMER_CDS=off\" >.profile"));
+        host.sh(asUser(command + "\necho \"export PATH=$PATH GOSSAMER_CDS=off GOSSAMER_JAVA_OPTS=" + Kernel.USUAL
+                + "\" >.profile"));
         return host;
     }
 

@@ -84,7 +84,7 @@ class OwnAddressIT {
     /** The mesh knows the first node by a second address, which is neither on its default route nor on its route to the peer. */
     @Test
     void aWorkingMeshKeepsItsAddressesThroughAnUpgradeAndNewInterfaces() throws Exception {
-        String previous = PreviousRelease.V0_4.launcher().toString();
+        String previous = PreviousRelease.V0_5.launcher().toString();
         try (VirtualNetwork network = new VirtualNetwork("10.88.0.")) {
             Sandbox first = network.addHost(
                     1, FUNCTIONS + "hosts; ip route add default via 10.88.0.254; device eth1 10.99.0.1/32");
