@@ -5,6 +5,7 @@ import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.series.Appender;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.internal.series.Points;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SeriesLimits;
 import io.gossamer.storage.internal.series.SeriesStore;
@@ -223,7 +224,7 @@ public final class OtlpStore {
                 collisions.incrementAndGet();
             }
             Labels hidden = Streams.hidden(key, visible, writer);
-            boolean alone = translator.add(point, visible, writer, appender);
+            boolean alone = translator.add(point, deltaStartMillis(point, visible, hidden), visible, writer, appender);
             if (alone && place == millis(point) && StreamReader.isRecoverable(point)) {
                 appender.add(hidden, place, Double.longBitsToDouble(point.startNanos()));
             } else {
@@ -235,6 +236,22 @@ public final class OtlpStore {
         stream.lastMillis = Math.max(place, Collections.max(taken));
         MetricOutcome outcome = outcome(appender.commitWithReasons());
         written.forEach(point -> outcomes.accept(point, outcome));
+    }
+
+    /**
+     * Zero if the point has no start that the store would take. A total that begins again, as after a restart, does so after the stream's
+     * stored points: a zero among them would make {@code increase} count the old total twice.
+     */
+    private long deltaStartMillis(MetricSample point, Labels visible, Labels hidden) throws StorageException {
+        long start = point.startNanos() / 1_000_000;
+        if (!DataPoints.isDelta(point.metric()) || start <= oldestMillis() || start >= millis(point)) {
+            return 0;
+        }
+        if (translator.hasTotal(visible, point)) {
+            return start;
+        }
+        Points stored = series.open().read(hidden.toArray(), start, newestMillis());
+        return stored.size() == 0 ? start : stored.times()[stored.size() - 1] + 1;
     }
 
     /** Equal for a point and for what {@link StreamReader} makes of it. */
@@ -279,7 +296,7 @@ public final class OtlpStore {
         Map<String, String> notes =
                 series.ifUsed(store -> store.notes(MIGRATED)).orElse(Map.of());
         long since = Long.parseLong(notes.getOrDefault("", "0"));
-        OtlpTranslator older = new OtlpTranslator(node, false);
+        OtlpTranslator older = new OtlpTranslator(node);
         Appender appender = series.importer();
         long[] newest = {0};
         traces.metricSamples(since, points -> {
@@ -290,7 +307,7 @@ public final class OtlpStore {
                 int writer = older.writer(visible, point);
                 place = Math.max(millis(point), place + 1);
                 older.addTargetInfo(millis(point), appender);
-                older.add(point, visible, writer, appender);
+                older.add(point, 0, visible, writer, appender);
                 // Whole points keep their nanoseconds, so that answers stay the same to the last digit.
                 appender.add(Streams.hidden(key, visible, 1), place, bare(point));
             }

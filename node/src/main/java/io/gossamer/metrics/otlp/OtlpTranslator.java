@@ -50,14 +50,8 @@ final class OtlpTranslator {
 
     private static final Set<String> IDENTIFYING = Set.of("service.name", "service.namespace", "service.instance.id");
 
-    /** A total that has had no sample for this long is repeated before its next delta. */
+    /** A total that has had no sample for this long is repeated at the start of its next delta. */
     private static final long QUIET_MILLIS = 90_000;
-
-    /** {@code increase} extrapolates by up to the mean distance of the samples, so it overstates a delta after n repeats by 1/n. */
-    private static final int ANCHORS_MAX = 20;
-
-    /** One repeat for each such part of the pause, so that they cost no more than a scrape would have. */
-    private static final long MILLIS_PER_ANCHOR = 15_000;
 
     /** What is remembered of one series. */
     private static final class Stream {
@@ -73,7 +67,6 @@ final class OtlpTranslator {
     }
 
     private final String node;
-    private final boolean anchorsDeltas;
 
     /** By fingerprint, least recently used first. */
     private final Map<Long, Stream> streams = new LinkedHashMap<>(16, 0.75f, true);
@@ -85,12 +78,6 @@ final class OtlpTranslator {
     private String name = "";
 
     OtlpTranslator(String node) {
-        this(node, true);
-    }
-
-    /** Without {@code anchorsDeltas}, each point gives exactly one sample per series. */
-    OtlpTranslator(String node, boolean anchorsDeltas) {
-        this.anchorsDeltas = anchorsDeltas;
         this.node = node;
     }
 
@@ -201,8 +188,13 @@ final class OtlpTranslator {
         return writer.isEmpty() ? labels : labels.with(Streams.WRITER, writer);
     }
 
-    /** Returns whether the samples are sure to be the only ones of their series at that time. Several streams can share a series. */
-    boolean add(MetricSample sample, Labels visible, int writer, SampleSink sink) throws StorageException {
+    /**
+     * Returns whether the samples are sure to be the only ones of their series at that time. Several streams can share a series.
+     *
+     * @param startMillis when a delta began, or zero if no sample may be added there
+     */
+    boolean add(MetricSample sample, long startMillis, Labels visible, int writer, SampleSink sink)
+            throws StorageException {
         Labels labels = withWriter(visible, writer == 1 ? "" : Integer.toString(writer));
         long millis = sample.timeNanos() / 1_000_000;
         boolean delta = DataPoints.isDelta(sample.metric());
@@ -225,7 +217,7 @@ final class OtlpTranslator {
             ExponentialHistogramDataPoint point = (ExponentialHistogramDataPoint) sample.point();
             flags = point.getFlags();
             if ((flags & NO_RECORDED_VALUE) == 0) {
-                addHistogram(labels, millis, histogram(point), delta, sink);
+                addHistogram(labels, startMillis, millis, histogram(point), delta, sink);
                 return !delta && claim(labels, millis);
             }
             floats.put(labels, Samples.STALE);
@@ -243,8 +235,8 @@ final class OtlpTranslator {
             } else if (!delta) {
                 sink.add(entry.getKey(), millis, entry.getValue());
             } else if (Double.isFinite(entry.getValue())) {
-                for (long before = anchors(entry.getKey(), millis); before > 0; before--) {
-                    sink.add(entry.getKey(), millis - before, stream(entry.getKey()).total);
+                if (followsPause(entry.getKey(), startMillis, millis)) {
+                    sink.add(entry.getKey(), startMillis, stream(entry.getKey()).total);
                 }
                 Stream stream = advance(entry.getKey(), millis);
                 stream.total += entry.getValue();
@@ -263,9 +255,14 @@ final class OtlpTranslator {
     }
 
     /** A sender of deltas is silent while nothing happens, but {@code increase} needs the total before a delta in the same range. */
-    private long anchors(Labels labels, long millis) {
-        long pause = millis - stream(labels).lastMillis;
-        return anchorsDeltas && pause > QUIET_MILLIS ? Math.min(ANCHORS_MAX, pause / MILLIS_PER_ANCHOR) : 0;
+    private boolean followsPause(Labels labels, long startMillis, long millis) {
+        long lastMillis = stream(labels).lastMillis;
+        return millis - lastMillis > QUIET_MILLIS && lastMillis < startMillis && startMillis < millis;
+    }
+
+    /** Whether a total of this stream is remembered. */
+    boolean hasTotal(Labels visible, MetricSample point) {
+        return stream(point.metric().hasHistogram() ? suffixed(visible, "_count") : visible).lastMillis != 0;
     }
 
     /** A total must not fall in order of time, so a delta that arrives late is dated just after the previous one. */
@@ -275,16 +272,17 @@ final class OtlpTranslator {
         return stream;
     }
 
-    private void addHistogram(Labels labels, long millis, Histogram histogram, boolean delta, SampleSink sink)
+    private void addHistogram(
+            Labels labels, long startMillis, long millis, Histogram histogram, boolean delta, SampleSink sink)
             throws StorageException {
         if (!delta || !histogram.isValid()) {
             sink.add(labels, millis, histogram);
             return;
         }
-        for (long before = anchors(labels, millis); before > 0; before--) {
+        if (followsPause(labels, startMillis, millis)) {
             sink.add(
                     labels,
-                    millis - before,
+                    startMillis,
                     Objects.requireNonNullElse(stream(labels).histogram, histogram.map(value -> 0)));
         }
         Stream stream = advance(labels, millis);

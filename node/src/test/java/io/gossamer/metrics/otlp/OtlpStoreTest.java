@@ -8,9 +8,12 @@ import static io.gossamer.storage.trace.MetricOutcome.TOO_OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Matcher;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.internal.series.Points;
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.StoreLimits;
@@ -30,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -145,6 +149,43 @@ class OtlpStoreTest {
         }
         points.sort(Comparator.comparingLong(MetricSample::timeNanos));
         return points;
+    }
+
+    private void sendDelta(long startNanos, long endSeconds, int value) throws StorageException {
+        NumberDataPoint point = NumberDataPoint.newBuilder()
+                .setStartTimeUnixNano(startNanos)
+                .setTimeUnixNano(ZERO + endSeconds * SECOND)
+                .setAsInt(value)
+                .build();
+        assertThat(metrics.append(List.of(new MetricSample(Origin.of("shop"), metric("c", 1, true), point))))
+                .containsExactly(MetricOutcome.STORED);
+    }
+
+    @Test
+    void aDeltaAddsAtMostOneSampleAtItsStart() throws StorageException {
+        sendDelta(ZERO, 10, 1);
+        sendDelta(ZERO + 990 * SECOND, 1_000, 2);
+        sendDelta(ZERO + 1_000 * SECOND, 2_000, 3);
+        sendDelta(0, 3_000, 4);
+        restart();
+        sendDelta(ZERO + 500 * SECOND, 4_000, 50);
+        restart();
+        sendDelta(SECOND, 5_000, 6);
+
+        Labels labels = Labels.of("__name__", "c_milliseconds_total", "instance", "n1", "job", "shop");
+        Points stored = metrics.series.open().read(labels.toArray(), 0, NOW_MILLIS);
+        assertThat(IntStream.range(0, stored.size())
+                        .mapToObj(i -> (long) stored.values()[i] + "@" + (stored.times()[i] - ZERO / 1_000_000)))
+                .containsExactly(
+                        "0@0",
+                        "1@10000",
+                        "1@990000",
+                        "3@1000000",
+                        "6@2000000",
+                        "10@3000000",
+                        "0@3000001",
+                        "50@4000000",
+                        "6@5000000");
     }
 
     private static List<String> dump(MetricSource source) throws StorageException {

@@ -5,12 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.gossamer.metrics.RecordingSink;
 import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.MemorySource;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.promql.Engine;
-import io.gossamer.metrics.promql.QueryLimits;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
@@ -58,7 +52,7 @@ class OtlpTranslatorTest {
     private void translate(MetricSample point) throws StorageException {
         Labels labels = translator.begin(point, sink);
         translator.addTargetInfo(point.timeNanos() / MILLI, sink);
-        translator.add(point, labels, translator.writer(labels, point), sink);
+        translator.add(point, point.startNanos() / MILLI, labels, translator.writer(labels, point), sink);
     }
 
     /** The lines without the labels that all have. */
@@ -184,27 +178,19 @@ class OtlpTranslatorTest {
                         "h{} stale @2");
     }
 
-    @ParameterizedTest
-    @CsvSource({"5m, 1, 50", "5m, 200, 50", "1m, 30, 50", "1h, 200, 55"})
-    void aDeltaAfterAPauseIsCountedWithinATwentieth(String range, long secondsLater, double sent)
-            throws StorageException {
-        Samples total = new Samples();
-        for (String line : translate(
-                counter(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA),
-                point(990_000, 1_000_000, 5),
-                point(2_130_000, 2_140_000, 50))) {
-            String[] parts = line.split(" @?", -1);
-            total.add(Long.parseLong(parts[2]), Double.parseDouble(parts[1]));
-        }
-        MemorySource stored = new MemorySource();
-        stored.add(Labels.of("__name__", "c_total"), total);
+    @Test
+    void anExponentialDeltaAfterAPauseHasOneSampleAtItsStart() throws StorageException {
+        Metric.Builder metric = Metric.newBuilder().setName("h");
+        metric.getExponentialHistogramBuilder()
+                .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA);
+        ExponentialHistogramDataPoint.Builder point = ExponentialHistogramDataPoint.newBuilder()
+                .setStartTimeUnixNano(990_000 * MILLI)
+                .setTimeUnixNano(1_000_000 * MILLI)
+                .setCount(1)
+                .setSum(2);
+        point.getPositiveBuilder().addBucketCounts(1);
 
-        QueryResult increase = Engine.query(
-                "increase(c_total[" + range + "])",
-                Steps.instant(2_140_000 + 1_000 * secondsLater),
-                new QueryLimits(100_000, () -> false),
-                stored);
-
-        assertThat(increase.series().get(0).samples().value(0)).isBetween(sent, sent * 1.0501);
+        assertThat(translate(metric.build(), point.build()))
+                .containsExactly("h{} {count:0, sum:0} @990000", "h{} {count:1, sum:2, (1,2]:1} @1000000");
     }
 }
