@@ -30,25 +30,36 @@ public record Proxy(Url url) {
     }
 
     /**
-     * The proxy that {@code http_proxy}, {@code https_proxy} and {@code no_proxy} (in either case) select for a URL. Entries of
-     * {@code no_proxy} are {@code *}, subnets, or domains with an optional port. Loopback is never proxied.
+     * The proxy that {@code http_proxy}, {@code https_proxy} and {@code no_proxy} (in either case) select for a URL. Loopback is
+     * never proxied.
      */
     public static Optional<Proxy> fromEnvironment(Map<String, String> environment, Url to) {
         String proxy = variable(environment, to.scheme() + "_proxy");
-        String exempt =
-                "localhost,127.0.0.0/8,::1," + variable(environment, "no_proxy").toLowerCase(Locale.ROOT);
-        boolean direct = proxy.isBlank() || Stream.of(exempt.split("[,\\s]+")).anyMatch(entry -> exempts(entry, to));
-        return direct ? Optional.empty() : Optional.of(parse(proxy));
+        return proxy.isEmpty() || isExempt(variable(environment, "no_proxy"), to)
+                ? Optional.empty()
+                : Optional.of(parse(proxy));
     }
 
+    /**
+     * Whether a URL is on loopback or in a {@code no_proxy} list. Its entries are {@code *}, subnets, or addresses and domains with an
+     * optional port. A domain includes its subdomains. Any other entry matches nothing.
+     */
+    public static boolean isExempt(String noProxy, Url to) {
+        String entries = "localhost,127.0.0.0/8,::1," + noProxy.toLowerCase(Locale.ROOT);
+        return Stream.of(entries.split("[,\\s]+")).anyMatch(entry -> exempts(entry, to));
+    }
+
+    /** An empty variable counts as not set. */
     private static String variable(Map<String, String> environment, String name) {
-        return environment.getOrDefault(name, environment.getOrDefault(name.toUpperCase(Locale.ROOT), ""));
+        String value = environment.getOrDefault(name, "");
+        return (value.isBlank() ? environment.getOrDefault(name.toUpperCase(Locale.ROOT), "") : value).strip();
     }
 
-    private static boolean exempts(String entry, Url to) {
-        String suffix = "." + entry.replaceFirst("^\\*?\\.", "");
-        String host = "." + HostNames.withoutFinalDot(to.host());
-        if (entry.equals("*") || host.endsWith(suffix) || (host + ":" + to.port()).endsWith(suffix)) {
+    private static boolean exempts(String written, Url to) {
+        String entry =
+                written.replaceFirst("^([^:]*|\\[.*]):" + to.port() + "$", "$1").replaceAll("[\\[\\]]", "");
+        String suffix = "." + HostNames.withoutFinalDot(entry.replaceFirst("^\\*?\\.?", ""));
+        if (entry.equals("*") || ("." + HostNames.withoutFinalDot(to.host())).endsWith(suffix)) {
             return true;
         }
         try {

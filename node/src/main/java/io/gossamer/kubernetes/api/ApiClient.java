@@ -5,6 +5,10 @@ import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import io.gossamer.core.outbound.Proxy;
+import io.gossamer.text.HostNames;
+import io.gossamer.text.Url;
+import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -12,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -28,15 +33,47 @@ import java.util.concurrent.TimeoutException;
 final class ApiClient implements AutoCloseable {
     private static final int HEADERS_SECONDS = 60;
 
-    private final Config config = Config.autoConfigure(null);
+    private final Config config;
     private final HttpClient http;
 
     ApiClient() {
+        this(Config.autoConfigure(null), System.getenv());
+    }
+
+    ApiClient(Config config, Map<String, String> environment) {
+        this.config = config;
+        String proxy = proxy(config, environment).orElse(null);
+        config.setHttpProxy(proxy);
+        config.setHttpsProxy(proxy);
+        config.setNoProxy(new String[0]);
         // With a connection for each watch, giving up on a silent one also ends its connection.
         config.setHttp2Disable(true);
         config.setRequestRetryBackoffLimit(0);
         config.setUserAgent("gossamer");
         http = new JdkHttpClientFactory().newBuilder(config).build();
+    }
+
+    /** Decides whether the proxy that Fabric8 found applies, because Fabric8 fails on common entries of {@code NO_PROXY}. */
+    static Optional<String> proxy(Config config, Map<String, String> environment) {
+        Url server = Url.http(config.getMasterUrl());
+        String found = server.scheme().equals("http") ? config.getHttpProxy() : config.getHttpsProxy();
+        if (found == null || found.isBlank()) {
+            return Optional.empty();
+        }
+        // A proxy outside the cluster cannot reach the address of a service.
+        String service = environment.getOrDefault("KUBERNETES_SERVICE_HOST", "");
+        String exempt = String.join(
+                ",",
+                HostNames.isAddress(service) ? service : "",
+                environment.getOrDefault("no_proxy", ""),
+                String.join(",", Objects.requireNonNullElse(config.getNoProxy(), new String[0])));
+        if (Proxy.isExempt(exempt, server)) {
+            return Optional.empty();
+        }
+        // Fabric8 needs the scheme and the port.
+        Url url = Url.parse(Url.hasScheme(found) ? found : "http://" + found);
+        return Optional.of(url.scheme() + "://" + (url.userInfo().isEmpty() ? "" : url.userInfo() + "@")
+                + NetUtil.toSocketAddressString(url.host(), url.port()));
     }
 
     /** Reads a reply as it arrives. */

@@ -72,11 +72,21 @@ class HttpSenderTest {
         "https://192.0.2.128,true",
         "https://b.test:8443,false",
         "https://b.test,true",
+        "https://a.wild.test,false",
+        "https://rooted.test,false",
+        "https://[2001:db8::1],false",
+        "https://[2001:db8::1]:8443,true",
+        "https://[2001:db8::2],false",
         "https://[::1],false"
     })
     void selectsAProxyFromTheEnvironment(String url, boolean proxied) {
-        Map<String, String> environment =
-                Map.of("HTTPS_PROXY", "proxy.test:3128", "no_proxy", ".corp.test, 192.0.2.0/25,b.test:8443");
+        Map<String, String> environment = Map.of(
+                "https_proxy",
+                "",
+                "HTTPS_PROXY",
+                "proxy.test:3128",
+                "no_proxy",
+                ".corp.test, 192.0.2.0/25,b.test:8443,*.wild.test,rooted.test.,[2001:db8::1]:443,[2001:db8::2],<local>,.");
 
         assertThat(Proxy.fromEnvironment(environment, Url.http(url)).isPresent())
                 .isEqualTo(proxied);

@@ -66,7 +66,7 @@ final class ProviderConnection implements AutoCloseable {
             response.header("Content-Type").ifPresent(type -> converted.setHeader("Content-Type", type));
             converted.setBody(response.text());
             return converted;
-        } catch (CompletionException | IOException failure) {
+        } catch (CompletionException | IOException | IllegalArgumentException failure) {
             throw unavailable(url.origin() + ": " + NetworkException.describe(failure), failure);
         }
     }
