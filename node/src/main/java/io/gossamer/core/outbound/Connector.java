@@ -114,6 +114,16 @@ public final class Connector implements AutoCloseable {
         }
     }
 
+    /** Takes over a connection of an earlier exchange. */
+    void adopt(Channel channel) {
+        channels.add(channel);
+    }
+
+    /** Gives up a connection, so that it outlasts this exchange. Returns false if it is closed or closing. */
+    boolean release(Channel channel) {
+        return !closed && channel.isActive() && channels.remove(channel);
+    }
+
     Optional<Proxy> proxy() {
         return proxy;
     }

@@ -5,6 +5,7 @@ import io.gossamer.text.Url;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
@@ -17,6 +18,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
@@ -26,9 +28,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
-/** One HTTP exchange over fresh connections, using HTTP/2 where TLS negotiates it. Confined to the connector's event loop. */
+/** One HTTP exchange, using HTTP/2 where TLS negotiates it. Confined to the connector's event loop. */
 public final class HttpCall {
     /** As in browsers. */
     private static final int REDIRECTS_MAX = 20;
@@ -49,10 +53,13 @@ public final class HttpCall {
         HTTP2_ONLY
     }
 
+    private record Reuse(ConnectionPool pool, Object settings) {}
+
     private final Connector connector;
     private final Progress progress;
     private final Set<Option> options;
     private final IntPredicate memory;
+    private Optional<Reuse> reuse = Optional.empty();
 
     public HttpCall(Connector connector, Set<Option> options) {
         this(connector, options, bytes -> true);
@@ -66,34 +73,56 @@ public final class HttpCall {
         this.options = options;
     }
 
+    /**
+     * Shares connections with other calls, instead of opening a fresh one. The request must be safe to repeat: it is sent again if a
+     * reused connection ends without a response.
+     *
+     * @param settings equal only for calls with the same TLS settings and proxy
+     */
+    public HttpCall reusing(ConnectionPool pool, Object settings) {
+        reuse = Optional.of(new Reuse(pool, settings));
+        return this;
+    }
+
     /** {@code serverName} is sent as SNI and expected in the certificate; usually it is the URL's host. */
     public CompletableFuture<Response> send(Request request, String serverName) {
         return follow(request, serverName, 0);
     }
 
     private CompletableFuture<Response> follow(Request request, String serverName, int redirects) {
-        return connect(request.url(), serverName)
-                .thenCompose(channel -> exchange(channel, request))
-                .thenCompose(response -> {
-                    String location = response.header("Location").orElse("");
-                    if (!options.contains(Option.FOLLOW_REDIRECTS)
-                            || !REDIRECTS.contains(response.status())
-                            || location.isEmpty()) {
-                        return CompletableFuture.completedFuture(response);
-                    }
-                    if (redirects == REDIRECTS_MAX) {
-                        return CompletableFuture.failedFuture(
-                                new NetworkException("more than " + REDIRECTS_MAX + " redirects"));
-                    }
-                    try {
-                        Url to = Url.http(request.url().resolve(location).withCredentials());
-                        String nextName = to.host().equals(request.url().host()) ? serverName : to.host();
-                        return follow(request.redirected(response.status(), to), nextName, redirects + 1);
-                    } catch (IllegalArgumentException wrong) {
-                        return CompletableFuture.failedFuture(
-                                new NetworkException("invalid redirect: " + wrong.getMessage()));
-                    }
-                });
+        return sendOnce(request, serverName).thenCompose(response -> {
+            String location = response.header("Location").orElse("");
+            if (!options.contains(Option.FOLLOW_REDIRECTS)
+                    || !REDIRECTS.contains(response.status())
+                    || location.isEmpty()) {
+                return CompletableFuture.completedFuture(response);
+            }
+            if (redirects == REDIRECTS_MAX) {
+                return CompletableFuture.failedFuture(
+                        new NetworkException("more than " + REDIRECTS_MAX + " redirects"));
+            }
+            try {
+                Url to = Url.http(request.url().resolve(location).withCredentials());
+                String nextName = to.host().equals(request.url().host()) ? serverName : to.host();
+                return follow(request.redirected(response.status(), to), nextName, redirects + 1);
+            } catch (IllegalArgumentException wrong) {
+                return CompletableFuture.failedFuture(new NetworkException("invalid redirect: " + wrong.getMessage()));
+            }
+        });
+    }
+
+    private CompletableFuture<Response> sendOnce(Request request, String serverName) {
+        Object route = List.of(request.url().origin(), serverName, reuse.map(Reuse::settings));
+        Supplier<CompletableFuture<Response>> fresh =
+                () -> connect(request.url(), serverName).thenCompose(channel -> exchange(channel, request, route));
+        Optional<Channel> idle = reuse.flatMap(shared -> shared.pool().take(route));
+        if (idle.isEmpty()) {
+            return fresh.get();
+        }
+        connector.adopt(idle.get());
+        return exchange(idle.get(), request, route)
+                .exceptionallyCompose(failure ->
+                        progress.phase() == Phase.FIRST_BYTE ? fresh.get() : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Channel> connect(Url url, String serverName) {
@@ -114,7 +143,7 @@ public final class HttpCall {
                 .filter(proxy -> proxy.isHttp() && url.scheme().equals("http") && !options.contains(Option.HTTP2_ONLY));
     }
 
-    private CompletableFuture<Response> exchange(Channel channel, Request request) {
+    private CompletableFuture<Response> exchange(Channel channel, Request request, Object route) {
         progress.enter(Phase.FIRST_BYTE);
         CompletableFuture<Response> result = new CompletableFuture<>();
         ResponseReader reader = new ResponseReader(result, progress, options, memory);
@@ -125,21 +154,36 @@ public final class HttpCall {
                 + request.url().path() + (http2 ? " HTTP/2" : " HTTP/1.1"));
         request.headers().keySet().forEach(name -> progress.log(() -> "> " + name + ": ***"));
         FullHttpRequest message = message(request);
-        if (http2) {
-            sendHttp2(channel, message, reader, result);
-        } else {
-            Connector.append(
-                    channel,
-                    new HttpRequestEncoder(),
-                    new LenientResponseDecoder(request.method().equals("HEAD")),
-                    reader);
-            channel.writeAndFlush(message);
+        Sent sent = http2 ? sendHttp2(channel, message, reader, result) : sendHttp1(channel, message, reader);
+        if (reuse.isEmpty()) {
+            return result;
         }
-        return result;
+        ConnectionPool pool = reuse.get().pool();
+        // In a later task, when the decoder has seen all that arrived with the response.
+        return result.thenApplyAsync(
+                response -> {
+                    if (sent.endedCleanly().getAsBoolean() && connector.release(channel)) {
+                        sent.handlers().forEach(channel.pipeline()::remove);
+                        pool.put(route, channel);
+                    }
+                    return response;
+                },
+                channel.eventLoop());
     }
 
-    private static void sendHttp2(
-            Channel channel, FullHttpRequest message, ResponseReader reader, CompletableFuture<Response> result) {
+    /** The handlers that one request added to its connection, and whether both it and its response are complete. */
+    private record Sent(List<ChannelHandler> handlers, BooleanSupplier endedCleanly) {}
+
+    private static Sent sendHttp1(Channel channel, FullHttpRequest message, ResponseReader reader) {
+        HttpRequestEncoder encoder = new HttpRequestEncoder();
+        LenientResponseDecoder decoder =
+                new LenientResponseDecoder(message.method().equals(HttpMethod.HEAD));
+        Connector.append(channel, encoder, decoder, reader);
+        Future<?> written = channel.writeAndFlush(message);
+        return new Sent(List.of(encoder, decoder, reader), () -> written.isSuccess() && decoder.allowsReuse());
+    }
+
+    private static void startHttp2(Channel channel) {
         Http2Settings settings = new Http2Settings()
                 .pushEnabled(false)
                 .maxHeaderListSize(LenientResponseDecoder.HEADER_BYTES_MAX)
@@ -150,16 +194,22 @@ public final class HttpCall {
                         .initialSettings(settings)
                         .gracefulShutdownTimeoutMillis(0)
                         .build(),
-                new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()),
-                new ChannelInboundHandlerAdapter() {
-                    @Override
-                    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                        result.completeExceptionally(
-                                cause instanceof Http2Exception
-                                        ? new NetworkException("response is not valid HTTP/2")
-                                        : cause);
-                    }
-                });
+                new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()));
+    }
+
+    private static Sent sendHttp2(
+            Channel channel, FullHttpRequest message, ResponseReader reader, CompletableFuture<Response> result) {
+        if (channel.pipeline().get(Http2MultiplexHandler.class) == null) {
+            startHttp2(channel);
+        }
+        ChannelHandler errors = new ChannelInboundHandlerAdapter() {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                result.completeExceptionally(
+                        cause instanceof Http2Exception ? new NetworkException("response is not valid HTTP/2") : cause);
+            }
+        };
+        Connector.append(channel, errors);
         Future<Http2StreamChannel> stream = new Http2StreamChannelBootstrap(channel).open();
         stream.addListener(opened -> {
             if (opened.isSuccess()) {
@@ -170,6 +220,7 @@ public final class HttpCall {
                 result.completeExceptionally(opened.cause());
             }
         });
+        return new Sent(List.of(errors), () -> stream.getNow().stream().state() == Http2Stream.State.CLOSED);
     }
 
     private FullHttpRequest message(Request request) {
@@ -184,7 +235,7 @@ public final class HttpCall {
         headers.set("Host", url.authority())
                 .set("User-Agent", "gossamer")
                 .set("Accept", "*/*")
-                .set("Connection", "close");
+                .set("Connection", reuse.isPresent() ? "keep-alive" : "close");
         request.headers().forEach(headers::set);
         forwarder.ifPresent(proxy -> proxy.authorize(headers));
         if (!request.body().isEmpty() || METHODS_WITH_BODY.contains(request.method())) {

@@ -23,11 +23,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A thread-safe HTTP client for occasional requests. It starts its threads on first use. */
+/** A thread-safe HTTP client. It starts its threads on first use. */
 public final class HttpSender implements AutoCloseable {
     private static final int LOOKUPS_MAX = 32;
 
     private final EventLoopGroup group;
+    private final ConnectionPool connections = new ConnectionPool();
     private final ThreadPoolExecutor lookups;
 
     /** So that {@code localhost} does not wait behind the lookups that a silent name server holds up. */
@@ -99,6 +100,11 @@ public final class HttpSender implements AutoCloseable {
             fail(result, "the HTTP client is closed");
         }
         return result;
+    }
+
+    /** For {@link HttpCall#reusing}, in the calls of this sender only. */
+    public ConnectionPool pool() {
+        return connections;
     }
 
     /** Fails requests in flight. Does not wait. */

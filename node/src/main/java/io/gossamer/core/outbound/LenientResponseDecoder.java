@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 
 /**
  * Decodes one HTTP/1 response as tolerantly as curl does. Netty's decoder guards against response smuggling and rejects replies
- * that clients accept, such as chunks with bare line feeds. That risk does not apply to a connection used for a single request.
+ * that clients accept, such as chunks with bare line feeds. That risk does not apply to a connection that serves one caller,
+ * one request at a time.
  */
 final class LenientResponseDecoder extends ByteToMessageDecoder {
     /** curl's limit for all headers, including those of interim responses. */
@@ -50,15 +51,24 @@ final class LenientResponseDecoder extends ByteToMessageDecoder {
     private int status;
     private int headerBytes;
     private long remaining;
+    private boolean persistent;
 
     LenientResponseDecoder(boolean headRequest) {
         this.headRequest = headRequest;
     }
 
+    /** Whether the response has ended, nothing followed it, and the server takes another request (RFC 9112 §9.3). */
+    boolean allowsReuse() {
+        return state == State.DONE && persistent && !headers.containsValue(HttpHeaderNames.CONNECTION, "close", true);
+    }
+
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws NetworkException {
         switch (state) {
-            case DONE -> in.skipBytes(in.readableBytes());
+            case DONE -> {
+                persistent = false;
+                in.skipBytes(in.readableBytes());
+            }
             case FIXED_BODY, BODY_UNTIL_CLOSE, CHUNK -> content(in, out);
             default -> {
                 int length = in.bytesBefore((byte) '\n');
@@ -95,6 +105,7 @@ final class LenientResponseDecoder extends ByteToMessageDecoder {
                     throw invalid("response is not HTTP");
                 }
                 status = Integer.parseInt(matcher.group(1));
+                persistent = line.startsWith("HTTP/1.1") && status != 101;
                 state = State.HEADERS;
             }
             case HEADERS -> header(line, out);
@@ -184,6 +195,7 @@ final class LenientResponseDecoder extends ByteToMessageDecoder {
     }
 
     private NetworkException invalid(String message) {
+        persistent = false;
         state = State.DONE;
         return new NetworkException(message);
     }
