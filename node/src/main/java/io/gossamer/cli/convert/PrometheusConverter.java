@@ -15,7 +15,7 @@ record PrometheusConverter(Conversion out) {
 
     /** Without one of these, an entry would reach something else, or store what it was meant to drop. */
     private static final String ESSENTIAL =
-            "job_name|url|scheme|metrics_path|params|.*relabel_configs|basic_auth|authorization|bearer_token.*|oauth2|sigv4|azuread|proxy_url|headers";
+            "job_name|url|scheme|metrics_path|params|.*relabel_configs|basic_auth|authorization|bearer_token.*|oauth2|sigv4|azuread|proxy_url|no_proxy|headers";
 
     void add(Fields file) throws IOException {
         Fields global = file.takeFields("global");

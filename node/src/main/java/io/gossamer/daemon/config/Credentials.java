@@ -41,6 +41,7 @@ final class Credentials {
             "plugin",
             "oauth2_token_url",
             "issuer",
+            "proxy_url",
             "tls_config");
 
     private static final List<String> JOB_ADDRESS = List.of(
@@ -53,6 +54,7 @@ final class Credentials {
             "kubernetes_sd_configs",
             "http_sd_configs",
             "relabel_configs",
+            "proxy_url",
             "tls_config");
 
     private Credentials() {}
@@ -109,7 +111,7 @@ final class Credentials {
     /** Whether the field is shown, but may have credentials inside, as in the target {@code redis://:PASSWORD@cache}. */
     private static boolean mayEmbed(String key, String field) {
         if (key.equals(WRITES)) {
-            return field.equals("url");
+            return field.equals("url") || field.equals("proxy_url");
         }
         return key.equals(JOBS)
                 && List.of(

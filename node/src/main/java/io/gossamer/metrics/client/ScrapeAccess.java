@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a job authenticates. Files are read for each scrape, so they can be replaced without a reload.
+ * How a job connects and authenticates. Files are read for each scrape, so they can be replaced without a reload.
  *
  * @param scheme of the {@code Authorization} header, or empty for none
  * @param serverName expected in the certificate, or empty for the target's host
@@ -31,7 +31,8 @@ public record ScrapeAccess(
         String caFile,
         String certificateFile,
         String keyFile,
-        boolean verify) {
+        boolean verify,
+        ProxySettings proxy) {
     private static final String MASK = "********";
 
     /** Not {@link ConfigKey#asSecret}, whose file would be read at once and could lie anywhere. */
@@ -87,14 +88,21 @@ public record ScrapeAccess(
     public static final ConfigKey<ConfigValues> TLS = ConfigKey.field(
             "tls_config", ConfigValues.mapping(CA_FILE, CERT_FILE, KEY_FILE, SERVER_NAME, INSECURE), "{}");
 
-    /** The type of a mapping with these fields and those of authentication. */
+    /** The type of a mapping with these fields and those of authentication and proxies. */
     public static ValueType<ConfigValues> mappingWith(ConfigKey<?>... fields) {
         List<ConfigKey<?>> all = new ArrayList<>(List.of(fields));
         all.addAll(List.of(BASIC_AUTH, AUTHORIZATION, BEARER_TOKEN, BEARER_TOKEN_FILE, TLS));
+        all.addAll(List.of(ProxySettings.PROXY_URL, ProxySettings.NO_PROXY, ProxySettings.FROM_ENVIRONMENT));
         return ConfigValues.mapping(() -> all);
     }
 
     public static ScrapeAccess read(ConfigValues job) throws ValueType.WrongValueException {
+        return read(job, false);
+    }
+
+    /** @param proxyFromEnvironment the default of that setting */
+    public static ScrapeAccess read(ConfigValues job, boolean proxyFromEnvironment)
+            throws ValueType.WrongValueException {
         ConfigValues basic = job.find(BASIC_AUTH).orElse(null);
         ConfigValues token = job.find(AUTHORIZATION).orElse(null);
         ConfigValues tls = job.get(TLS);
@@ -123,7 +131,8 @@ public record ScrapeAccess(
                 tls.find(CA_FILE).orElse(""),
                 tls.find(CERT_FILE).orElse(""),
                 tls.find(KEY_FILE).orElse(""),
-                !tls.get(INSECURE));
+                !tls.get(INSECURE),
+                ProxySettings.read(job, proxyFromEnvironment));
     }
 
     public Optional<String> authorization(SharedFilesConfig files) throws IOException {

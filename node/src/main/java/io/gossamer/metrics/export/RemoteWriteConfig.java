@@ -48,7 +48,8 @@ public record RemoteWriteConfig(Map<String, Destination> destinations) {
                             entry.get(TIMEOUT),
                             entry.get(HEADERS),
                             entry.get(HISTOGRAMS),
-                            ScrapeAccess.read(entry),
+                            // Unlike Prometheus, because configurations of 0.5 rely on it.
+                            ScrapeAccess.read(entry, /* proxyFromEnvironment= */ true),
                             RelabelRule.read(entry.get(RELABEL)));
                     if (byName.put(entry.get(NAME), destination) != null) {
                         throw entry.error(NAME, "must differ between destinations")

@@ -7,6 +7,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
+import io.gossamer.metrics.client.ProxySettings;
 import io.gossamer.metrics.client.ScrapeAccess;
 import io.gossamer.metrics.discovery.DiscoveryType;
 import io.gossamer.metrics.discovery.TargetGroup;
@@ -100,6 +101,9 @@ record ScrapeJob(
             ScrapeAccess.BEARER_TOKEN,
             ScrapeAccess.BEARER_TOKEN_FILE,
             ScrapeAccess.TLS,
+            ProxySettings.PROXY_URL,
+            ProxySettings.NO_PROXY,
+            ProxySettings.FROM_ENVIRONMENT,
             STATIC,
             RELABEL,
             METRIC_RELABEL);

@@ -7,6 +7,7 @@ import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.core.outbound.HttpCall;
 import io.gossamer.core.outbound.HttpSender;
 import io.gossamer.core.outbound.NetworkException;
+import io.gossamer.core.outbound.Proxy;
 import io.gossamer.core.outbound.Request;
 import io.gossamer.core.outbound.Response;
 import io.gossamer.metrics.model.Formats;
@@ -17,10 +18,10 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -216,7 +217,8 @@ final class ScrapeLoop {
             String name = target.job().access().serverName();
             Request request = new Request("GET", target.url(), headers, ByteString.EMPTY);
             IntPredicate reserve = bytes -> memory.take(bytes, RESPONSE_BYTES_MAX);
-            return environment.http().send(target.timeout(), Optional.empty(), tls, connector -> new HttpCall(
+            Optional<Proxy> proxy = target.job().access().proxy().select(target.url());
+            return environment.http().send(target.timeout(), proxy, tls, connector -> new HttpCall(
                             connector, options, reserve)
                     .send(request, name.isEmpty() ? request.url().host() : name));
         } catch (IOException | IllegalArgumentException unusable) {
@@ -233,7 +235,7 @@ final class ScrapeLoop {
                 if (response == null) {
                     throw new IOException(NetworkException.describe(Objects.requireNonNull(failure)));
                 }
-                try (BufferedReader body = body(response)) {
+                try (Reader body = body(response)) {
                     recorder.record(
                             body,
                             response.header("Content-Type").orElse("").contains("openmetrics"),
@@ -266,7 +268,7 @@ final class ScrapeLoop {
         afterFirstScrape = later -> {};
     }
 
-    private static BufferedReader body(Response response) throws IOException {
+    private static Reader body(Response response) throws IOException {
         if (response.status() != 200) {
             throw new IOException("the server answered with HTTP status " + response.status());
         }
@@ -274,7 +276,7 @@ final class ScrapeLoop {
         InputStream in = response.header("Content-Encoding").orElse("").equalsIgnoreCase("gzip")
                 ? InflatedBody.of(response.body().newInput())
                 : response.body().newInput();
-        return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        return new InputStreamReader(in, StandardCharsets.UTF_8);
     }
 
     /** Unless another loop or node goes on with the series, they end now. */

@@ -5,8 +5,8 @@ import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.series.SampleSink;
 import io.gossamer.storage.database.StorageException;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -107,13 +107,13 @@ final class ScrapeRecorder {
     }
 
     /** Throws {@link IOException}, and stores nothing, if the response is malformed or too long. */
-    void record(BufferedReader body, boolean openMetrics, long millis, double seconds, SampleSink sink)
+    void record(Reader body, boolean openMetrics, long millis, double seconds, SampleSink sink)
             throws IOException, StorageException {
         Page page = new Page();
         int limit = target.job().sampleLimit();
-        int number = 1;
+        TextLines lines = new TextLines(body);
         boolean ended = false;
-        for (String line = body.readLine(); line != null; line = body.readLine(), number++) {
+        for (String line = lines.next(); line != null; line = lines.next()) {
             try {
                 if (!line.isBlank()) {
                     page.read(line.strip(), openMetrics, millis);
@@ -121,7 +121,8 @@ final class ScrapeRecorder {
                 }
             } catch (IllegalArgumentException malformed) {
                 throw new IOException(
-                        "line " + number + " is not in Prometheus' text format: " + malformed.getMessage(), malformed);
+                        "line " + lines.number() + " is not in Prometheus' text format: " + malformed.getMessage(),
+                        malformed);
             }
             if (page.scraped > SAMPLES_MAX || (limit > 0 && page.readings.size() > limit)) {
                 throw new IOException(

@@ -16,7 +16,6 @@ import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeProfile;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.text.Url;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -120,7 +119,7 @@ public final class SelfScraper implements AutoCloseable {
         recorder.retarget(target);
         try {
             long startNanos = context.clock().monotonicNanos();
-            BufferedReader text = new BufferedReader(new StringReader(registry.scrape("this node")));
+            StringReader text = new StringReader(registry.scrape("this node"));
             double seconds = TimeUnit.NANOSECONDS.toMicros(context.clock().monotonicNanos() - startNanos) / 1e6;
             Appender appender = series.appender();
             recorder.record(text, false, millis, seconds, new Filter(appender));

@@ -82,9 +82,8 @@ final class TextFormat {
             if (labels.put(isMetric ? Labels.NAME : name, isMetric ? name : in.quoted()) != null) {
                 throw new IllegalArgumentException("a label is repeated");
             }
-            if (!in.accept(',') && in.peek() != '}') {
-                throw new IllegalArgumentException("expected a comma between labels");
-            }
+            // Prometheus does not insist on the comma.
+            in.accept(',');
         }
         if (labels.getOrDefault(Labels.NAME, "").isEmpty()) {
             throw new IllegalArgumentException("expected a metric name");
@@ -100,7 +99,12 @@ final class TextFormat {
         if (!List.of("HELP", "TYPE", "UNIT").contains(keyword)) {
             return Optional.empty();
         }
-        String metric = in.peek() == '"' ? in.quoted() : in.word();
+        String metric;
+        try {
+            metric = in.peek() == '"' ? in.quoted() : in.word();
+        } catch (IllegalArgumentException unclosedQuote) {
+            return Optional.empty();
+        }
         return Optional.of(new Comment(
                 keyword, metric, unescape(line.substring(in.position).strip())));
     }

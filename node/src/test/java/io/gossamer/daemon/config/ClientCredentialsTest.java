@@ -18,6 +18,9 @@ class ClientCredentialsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "remote_write: [{url: 'http://a.example', proxy_url: 'http://u:hunter2@store.example'}]",
+                "remote_write: [{url: 'http://a.example', proxy_url: 'http://store.example', bearer_token: hunter2}]",
+                "scrape_configs: [{job_name: j, proxy_url: 'http://store.example', bearer_token: hunter2}]",
                 "remote_write: [{url: 'https://store.example/write', basic_auth: {username: u, password: hunter2}}]",
                 "remote_write: [{url: 'https://u:hunter2@store.example/write'}]",
                 "remote_write: [{url: 'https://store.example/write', headers: {X-Key: hunter2}}]",

@@ -14,7 +14,6 @@ import io.gossamer.metrics.promql.Engine;
 import io.gossamer.metrics.promql.QueryLimits;
 import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.text.Regexes;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
@@ -44,7 +43,7 @@ class ScrapeRecorderTest {
     /** The lines of one scrape, without those about the scrape and without the target's labels. */
     private List<String> scrape(ScrapeRecorder recorder, long millis, String body) throws Exception {
         sink.lines.clear();
-        recorder.record(new BufferedReader(new StringReader(body)), body.endsWith("# EOF\n"), millis, 0.5, sink);
+        recorder.record(new StringReader(body), body.endsWith("# EOF\n"), millis, 0.5, sink);
         return lines();
     }
 
@@ -93,7 +92,7 @@ class ScrapeRecorderTest {
     @Test
     void openMetricsWithoutItsEndIsNotStored() {
         assertThatThrownBy(() -> new ScrapeRecorder(target("db:9187", ""))
-                        .record(new BufferedReader(new StringReader("a 1\nb 12")), true, 1, 0.5, sink))
+                        .record(new StringReader("a 1\nb 12"), true, 1, 0.5, sink))
                 .hasMessageContaining("# EOF");
         assertThat(sink.lines).isEmpty();
     }
