@@ -33,6 +33,7 @@ import io.gossamer.bench.measure.PassiveBench;
 import io.gossamer.bench.measure.TargetsBench;
 import io.gossamer.bench.metrics.MetricsBench;
 import io.gossamer.bench.metrics.MirrorBench;
+import io.gossamer.bench.metrics.RemoteWriteBench;
 import io.gossamer.bench.notify.AlertStormBench;
 import io.gossamer.bench.notify.ConfigApplyBench;
 import io.gossamer.bench.notify.OutboxCrashBench;
@@ -122,6 +123,7 @@ public final class Bench {
         all.put("history", HistoryBench::run);
         all.put("metrics", MetricsBench::run);
         all.put("mirror", MirrorBench::run);
+        all.put("remote-write", RemoteWriteBench::run);
         all.put("seals", SealBench::run);
         all.put("traces", TracesBench::run);
         all.put("root-cause", RootCauseBench::run);

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.gossamer.bench.history.LocalHttp;
+import io.gossamer.bench.history.PrometheusProcess;
 import io.gossamer.bench.metrics.CounterLoad;
 import io.gossamer.bench.metrics.NodeClient;
+import io.gossamer.bench.metrics.StoreGateway;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Children;
 import io.gossamer.cluster.Cli;
@@ -20,6 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,19 @@ class RemoteWriteIT extends ClusterTest {
                 .redirectOutput(directory.resolve("log").toFile())
                 .start());
         Await.until("VictoriaMetrics is ready", 60, () -> victoria.answers("/health"));
+    }
+
+    private void startPrometheus(String address, String... options) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                "prometheus",
+                "--config.file=" + Files.writeString(directory.resolve("empty.yml"), "{}"),
+                "--storage.tsdb.path=" + directory.resolve("data"),
+                "--web.listen-address=" + address,
+                "--web.enable-remote-write-receiver");
+        builder.command().addAll(List.of(options));
+        store = Children.ofOurs(builder.redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start());
     }
 
     @AfterEach
@@ -98,6 +116,82 @@ class RemoteWriteIT extends ClusterTest {
                 .isCloseTo(node.awaitReady().sum("sum(sum_over_time(x_total[2h]))"), within(0.01));
     }
 
+    /** Prometheus rejects a request with a sample that is out of order, and so also most that are repeated. */
+    @Test
+    void concurrentRequestsShareConnectionsAndStayInOrderAcrossRetriesAndACrash() throws Exception {
+        Cli.need("prometheus");
+        try (PrometheusProcess prometheus = new PrometheusProcess(directory, "{}");
+                StoreGateway gateway = new StoreGateway(prometheus.http().port())) {
+            NodeClient node = new NodeClient(
+                            mesh.add("n1", List.of(), Map.of("metrics.remote_write", gateway.destination()))
+                                    .start())
+                    .awaitReady();
+            CounterLoad load = node.counters(0, 3_000, System.currentTimeMillis() - 1_800_000);
+            load.send(1);
+            Cli.awaitOutput(node.node(), "status", "samples wait on disk");
+            for (int round = 0; round < 10; round++) {
+                load.send(1);
+            }
+
+            // The crash finds a batch that is neither full nor wholly delivered, with newer samples behind it.
+            AtomicInteger requests = new AtomicInteger();
+            gateway.setGate(newConnection -> requests.incrementAndGet() <= 8);
+            Await.until("the batch is retried", 60, () -> requests.get() > 17);
+            for (int round = 0; round < 90; round++) {
+                load.send(1);
+            }
+            node.node().kill();
+
+            int connectionsBefore = gateway.connections();
+            CountDownLatch together = new CountDownLatch(8);
+            requests.set(0);
+            gateway.setGate(newConnection -> {
+                int number = requests.incrementAndGet();
+                together.countDown();
+                together.await();
+                // Later requests overtake earlier ones.
+                TimeUnit.MILLISECONDS.sleep(number % 5 == 0 ? 100 : 0);
+                return number % 60 != 0;
+            });
+            node.node().start();
+
+            Await.until("all samples", 90, () -> prometheus
+                    .query("sum(count_over_time(x_total[1h]))")
+                    .contains((double) load.acknowledged()));
+            assertThat(gateway.rejected()).isZero();
+            assertThat(requests.get()).isGreaterThan(140);
+            assertThat(gateway.connections() - connectionsBefore).isBetween(8, 32);
+        }
+    }
+
+    /** Over TLS, Prometheus speaks HTTP/2. */
+    @Test
+    void connectionsWithTlsAreReusedToo() throws Exception {
+        Cli.need("prometheus");
+        Cli.need("openssl");
+        String request = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=store -keyout key -out cert";
+        Cli.program("sh", "-c", "cd \"$0\" && " + request, directory.toString());
+        Path web =
+                Files.writeString(directory.resolve("web.yml"), "tls_server_config: {cert_file: cert, key_file: key}");
+        String address = "127.0.0.1:" + FreePorts.block();
+        startPrometheus(address, "--web.config.file=" + web);
+        String destination =
+                "[{url: 'https://" + address + "/api/v1/write', tls_config: {insecure_skip_verify: true}}]";
+        NodeClient node = new NodeClient(mesh.add("n1", List.of(), Map.of("metrics.remote_write", destination))
+                        .start())
+                .awaitReady();
+
+        node.counters(0, 3_000, System.currentTimeMillis() - 1_800_000).send(100);
+
+        Await.until("150 requests", 60, () -> node.exported("gossamer_remote_write_samples") >= 300_000);
+        assertThat(Cli.program("curl", "-fsSk", "--noproxy", "*", "https://" + address + "/metrics")
+                        .lines())
+                .filteredOn(line -> line.startsWith("net_conntrack_listener_conn_accepted_total"))
+                .singleElement()
+                .satisfies(line -> assertThat(Integer.parseInt(line.replaceFirst(".* ", "")))
+                        .isBetween(2, 33));
+    }
+
     @Test
     void prometheusGetsALostNodesBacklogExceptWhatIsOutOfOrder() throws Exception {
         Cli.need("prometheus");
@@ -122,15 +216,7 @@ class RemoteWriteIT extends ClusterTest {
         Cli.awaitOutput(lost.node(), "status", "samples wait on disk");
         lost.node().terminate();
 
-        store = Children.ofOurs(new ProcessBuilder(
-                        "prometheus",
-                        "--config.file=" + Files.writeString(directory.resolve("empty.yml"), "{}"),
-                        "--storage.tsdb.path=" + directory.resolve("data"),
-                        "--web.listen-address=127.0.0.1:" + prometheus.port(),
-                        "--web.enable-remote-write-receiver")
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start());
+        startPrometheus("127.0.0.1:" + prometheus.port());
         String count = "/api/v1/query?query=sum(count_over_time(x_total%5B1h%5D))";
         Await.until(
                 "the backlog",

@@ -2,11 +2,8 @@ package io.gossamer.metrics.export;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gossamer.mirror.Pages;
-import io.gossamer.proto.RemoteWriteRequest;
 import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.database.PrivateDirectory;
-import io.gossamer.storage.database.StorageException;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -102,7 +99,7 @@ final class AdoptedBacklog {
         void add(RemoteWriteSeries next) {
             series.add(next);
             samples += RemoteWriteEncoder.times(next).count();
-            if (samples >= RemoteWriter.SAMPLES_PER_REQUEST) {
+            if (samples >= Batch.SAMPLES_PER_REQUEST) {
                 flush();
             }
         }
@@ -123,8 +120,8 @@ final class AdoptedBacklog {
         }
     }
 
-    /** The series of the next request, or none. A damaged file is reported once, and deleted. */
-    List<RemoteWriteSeries> peek() throws IOException {
+    /** The next requests, or an empty batch. A damaged file is reported once, and deleted. */
+    Batch peek() throws IOException {
         while (true) {
             if (reading.filter(File::exists).isEmpty()) {
                 reading = files(directory)
@@ -133,7 +130,7 @@ final class AdoptedBacklog {
                 position = 0;
             }
             if (reading.isEmpty()) {
-                return List.of();
+                return new Batch();
             }
             if (position < reading.get().length()) {
                 return read(reading.get());
@@ -142,25 +139,31 @@ final class AdoptedBacklog {
         }
     }
 
-    private List<RemoteWriteSeries> read(File path) throws IOException {
+    private Batch read(File path) throws IOException {
+        Batch batch = new Batch();
         try (RandomAccessFile file = new RandomAccessFile(path, "r")) {
             file.seek(position);
-            int length = file.readInt();
-            if (length <= 0 || length > REQUEST_BYTES_MAX) {
-                throw new EOFException();
+            while (batch.samples() < Batch.SAMPLES && file.getFilePointer() < file.length()) {
+                int length = file.readInt();
+                if (length <= 0 || length > REQUEST_BYTES_MAX) {
+                    throw new EOFException();
+                }
+                byte[] request = new byte[length];
+                file.readFully(request);
+                RemoteWriteEncoder.decode(ByteString.copyFrom(request)).forEach(batch::add);
+                nextPosition = file.getFilePointer();
             }
-            byte[] request = new byte[length];
-            file.readFully(request);
-            nextPosition = file.getFilePointer();
-            return RemoteWriteRequest.parseFrom(Pages.unpack(ByteString.copyFrom(request)))
-                    .getSeriesList();
-        } catch (EOFException | InvalidProtocolBufferException | StorageException damaged) {
-            Files.deleteIfExists(path.toPath());
-            throw new IOException("the rest of " + path + " was damaged and has been deleted", damaged);
+        } catch (EOFException | InvalidProtocolBufferException damaged) {
+            // What precedes the damage is sent first.
+            if (batch.samples() == 0) {
+                Files.deleteIfExists(path.toPath());
+                throw new IOException("the rest of " + path + " was damaged and has been deleted", damaged);
+            }
         }
+        return batch;
     }
 
-    /** Moves past the request that {@link #peek} gave. */
+    /** Moves past the batch that {@link #peek} gave. */
     void advance() {
         position = nextPosition;
     }

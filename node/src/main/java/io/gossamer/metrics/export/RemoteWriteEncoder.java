@@ -1,6 +1,7 @@
 package io.gossamer.metrics.export;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.metrics.model.Buckets;
 import io.gossamer.metrics.model.Histogram;
 import io.gossamer.metrics.model.Labels;
@@ -9,6 +10,9 @@ import io.gossamer.metrics.scrape.RelabelRule;
 import io.gossamer.mirror.Pages;
 import io.gossamer.proto.RemoteWriteRequest;
 import io.gossamer.proto.RemoteWriteSeries;
+import io.gossamer.storage.database.StorageException;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,15 +31,27 @@ final class RemoteWriteEncoder {
             Samples samples,
             RemoteWriteConfig.Destination destination,
             Map<String, String> externalLabels) {
+        return labels(stored, destination, externalLabels).flatMap(labels -> series(labels, samples, destination));
+    }
+
+    /** The labels under which the destination gets a series, if it does. */
+    static Optional<Labels> labels(
+            Labels stored, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels) {
         Map<String, String> labels = new TreeMap<>(externalLabels);
         labels.putAll(stored.toMap());
         labels.values().removeIf(String::isEmpty);
-        if (!RelabelRule.applyAll(destination.rules(), labels) || labels.isEmpty()) {
-            return Optional.empty();
-        }
+        return RelabelRule.applyAll(destination.rules(), labels) && !labels.isEmpty()
+                ? Optional.of(Labels.of(labels))
+                : Optional.empty();
+    }
+
+    /** Empty if the destination takes none of these samples. */
+    static Optional<RemoteWriteSeries> series(
+            Labels labels, Samples samples, RemoteWriteConfig.Destination destination) {
         RemoteWriteSeries.Builder series = RemoteWriteSeries.newBuilder();
-        labels.forEach((name, value) -> series.addLabels(
-                RemoteWriteSeries.Label.newBuilder().setName(name).setValue(value)));
+        labels.toMap()
+                .forEach((name, value) -> series.addLabels(
+                        RemoteWriteSeries.Label.newBuilder().setName(name).setValue(value)));
         for (int i = 0; i < samples.size(); i++) {
             Histogram histogram = samples.histogram(i);
             if (histogram == null) {
@@ -82,6 +98,33 @@ final class RemoteWriteEncoder {
     static ByteString request(List<RemoteWriteSeries> series) {
         return Pages.pack(
                 RemoteWriteRequest.newBuilder().addAllSeries(series).build().toByteString());
+    }
+
+    static List<RemoteWriteSeries> decode(ByteString request) throws IOException {
+        try {
+            return RemoteWriteRequest.parseFrom(Pages.unpack(request)).getSeriesList();
+        } catch (StorageException damaged) {
+            throw new InvalidProtocolBufferException(damaged);
+        }
+    }
+
+    /** Each fits a request. */
+    static List<Samples> parts(Samples samples) {
+        if (samples.size() <= Batch.SAMPLES_PER_REQUEST) {
+            return List.of(samples);
+        }
+        List<Samples> parts = new ArrayList<>();
+        for (int i = 0; i < samples.size(); i++) {
+            if (i % Batch.SAMPLES_PER_REQUEST == 0) {
+                parts.add(new Samples());
+            }
+            parts.get(parts.size() - 1).add(samples, i);
+        }
+        return parts;
+    }
+
+    static int count(RemoteWriteSeries series) {
+        return series.getSamplesCount() + series.getHistogramsCount();
     }
 
     /** Of its floats and its histograms. */

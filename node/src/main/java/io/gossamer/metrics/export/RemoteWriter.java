@@ -1,16 +1,11 @@
 package io.gossamer.metrics.export;
 
-import io.gossamer.core.outbound.HttpCall;
+import com.google.protobuf.ByteString;
 import io.gossamer.core.outbound.Request;
 import io.gossamer.core.outbound.Response;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.metrics.client.AuthenticatedClient;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.series.LocalSeries;
-import io.gossamer.metrics.series.StoredSeries;
 import io.gossamer.notify.HttpDelivery;
-import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.LogFollowers;
 import io.gossamer.text.CredentialMasker;
@@ -18,26 +13,27 @@ import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends samples to one destination, at least once and in their order of arrival. One thread runs it at a time. */
+/**
+ * Sends samples to one destination, at least once. A {@link Batch} ends before the next begins, which keeps each series in order. One
+ * thread runs it at a time.
+ */
 final class RemoteWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteWriter.class);
 
-    /** Prometheus' default. */
-    static final int SAMPLES_PER_REQUEST = 2_000;
+    /** A batch takes tens of megabytes until it is compressed, so the destinations take turns to read one. */
+    private static final Object READING = new Object();
 
     private static final long BACKOFF_SECONDS_MAX = 15;
 
@@ -46,8 +42,8 @@ final class RemoteWriter {
     /** Samples that wait for less are about to be sent, and a partner would only repeat them. */
     private static final Duration BEHIND_AFTER = Duration.ofSeconds(2);
 
-    /** These condemn the samples. Any other failure, such as a wrong address or password, leaves them waiting. */
-    private static final Set<Integer> REJECTIONS = Set.of(400, 409, 413, 422);
+    /** A batch from the log, the position after it, and whether more is waiting. */
+    private record Unsent(Batch batch, long next, boolean more) {}
 
     /** Of the samples of all destinations. */
     record Counts(AtomicLong sent, AtomicLong rejected) {}
@@ -63,6 +59,7 @@ final class RemoteWriter {
     private final Counts counts;
     private final Clock clock;
     private final AdoptedBacklog adopted;
+    private final Set<Long> adoptedDone = new HashSet<>();
     private final RequestSplitter splitter;
     private volatile Optional<Rejected> rejected = Optional.empty();
     private volatile Optional<Waiting> waiting = Optional.empty();
@@ -110,40 +107,24 @@ final class RemoteWriter {
                 .map(Waiting::oldestMillis);
     }
 
-    private void noteWaiting(List<RemoteWriteSeries> series) {
-        series.stream().flatMapToLong(RemoteWriteEncoder::times).min().ifPresent(oldest -> {
+    private void noteWaiting(Batch batch) {
+        batch.oldestMillis().ifPresent(oldest -> {
             Waiting before = waiting.orElse(new Waiting(oldest, clock.monotonicNanos()));
             waiting = Optional.of(new Waiting(Math.min(oldest, before.oldestMillis()), before.sinceNanos()));
         });
     }
 
-    /** Sends one page, or while it is backing off only notes the age of one. Blocks, and returns whether more is waiting. */
-    boolean sendNext(LogFollowers log, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels) {
+    /** Sends one batch, or while it is backing off only notes the age of one. Blocks, and returns whether more is waiting. */
+    boolean sendNext(LogFollowers log, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels)
+            throws InterruptedException {
         boolean due = clock.monotonicNanos() - dueNanos >= 0;
         try {
-            if (due && sendAdopted(destination)) {
-                return true;
+            if (due) {
+                return sendAdopted(destination) || sendOwn(log, destination, externalLabels);
             }
-            long position = due ? log.position(name) : Math.max(surveyed, log.position(name));
-            LogFollowers.Page page = log.read(position, SAMPLES_PER_REQUEST);
-            List<RemoteWriteSeries> series = encode(page, destination, externalLabels);
-            noteWaiting(series);
-            surveyed = Math.max(surveyed, page.next());
-            if (!due) {
-                return page.more();
-            }
-            if (!series.isEmpty() && !send(destination, series)) {
-                return false;
-            }
-            if (page.next() != position) {
-                log.advance(name, page.next());
-            }
-            if (!page.more()) {
-                waiting = Optional.empty();
-                problem = Optional.empty();
-            }
-            return page.more();
-        } catch (IOException | StorageException | CompletionException | CallFailure failed) {
+            return read(log, Math.max(surveyed, log.position(name)), Long.MAX_VALUE, destination, externalLabels)
+                    .more();
+        } catch (IOException | StorageException | CallFailure failed) {
             if (due) {
                 backOff(destination, CallFailure.of(failed).getMessage(), Duration.ZERO);
             }
@@ -152,48 +133,89 @@ final class RemoteWriter {
     }
 
     /** These samples are older, so they go first. Returns whether there were any. */
-    private boolean sendAdopted(RemoteWriteConfig.Destination destination) throws IOException {
-        List<RemoteWriteSeries> series = adopted.peek();
-        noteWaiting(series);
-        if (!series.isEmpty() && send(destination, series)) {
+    private boolean sendAdopted(RemoteWriteConfig.Destination destination)
+            throws IOException, StorageException, InterruptedException {
+        Batch batch = adopted.peek();
+        noteWaiting(batch);
+        if (batch.samples() > 0 && send(destination, batch, adoptedDone, () -> {})) {
             adopted.advance();
+            adoptedDone.clear();
         }
-        return !series.isEmpty();
+        return batch.samples() > 0;
     }
 
-    private static List<RemoteWriteSeries> encode(
-            LogFollowers.Page page, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels) {
-        List<RemoteWriteSeries> series = new ArrayList<>();
-        for (LogFollowers.Entry entry : page.series()) {
-            Labels labels = Labels.wrap(entry.labelPairs().toArray(String[]::new));
-            if (!labels.metricName().equals(LocalSeries.HIDDEN)) {
-                RemoteWriteEncoder.series(
-                                labels, StoredSeries.wrap(entry.points(), new Samples()), destination, externalLabels)
-                        .ifPresent(series::add);
+    private boolean sendOwn(
+            LogFollowers log, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels)
+            throws IOException, StorageException, InterruptedException {
+        long position = log.position(name);
+        Checkpoint earlier = Checkpoint.decode(log.note(name));
+        Unsent unsent = read(log, position, earlier.end(), destination, externalLabels);
+        if (unsent.batch().samples() > 0) {
+            Checkpoint checkpoint = new Checkpoint(unsent.next(), earlier.done());
+            BatchSender.Saver saver = () -> log.advance(name, position, checkpoint.encode());
+            saver.save();
+            if (!send(destination, unsent.batch(), checkpoint.done(), saver)) {
+                return false;
             }
         }
-        return series;
+        // More waits without a step forward if the rows of the checkpoint were deleted for lack of room.
+        if (unsent.next() != position || unsent.more()) {
+            log.advance(name, unsent.next());
+        }
+        if (!unsent.more()) {
+            waiting = Optional.empty();
+            problem = Optional.empty();
+        }
+        return unsent.more();
     }
 
-    /** Delivers series, and ends the back-off if that succeeds. */
-    private boolean send(RemoteWriteConfig.Destination destination, List<RemoteWriteSeries> series) {
+    private Unsent read(
+            LogFollowers log,
+            long position,
+            long end,
+            RemoteWriteConfig.Destination destination,
+            Map<String, String> externalLabels)
+            throws StorageException {
+        synchronized (READING) {
+            LogFollowers.Page page = log.read(position, end, Batch.SAMPLES);
+            Batch batch = Batch.of(page, destination, externalLabels);
+            noteWaiting(batch);
+            surveyed = Math.max(surveyed, page.next());
+            return new Unsent(batch, page.next(), page.more());
+        }
+    }
+
+    /** Returns whether the batch is done with, and begins or ends the back-off. */
+    private boolean send(
+            RemoteWriteConfig.Destination destination, Batch batch, Set<Long> done, BatchSender.Saver saver)
+            throws IOException, StorageException, InterruptedException {
         Optional<Rejected> before = rejected;
-        boolean done = deliver(destination, series);
+        int doneBefore = done.size();
+        BatchSender sender = new BatchSender(
+                client.repeating(destination.access(), request(destination), destination.timeout()),
+                splitter,
+                (samples, response) -> count(destination, samples, response));
+        Optional<BatchSender.Failure> failure = sender.send(batch, done, saver, problem.isPresent());
         if (!rejected.equals(before)) {
             LOG.warn(
                     "{} rejected samples with {}",
                     destination,
                     rejected.orElseThrow().reason());
         }
-        if (done) {
-            problem = Optional.empty();
+        if (done.size() > doneBefore) {
             backoffSeconds = 0;
         }
-        return done;
+        if (failure.isPresent()) {
+            Optional<Duration> requested =
+                    failure.get().response().flatMap(response -> HttpDelivery.retryAfter(response, clock.wallMillis()));
+            backOff(destination, failure.get().reason(), requested.orElse(Duration.ZERO));
+        } else {
+            problem = Optional.empty();
+        }
+        return failure.isEmpty();
     }
 
-    /** Returns whether these series are done with. */
-    private boolean deliver(RemoteWriteConfig.Destination destination, List<RemoteWriteSeries> series) {
+    private static Request request(RemoteWriteConfig.Destination destination) {
         Map<String, String> headers = new LinkedHashMap<>(destination.headers());
         headers.putAll(Map.of(
                 "Content-Type",
@@ -202,40 +224,21 @@ final class RemoteWriter {
                 "snappy",
                 "X-Prometheus-Remote-Write-Version",
                 "0.1.0"));
-        Response response = client.send(
-                        destination.access(),
-                        new Request("POST", destination.url(), headers, RemoteWriteEncoder.request(series)),
-                        destination.timeout(),
-                        Set.of(HttpCall.Option.KEEP_BODY))
-                .join();
-        long samples = series.stream()
-                .mapToLong(each -> each.getSamplesCount() + (long) each.getHistogramsCount())
-                .sum();
+        return new Request("POST", destination.url(), headers, ByteString.EMPTY);
+    }
+
+    private void count(RemoteWriteConfig.Destination destination, int samples, Response response) {
         if (response.status() / 100 == 2) {
             counts.sent().addAndGet(samples);
-        } else if (REJECTIONS.contains(response.status())) {
+        } else {
             String body = Escape.truncate(response.body().toStringUtf8().strip(), 300);
-            boolean tooLarge = response.status() == 413;
-            // Mimir stores the other samples of a request by itself.
-            List<List<RemoteWriteSeries>> halves =
-                    tooLarge || !body.contains("err-mimir-") ? splitter.split(series, tooLarge) : List.of();
-            if (!halves.isEmpty()) {
-                return deliver(destination, halves.get(0)) && deliver(destination, halves.get(1));
-            }
             counts.rejected().addAndGet(samples);
             rejected = Optional.of(new Rejected(
                     samples + rejectedLately().map(Rejected::samples).orElse(0L),
                     destination.toString(),
                     "HTTP status " + response.status() + ": " + Escape.line(CredentialMasker.mask(body)),
                     clock.monotonicNanos()));
-        } else {
-            backOff(
-                    destination,
-                    "HTTP status " + response.status(),
-                    HttpDelivery.retryAfter(response, clock.wallMillis()).orElse(Duration.ZERO));
-            return false;
         }
-        return true;
     }
 
     private void backOff(RemoteWriteConfig.Destination destination, String reason, Duration requested) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteWriters implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration TRIM_PERIOD = Duration.ofMinutes(1);
+
+    /** For the replies to requests under way, which the next start would otherwise repeat. */
+    private static final Duration STOP_WAIT = Duration.ofSeconds(2);
 
     /** Unsent samples may use this part of the store's disk budget. */
     private static final int BACKLOG_DIVISOR = 4;
@@ -135,6 +139,8 @@ public final class RemoteWriters implements AutoCloseable {
             }
         } catch (StorageException unopened) {
             // The store reports its own problems.
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
         } finally {
             running.remove(name);
         }
@@ -150,6 +156,12 @@ public final class RemoteWriters implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        threads.shutdown();
+        try {
+            threads.awaitTermination(STOP_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
         threads.shutdownNow();
         if (http != null) {
             http.close();

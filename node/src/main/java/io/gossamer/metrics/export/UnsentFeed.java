@@ -3,7 +3,6 @@ package io.gossamer.metrics.export;
 import com.google.protobuf.ByteString;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.metrics.copy.SeriesFeed;
-import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.scrape.ScrapeConfig;
 import io.gossamer.metrics.series.StoredSeries;
 import io.gossamer.mirror.Copy;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,8 +77,8 @@ record UnsentFeed(
         }
         Map<String, String> external =
                 config.get().section(ScrapeConfig.SECTION).externalLabels();
-        AdoptedBacklog.Source source =
-                out -> series.select(List.of(), sinceMillis, Long.MAX_VALUE, (labels, samples) -> parts(samples)
+        AdoptedBacklog.Source source = out -> series.select(
+                List.of(), sinceMillis, Long.MAX_VALUE, (labels, samples) -> RemoteWriteEncoder.parts(samples)
                         .forEach(part -> RemoteWriteEncoder.series(labels, part, destination, external)
                                 .ifPresent(out)));
         try {
@@ -89,17 +87,5 @@ record UnsentFeed(
         } catch (IOException | UncheckedIOException e) {
             throw new StorageException("cannot write to " + directory + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Each fits a request. */
-    private static List<Samples> parts(Samples samples) {
-        List<Samples> parts = new ArrayList<>();
-        for (int i = 0; i < samples.size(); i++) {
-            if (i % RemoteWriter.SAMPLES_PER_REQUEST == 0) {
-                parts.add(new Samples());
-            }
-            parts.get(parts.size() - 1).add(samples, i);
-        }
-        return parts;
     }
 }

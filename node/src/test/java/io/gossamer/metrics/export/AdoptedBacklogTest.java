@@ -7,6 +7,7 @@ import io.gossamer.proto.RemoteWriteSeries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AdoptedBacklogTest {
     private static final String NAME = "../far away";
-    private static final List<RemoteWriteSeries> SERIES = IntStream.range(0, 2_500)
+    private static final List<RemoteWriteSeries> SERIES = IntStream.range(0, Batch.SAMPLES + 500)
             .mapToObj(i -> RequestSplitterTest.series("a", i, 1))
             .toList();
 
@@ -26,18 +27,26 @@ class AdoptedBacklogTest {
         return new AdoptedBacklog(directory, NAME).add("n1", SERIES::forEach, bytesMax);
     }
 
+    private static List<RemoteWriteSeries> peek(AdoptedBacklog backlog) throws IOException {
+        List<RemoteWriteSeries> series = new ArrayList<>();
+        for (List<Batch.Payload> shard : backlog.peek().shards()) {
+            series.addAll(RemoteWriteEncoder.decode(shard.get(0).body()));
+        }
+        return series;
+    }
+
     @Test
     void requestsWaitForTheirDestinationUntilTheyAreSent() throws IOException {
-        assertThat(List.of(add(1 << 20), add(1 << 20))).containsOnly(true);
+        assertThat(List.of(add(8 << 20), add(8 << 20))).containsOnly(true);
         AdoptedBacklog.retain(directory, Set.of(NAME));
         AdoptedBacklog backlog = new AdoptedBacklog(directory, NAME);
 
-        assertThat(new AdoptedBacklog(directory, "other").peek()).isEmpty();
-        assertThat(backlog.peek()).isEqualTo(SERIES.subList(0, 2_000)).isEqualTo(backlog.peek());
+        assertThat(new AdoptedBacklog(directory, "other").peek().shards()).isEmpty();
+        assertThat(peek(backlog)).isEqualTo(SERIES.subList(0, Batch.SAMPLES)).isEqualTo(peek(backlog));
         backlog.advance();
-        assertThat(backlog.peek()).isEqualTo(SERIES.subList(2_000, 2_500));
+        assertThat(peek(backlog)).isEqualTo(SERIES.subList(Batch.SAMPLES, SERIES.size()));
         backlog.advance();
-        assertThat(backlog.peek()).isEmpty();
+        assertThat(backlog.peek().shards()).isEmpty();
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -48,6 +57,6 @@ class AdoptedBacklogTest {
         AdoptedBacklog backlog = new AdoptedBacklog(directory, NAME);
 
         assertThatThrownBy(backlog::peek).hasMessageContaining("damaged");
-        assertThat(backlog.peek()).isEmpty();
+        assertThat(backlog.peek().shards()).isEmpty();
     }
 }

@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -90,40 +93,74 @@ public final class LogFollowers {
     }
 
     public void advance(String name, long position) throws StorageException {
+        advance(name, position, new byte[0]);
+    }
+
+    /** Keeps a reader's own note with its position. The note comes first, because release 0.5 reads the last eight bytes. */
+    public void advance(String name, long position, byte[] note) throws StorageException {
         store.database.change(handle -> {
             handle.db()
-                    .put(
-                            handle.family(Family.DEFAULT),
-                            handle.writeOptions(),
-                            positionKey(name),
-                            SampleLog.key(position));
+                    .put(handle.family(Family.DEFAULT), handle.writeOptions(), positionKey(name), key(note, position));
             return true;
         });
     }
 
-    /** Reads whole rows until it has {@code samples}. */
-    public Page read(long position, int samples) throws StorageException {
+    /** The note that came with the reader's position, which may be empty. */
+    public byte[] note(String name) throws StorageException {
         return store.database.read(handle -> {
-            // Rows move from the log to the backlog, so none is missed in this order.
-            Page recent = read(handle, Family.SERIES_LOG, new byte[0], position, samples);
-            Page older = read(handle, Family.DEFAULT, BACKLOG, position, samples);
-            return older.next() == position ? recent : new Page(older.series(), older.next(), true);
+            byte[] value = handle.db().get(handle.family(Family.DEFAULT), positionKey(name));
+            return value == null ? new byte[0] : Arrays.copyOf(value, value.length - Long.BYTES);
         });
     }
 
-    private Page read(RocksHandle handle, Family family, byte[] prefix, long position, int samples)
-            throws RocksDBException {
-        Map<Integer, Points> byId = new LinkedHashMap<>();
-        long[] next = {position};
+    public Page read(long position, int samples) throws StorageException {
+        return read(position, Long.MAX_VALUE, samples);
+    }
+
+    /** Reads whole rows before {@code end} until it has {@code samples}. A flush does not change what a range gives. */
+    public Page read(long position, long end, int samples) throws StorageException {
+        return store.database.read(handle -> {
+            // Rows move from the log to the backlog, so none is missed in this order.
+            SortedMap<Long, byte[]> rows = rows(handle, Family.SERIES_LOG, new byte[0], position, samples);
+            rows.putAll(rows(handle, Family.DEFAULT, BACKLOG, position, samples));
+            Map<Integer, Points> byId = new LinkedHashMap<>();
+            long next = position;
+            long[] left = {samples};
+            for (Map.Entry<Long, byte[]> row : rows.headMap(end).entrySet()) {
+                if (left[0] <= 0) {
+                    break;
+                }
+                SampleLog.decode(row.getValue(), (id, time, value, payload) -> {
+                    byId.computeIfAbsent(id, absent -> new Points(1)).add(time, value, payload);
+                    left[0] -= weight(payload);
+                });
+                next = row.getKey() + 1;
+            }
+            return new Page(
+                    entries(handle, byId),
+                    next,
+                    left[0] <= 0 || !rows.tailMap(next).isEmpty());
+        });
+    }
+
+    private static int weight(byte @Nullable [] payload) {
+        return 1 + (payload == null ? 0 : payload.length / 128);
+    }
+
+    private static SortedMap<Long, byte[]> rows(
+            RocksHandle handle, Family family, byte[] prefix, long position, int samples) throws RocksDBException {
+        SortedMap<Long, byte[]> rows = new TreeMap<>();
         long[] left = {samples};
         Rows.scan(handle, family, prefix, key(prefix, position), (key, row) -> {
-            SampleLog.decode(row.value(), (id, time, value, payload) -> {
-                byId.computeIfAbsent(id, absent -> new Points()).add(time, value, payload);
-                left[0] -= 1 + (payload == null ? 0 : payload.length / 128);
-            });
-            next[0] = positionOf(key) + 1;
+            byte[] encoded = row.value();
+            rows.put(positionOf(key), encoded);
+            SampleLog.decode(encoded, (id, time, value, payload) -> left[0] -= weight(payload));
             return left[0] > 0;
         });
+        return rows;
+    }
+
+    private List<Entry> entries(RocksHandle handle, Map<Integer, Points> byId) throws RocksDBException {
         List<Entry> found = new ArrayList<>();
         for (Map.Entry<Integer, Points> entry : byId.entrySet()) {
             Series series;
@@ -136,7 +173,7 @@ public final class LogFollowers {
                 found.add(new Entry(List.of(series.labels.pairs), entry.getValue()));
             }
         }
-        return new Page(found, next[0], left[0] <= 0);
+        return found;
     }
 
     /** Forgets all other readers, and deletes what all have read. Returns whether unread samples had to go too. */

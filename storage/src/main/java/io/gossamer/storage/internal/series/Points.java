@@ -8,11 +8,20 @@ public final class Points {
     /** The NaN with which Prometheus marks the end of a series. */
     static final long STALE_BITS = 0x7ff0000000000002L;
 
-    long[] times = new long[16];
-    double[] values = new double[16];
+    long[] times;
+    double[] values;
     int size;
     long rolledUpUntil = Long.MIN_VALUE;
     private byte @Nullable [] @Nullable [] payloads;
+
+    public Points() {
+        this(16);
+    }
+
+    Points(int capacity) {
+        times = new long[capacity];
+        values = new double[capacity];
+    }
 
     public int size() {
         return size;
