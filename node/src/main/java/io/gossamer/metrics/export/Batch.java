@@ -85,7 +85,8 @@ final class Batch {
         unpacked.add(series);
         unpackedSamples += RemoteWriteEncoder.count(series);
         unpackedBytes += series.getSerializedSize();
-        RemoteWriteEncoder.times(series).forEach(times);
+        series.getSamplesList().forEach(sample -> times.accept(sample.getTimestamp()));
+        series.getHistogramsList().forEach(sample -> times.accept(sample.getTimestamp()));
     }
 
     private void pack() {

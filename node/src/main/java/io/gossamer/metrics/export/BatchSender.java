@@ -61,8 +61,9 @@ final class BatchSender {
      *
      * @param done the digests of the finished requests, which are skipped; this adds to them
      * @param probeFirst whether to begin with a single request, to spare a store that has just failed
+     * @param meanwhile runs once while the first requests are under way
      */
-    Optional<Failure> send(Batch batch, Set<Long> done, Saver saver, boolean probeFirst)
+    Optional<Failure> send(Batch batch, Set<Long> done, Saver saver, boolean probeFirst, Runnable meanwhile)
             throws IOException, StorageException, InterruptedException {
         for (List<Payload> requests : batch.shards()) {
             Shard shard = new Shard(new ArrayDeque<>(requests), new ArrayDeque<>());
@@ -71,6 +72,7 @@ final class BatchSender {
         }
         Optional<Failure> failure = Optional.empty();
         fill(probeFirst ? 1 : REQUESTS_MAX);
+        meanwhile.run();
         while (underWay > 0) {
             Reply reply = replies.take();
             underWay--;

@@ -13,10 +13,10 @@ import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.database.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -37,7 +37,7 @@ final class RemoteWriteEncoder {
     /** The labels under which the destination gets a series, if it does. */
     static Optional<Labels> labels(
             Labels stored, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels) {
-        Map<String, String> labels = new TreeMap<>(externalLabels);
+        Map<String, String> labels = new HashMap<>(externalLabels);
         labels.putAll(stored.toMap());
         labels.values().removeIf(String::isEmpty);
         return RelabelRule.applyAll(destination.rules(), labels) && !labels.isEmpty()
@@ -49,9 +49,11 @@ final class RemoteWriteEncoder {
     static Optional<RemoteWriteSeries> series(
             Labels labels, Samples samples, RemoteWriteConfig.Destination destination) {
         RemoteWriteSeries.Builder series = RemoteWriteSeries.newBuilder();
-        labels.toMap()
-                .forEach((name, value) -> series.addLabels(
-                        RemoteWriteSeries.Label.newBuilder().setName(name).setValue(value)));
+        String[] pairs = labels.toArray();
+        for (int i = 0; i < pairs.length; i += 2) {
+            series.addLabels(
+                    RemoteWriteSeries.Label.newBuilder().setName(pairs[i]).setValue(pairs[i + 1]));
+        }
         for (int i = 0; i < samples.size(); i++) {
             Histogram histogram = samples.histogram(i);
             if (histogram == null) {

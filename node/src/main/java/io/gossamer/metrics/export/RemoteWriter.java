@@ -45,6 +45,10 @@ final class RemoteWriter {
     /** A batch from the log, the position after it, and whether more is waiting. */
     private record Unsent(Batch batch, long next, boolean more) {}
 
+    /** What decides the content of a batch. */
+    private record BatchKey(
+            long position, RemoteWriteConfig.Destination destination, Map<String, String> externalLabels) {}
+
     /** Of the samples of all destinations. */
     record Counts(AtomicLong sent, AtomicLong rejected) {}
 
@@ -66,6 +70,9 @@ final class RemoteWriter {
 
     /** The position up to which {@link #waiting} covers the log. */
     private long surveyed;
+
+    /** The next batch, if it was prepared while the last one was under way. */
+    private Map<BatchKey, Unsent> ahead = Map.of();
 
     private long backoffSeconds;
     private long dueNanos;
@@ -137,7 +144,7 @@ final class RemoteWriter {
             throws IOException, StorageException, InterruptedException {
         Batch batch = adopted.peek();
         noteWaiting(batch);
-        if (batch.samples() > 0 && send(destination, batch, adoptedDone, () -> {})) {
+        if (batch.samples() > 0 && send(destination, batch, adoptedDone, () -> {}, () -> {})) {
             adopted.advance();
             adoptedDone.clear();
         }
@@ -149,12 +156,19 @@ final class RemoteWriter {
             throws IOException, StorageException, InterruptedException {
         long position = log.position(name);
         Checkpoint earlier = Checkpoint.decode(log.note(name));
-        Unsent unsent = read(log, position, earlier.end(), destination, externalLabels);
+        Unsent prepared = ahead.get(new BatchKey(position, destination, externalLabels));
+        ahead = Map.of();
+        Unsent unsent = prepared != null ? prepared : read(log, position, earlier.end(), destination, externalLabels);
         if (unsent.batch().samples() > 0) {
             Checkpoint checkpoint = new Checkpoint(unsent.next(), earlier.done());
             BatchSender.Saver saver = () -> log.advance(name, position, checkpoint.encode());
             saver.save();
-            if (!send(destination, unsent.batch(), checkpoint.done(), saver)) {
+            if (!send(
+                    destination,
+                    unsent.batch(),
+                    checkpoint.done(),
+                    saver,
+                    () -> readAhead(log, unsent, destination, externalLabels))) {
                 return false;
             }
         }
@@ -167,6 +181,22 @@ final class RemoteWriter {
             problem = Optional.empty();
         }
         return unsent.more();
+    }
+
+    private void readAhead(
+            LogFollowers log,
+            Unsent current,
+            RemoteWriteConfig.Destination destination,
+            Map<String, String> externalLabels) {
+        if (!current.more() || problem.isPresent()) {
+            return;
+        }
+        try {
+            Unsent next = read(log, current.next(), Long.MAX_VALUE, destination, externalLabels);
+            ahead = Map.of(new BatchKey(current.next(), destination, externalLabels), next);
+        } catch (StorageException | CallFailure failed) {
+            // The batch is read again in its turn, which reports the failure.
+        }
     }
 
     private Unsent read(
@@ -187,7 +217,11 @@ final class RemoteWriter {
 
     /** Returns whether the batch is done with, and begins or ends the back-off. */
     private boolean send(
-            RemoteWriteConfig.Destination destination, Batch batch, Set<Long> done, BatchSender.Saver saver)
+            RemoteWriteConfig.Destination destination,
+            Batch batch,
+            Set<Long> done,
+            BatchSender.Saver saver,
+            Runnable meanwhile)
             throws IOException, StorageException, InterruptedException {
         Optional<Rejected> before = rejected;
         int doneBefore = done.size();
@@ -195,7 +229,7 @@ final class RemoteWriter {
                 client.repeating(destination.access(), request(destination), destination.timeout()),
                 splitter,
                 (samples, response) -> count(destination, samples, response));
-        Optional<BatchSender.Failure> failure = sender.send(batch, done, saver, problem.isPresent());
+        Optional<BatchSender.Failure> failure = sender.send(batch, done, saver, problem.isPresent(), meanwhile);
         if (!rejected.equals(before)) {
             LOG.warn(
                     "{} rejected samples with {}",
