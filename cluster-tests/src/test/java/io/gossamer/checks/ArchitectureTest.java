@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,10 +27,18 @@ class ArchitectureTest {
             .importPackages(Layers.ROOT);
 
     @Test
-    void noPackageUsesAHigherLayer() {
+    void eachPackageUsesOnlyThoseListedForIt() {
         assertNoDependency(
-                (from, to) -> Layers.isWithin(to, Layers.ROOT) && Layers.rank(to) > Layers.rank(from),
-                "that is a higher layer: pass the value in, publish an event, or change the package's layer in Layers");
+                (from, to) -> Layers.isWithin(to, Layers.ROOT)
+                        && !Layers.mayUse(Layers.prefix(from, 1), Layers.prefix(to, 1)),
+                "Layers.MAY_USE does not list it: pass the value in, publish an event, or add it there");
+    }
+
+    @Test
+    void onlyTheWiringMayUseACollector() {
+        assertThat(Layers.NODE)
+                .filteredOn(user -> !Collections.disjoint(Layers.MAY_USE.get(user), Layers.COLLECTORS))
+                .hasSameElementsAs(Layers.WIRING);
     }
 
     @Test
@@ -40,6 +49,10 @@ class ArchitectureTest {
     @Test
     void packagesOneLevelDownInNodeFormNoCycle() {
         slices().assignedFrom(new Packages(2)).should().beFreeOfCycles().check(CLASSES);
+        slices().matching(Layers.ROOT + ".workloads.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES);
     }
 
     @Test
@@ -49,7 +62,7 @@ class ArchitectureTest {
                         .distinct())
                 .allMatch(name ->
                         Layers.LIBRARIES.contains(name) || Layers.NODE.contains(name) || Layers.TOOLING.contains(name));
-        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(20);
+        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(25);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.gossamer.checks;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The dependency rules that {@link ArchitectureTest} enforces. Package names are relative to {@code io.gossamer}. */
 final class Layers {
@@ -10,9 +11,45 @@ final class Layers {
     /** The top-level packages of the Maven modules {@code protocol} and {@code storage}. */
     static final List<String> LIBRARIES = names("model time proto wire coordinate linkstate swim flight storage");
 
-    /** The top-level packages of {@code node}, from the bottom up. Each may use the libraries and those before it. */
-    static final List<String> NODE = names(
-            "text config core control aggregate detect network notify alerting mirror history topology host metrics tracing logs kubernetes diagnosis daemon cli");
+    /** What each top-level package of {@code node} may use, besides the libraries. */
+    static final Map<String, List<String>> MAY_USE = table("""
+            text:
+            config: text
+            core: text config
+            control: text config core
+            aggregate: control
+            detect: text control aggregate
+            network: text config core control aggregate detect
+            notify: text config core control detect
+            alerting: text config core control aggregate detect network notify
+            mirror: text config core control
+            history: text config core control network notify alerting mirror
+            topology: text
+            promql: text config core
+            telemetry: text config core notify mirror
+            traceql: text core telemetry
+            inventory: text config core detect alerting mirror topology
+            services: text config core control aggregate detect network alerting topology telemetry
+            host: text config core control aggregate detect network alerting mirror history topology inventory
+            metrics: text config core control aggregate detect network notify alerting mirror history promql telemetry inventory
+            tracing: text config core network notify mirror history topology telemetry traceql inventory services
+            logs: text config core history topology promql telemetry traceql inventory services
+            workloads: text config core control aggregate detect alerting history topology telemetry inventory
+            diagnosis: text config core control aggregate detect notify alerting mirror history topology promql telemetry inventory services
+            daemon: text config core control aggregate network notify alerting mirror history promql telemetry traceql inventory services \
+                host metrics tracing logs workloads diagnosis
+            cli: text config core control network alerting history promql telemetry inventory logs daemon
+            """);
+
+    static final List<String> NODE = List.copyOf(MAY_USE.keySet());
+
+    /** Only {@link #WIRING} may use these. What two of them share lies below them. */
+    static final List<String> COLLECTORS = names("tracing logs metrics host workloads");
+
+    static final List<String> WIRING = names("daemon cli");
+
+    /** It holds only the released {@code SpanProcessor}, which cannot move to the package that it belongs to. */
+    private static final String SPAN_PLUGINS = ROOT + ".tracing.clean";
 
     /** The top-level packages of {@code cluster-tests}, which may use everything. */
     static final List<String> TOOLING = names("cluster replay swarm sim lab bench");
@@ -30,7 +67,7 @@ final class Layers {
 
     /** The packages of spans, logs and sockets, which {@link #CAUSE_LOGIC} may not use. */
     static final List<String> SOURCE_DATA =
-            names("storage logs host.programs tracing.query tracing.tree tracing.requests"
+            names("storage logs host.programs tracing telemetry services.requests core.os"
                     + " diagnosis.spans diagnosis.sample diagnosis.source");
 
     /** Pure packages whose subpackages are not pure. */
@@ -48,7 +85,7 @@ final class Layers {
             "com.nimbusds",
             names("control.security.oidc"),
             "io.fabric8",
-            names("kubernetes.api"),
+            names("workloads.kubernetes.api"),
             "picocli",
             names("cli"),
             "io.modelcontextprotocol",
@@ -66,14 +103,17 @@ final class Layers {
 
     /** The first {@code depth} parts of a package's name below {@link #ROOT}. */
     static String prefix(String packageName, int depth) {
-        List<String> parts = List.of(packageName.substring(ROOT.length() + 1).split("\\."));
+        String home = packageName.equals(SPAN_PLUGINS) ? ROOT + ".telemetry.clean" : packageName;
+        List<String> parts = List.of(home.substring(ROOT.length() + 1).split("\\."));
         return String.join(".", parts.subList(0, Math.min(depth, parts.size())));
     }
 
-    /** A package may use those of the same or a lower rank. */
-    static int rank(String packageName) {
-        String topLevel = prefix(packageName, 1);
-        return TOOLING.contains(topLevel) ? NODE.size() : NODE.indexOf(topLevel);
+    /** Both are top-level packages. */
+    static boolean mayUse(String user, String used) {
+        return user.equals(used)
+                || TOOLING.contains(user)
+                || LIBRARIES.contains(used)
+                || MAY_USE.getOrDefault(user, List.of()).contains(used);
     }
 
     static boolean isPure(String packageName) {
@@ -86,6 +126,12 @@ final class Layers {
 
     static boolean isWithin(String packageName, String parent) {
         return packageName.equals(parent) || packageName.startsWith(parent + ".");
+    }
+
+    private static Map<String, List<String>> table(String rows) {
+        return rows.lines()
+                .map(row -> List.of(row.split("[: ]+")))
+                .collect(Collectors.toMap(row -> row.get(0), row -> row.subList(1, row.size())));
     }
 
     private static List<String> names(String spaceSeparated) {

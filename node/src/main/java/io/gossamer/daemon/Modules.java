@@ -14,6 +14,7 @@ import io.gossamer.core.environment.StartupException;
 import io.gossamer.core.environment.SystemClock;
 import io.gossamer.core.events.EventFeed;
 import io.gossamer.core.events.EventLog;
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.logging.LoggingModule;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -28,6 +29,7 @@ import io.gossamer.daemon.config.MeshConfigModule;
 import io.gossamer.daemon.config.MeshConfigReplica;
 import io.gossamer.daemon.exporters.MonitoringModule;
 import io.gossamer.daemon.exporters.SpanSeriesModule;
+import io.gossamer.daemon.rules.RuleTelemetry;
 import io.gossamer.daemon.status.EventsModule;
 import io.gossamer.daemon.status.OverviewModule;
 import io.gossamer.daemon.status.QuarantineModule;
@@ -38,18 +40,19 @@ import io.gossamer.diagnosis.LastMinutesModule;
 import io.gossamer.diagnosis.TopologyModule;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.HistoryStore;
+import io.gossamer.history.changes.ChangesModule;
 import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.history.reports.ReportsModule;
 import io.gossamer.history.reports.TraceSource;
 import io.gossamer.host.alerts.HostAlertsModule;
-import io.gossamer.host.changes.ChangesModule;
 import io.gossamer.host.jobs.JobsModule;
 import io.gossamer.host.watch.HostWatchModule;
-import io.gossamer.kubernetes.KubernetesModule;
 import io.gossamer.logs.api.LogQueryModule;
-import io.gossamer.logs.api.RuleTelemetry;
 import io.gossamer.logs.follow.HostLogsModule;
+import io.gossamer.logs.format.LogParser;
+import io.gossamer.logs.query.LogQueries;
 import io.gossamer.metrics.MetricsModule;
+import io.gossamer.metrics.copy.SeriesFeed;
 import io.gossamer.metrics.rules.RulesModule;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.NodePorts;
@@ -60,12 +63,15 @@ import io.gossamer.network.paths.PathsModule;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.MeshGrpc;
+import io.gossamer.services.ServiceAlertsModule;
+import io.gossamer.services.requests.AccessLogs;
+import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.config.TracingConfig;
 import io.gossamer.time.Clock;
-import io.gossamer.tracing.TracingModule;
-import io.gossamer.tracing.alerts.ServiceAlertsModule;
 import io.gossamer.tracing.api.TraceQueryModule;
 import io.gossamer.tracing.changes.ChangeWatcher;
-import io.gossamer.tracing.config.TracingConfig;
+import io.gossamer.workloads.kubernetes.KubernetesModule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -141,26 +147,38 @@ final class Modules implements AutoCloseable {
                 context, membership, replication.control()::view, () -> config.section(TracingConfig.SECTION)
                         .limits()
                         .keptRetention());
-        TracingModule tracing = add(new TracingModule(
+        TelemetryModule telemetry = add(new TelemetryModule(
                 context, membership, mirror, registry.metrics().meters()));
+        Topic<List<LoggedRequest>> loggedRequests = AccessLogs.follow(telemetry, clock);
         MetricsModule metrics = add(new MetricsModule(
                 context,
                 membership,
                 () -> replication.consensus().view(),
                 mirror,
                 registry.metrics(),
-                tracing::requireSender,
-                tracing::isEnabled,
-                tracing::store));
-        tracing.keepMetricsIn(metrics.otlp());
-        ChangesModule changes = add(new ChangesModule(context, store, membership, tracing::requireSender, mirror));
+                telemetry::requireSender,
+                telemetry::isEnabled,
+                telemetry::store));
+        telemetry.keepMetricsIn(metrics.otlp());
+        ChangesModule changes = add(new ChangesModule(context, store, membership, telemetry::requireSender, mirror));
         HostsModule hosts =
-                add(new HostsModule(context, store, membership, links, instruments, tracing.spans(), mirror));
-        metrics.addSources(
-                hosts, store, replication.control()::view, List.of(tracing.spans(), tracing.loggedRequests()));
+                add(new HostsModule(context, store, membership, links, instruments, telemetry.spans(), mirror));
+        metrics.addSources(hosts, store, replication.control()::view, List.of(telemetry.spans(), loggedRequests));
         TraceQueryModule traceQuery = add(new TraceQueryModule(
-                context, membership, tracing, store.reader(), hosts.evidence(), instruments, mirror));
-        LogQueryModule logQuery = add(new LogQueryModule(context, membership, tracing, traceQuery));
+                context,
+                membership,
+                telemetry,
+                store.reader(),
+                hosts.evidence(),
+                instruments,
+                mirror,
+                SeriesFeed::stored,
+                loggedRequests));
+        LogQueryModule logQuery = add(new LogQueryModule(
+                context, membership, telemetry, traceQuery.queries(), traceQuery.shard()::name, traceQuery::routes));
+        traceQuery.shard().readLogsWith(logQuery.shard());
+        traceQuery.readCopiedLogsWith(logQuery::copyReader);
+        traceQuery.queries().findLogsWith(LogQueries::ofTrace);
         add(new PathsModule(context, membership, links));
 
         AlertingModule alerting = add(new AlertingModule(context, membership, replication, links));
@@ -168,8 +186,9 @@ final class Modules implements AutoCloseable {
         HostAlertsModule hostAlerts = add(new HostAlertsModule(context, membership, replication, alerting.detectors()));
         HostWatchModule hostWatch =
                 add(new HostWatchModule(context, membership, links, hosts, hostAlerts, changes.log()));
-        add(new HostLogsModule(context, hostWatch, tracing::storeHostLogs, tracing::acceptsFrom, tracing::isEnabled));
-        tracing.hostLogs().subscribe(hostWatch.journal()::add);
+        add(new HostLogsModule(
+                context, hostWatch, telemetry::storeHostLogs, telemetry::acceptsFrom, telemetry::isEnabled));
+        telemetry.hostLogs().subscribe(hostWatch.journal()::add);
         traceQuery.showPrograms(hostWatch.directory());
         KubernetesModule kubernetes = add(new KubernetesModule(
                 context,
@@ -178,10 +197,10 @@ final class Modules implements AutoCloseable {
                 alerting.detectors(),
                 hosts,
                 hostWatch,
-                tracing,
+                telemetry,
                 metrics,
                 changes.log()));
-        add(new JobsModule(context, membership, replication, alerting.detectors(), tracing::requireSender));
+        add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
 
@@ -194,21 +213,28 @@ final class Modules implements AutoCloseable {
                 alerting,
                 metrics,
                 RuleTelemetry.Settings.SECTION,
-                logQuery.forRules()));
+                new RuleTelemetry(traceQuery.traceQl(), logQuery.queries(), logQuery.shard(), telemetry::store)));
         add(new ReportsModule(
                 context,
                 membership,
                 replication,
                 history,
-                new TraceSource(tracing::store, traceQuery.queries()::serviceStats),
+                new TraceSource(telemetry::store, traceQuery.queries()::serviceStats),
                 rules::budgets,
                 alerting.mailer()));
-        add(new SpanSeriesModule(context, tracing, traceQuery));
-        add(new MonitoringModule(context, membership, replication, links, targets, tracing));
+        add(new SpanSeriesModule(context, telemetry, traceQuery));
+        add(new MonitoringModule(context, membership, replication, links, targets, telemetry, loggedRequests));
 
-        tracing.spans().subscribe(new ChangeWatcher(config.node().name(), clock, changes.log()::record)::add);
+        telemetry.spans().subscribe(new ChangeWatcher(config.node().name(), clock, changes.log()::record)::add);
         ServiceAlertsModule serviceAlerts = add(new ServiceAlertsModule(
-                context, membership, replication, links, alerting.detectors(), tracing, traceQuery.queries()));
+                context,
+                membership,
+                replication,
+                links,
+                alerting.detectors(),
+                telemetry,
+                loggedRequests,
+                traceQuery.queries()));
         AnalysisModule analysis =
                 add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
         TopologyModule topology = add(new TopologyModule(
@@ -216,8 +242,10 @@ final class Modules implements AutoCloseable {
                 membership,
                 alerting,
                 hostWatch,
-                tracing,
-                traceQuery,
+                telemetry,
+                loggedRequests,
+                LogParser::message,
+                traceQuery.queries(),
                 kubernetes,
                 metrics.stored(),
                 changes.log()));
@@ -227,8 +255,8 @@ final class Modules implements AutoCloseable {
                 replication,
                 alerting,
                 analysis,
-                tracing,
-                traceQuery,
+                telemetry,
+                traceQuery.queries(),
                 hosts.evidence(),
                 serviceAlerts.monitor(),
                 changes.log(),
@@ -257,7 +285,7 @@ final class Modules implements AutoCloseable {
     private void run() throws StartupException {
         MembershipModule membership = get(MembershipModule.class);
         ReplicationModule replication = get(ReplicationModule.class);
-        AccessPolicy policy = get(TracingModule.class)
+        AccessPolicy policy = get(TelemetryModule.class)
                 .recordingRefusals(get(SecurityModule.class).policy());
         ApiServers servers = open(new ApiServers(context, registry, policy));
         NodePorts ports = new Listeners(config)

@@ -7,9 +7,9 @@ import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.spans.Absent;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ServiceHealthReport.Silence;
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
-import io.gossamer.tracing.alerts.ServiceRule;
-import io.gossamer.tracing.alerts.Symptom;
+import io.gossamer.services.ServiceAlertConfig;
+import io.gossamer.services.ServiceRule;
+import io.gossamer.services.Symptom;
 import java.util.List;
 import java.util.Optional;
 

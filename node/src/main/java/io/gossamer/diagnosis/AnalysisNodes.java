@@ -13,7 +13,7 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.trace.Attributes;
-import io.gossamer.tracing.blame.Placement;
+import io.gossamer.telemetry.spans.Placement;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.time.Duration;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;
 import io.gossamer.diagnosis.spans.SlowThresholds;
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.services.ServiceAlertConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

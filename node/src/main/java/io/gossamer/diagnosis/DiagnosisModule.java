@@ -19,8 +19,8 @@ import io.gossamer.diagnosis.group.CauseDetector;
 import io.gossamer.diagnosis.group.Incidents;
 import io.gossamer.diagnosis.sample.LocalSampler;
 import io.gossamer.history.HistoryModule;
+import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.history.hosts.HostEvidence;
-import io.gossamer.host.changes.ChangeLog;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.CauseSampleGrpc;
 import io.gossamer.proto.CauseSampleReply;
@@ -29,12 +29,12 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.DiagnosisGrpc;
 import io.gossamer.proto.Incident;
 import io.gossamer.proto.ListIncidentsReply;
+import io.gossamer.services.ServiceAlertConfig;
+import io.gossamer.services.ServiceMonitor;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.TracingModule;
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
-import io.gossamer.tracing.alerts.ServiceMonitor;
-import io.gossamer.tracing.api.TraceQueryModule;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.query.StoreQueries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class DiagnosisModule implements NodeModule {
     private final NodeContext context;
     private final ReplicationModule replication;
     private final AlertingModule alerting;
-    private final TracingModule tracing;
+    private final TelemetryModule telemetry;
     private final HistoryModule history;
 
     private final RootCauseAnalysis analysis;
@@ -69,8 +69,8 @@ public final class DiagnosisModule implements NodeModule {
             ReplicationModule replication,
             AlertingModule alerting,
             AnalysisModule probes,
-            TracingModule tracing,
-            TraceQueryModule traces,
+            TelemetryModule telemetry,
+            StoreQueries traces,
             HostEvidence hosts,
             ServiceMonitor monitor,
             ChangeLog changes,
@@ -81,7 +81,7 @@ public final class DiagnosisModule implements NodeModule {
         this.context = context;
         this.replication = replication;
         this.alerting = alerting;
-        this.tracing = tracing;
+        this.telemetry = telemetry;
         queries = new WorkerPool(Niceness.threads("gossamer-diagnosis-query"), 1, context.apiTally());
         background = new WorkerPool(Niceness.threads("gossamer-diagnosis"), 1, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-diagnosis-sample"), 1, context.apiTally());
@@ -91,16 +91,16 @@ public final class DiagnosisModule implements NodeModule {
                 membership,
                 membership.relays().declare(CauseSampleGrpc.getReadCauseSampleMethod()),
                 this::readSample,
-                traces.queries()::nodeAt);
+                traces::nodeAt);
         Function<Duration, MeshEvidence> evidence =
-                timeout -> new MeshEvidence(new AnalysisNodes(nodes, timeout), traces.queries(), hosts, changes);
+                timeout -> new MeshEvidence(new AnalysisNodes(nodes, timeout), traces, hosts, changes);
         TopologyAnalysis topology = new TopologyAnalysis(context.clock(), this::control, monitor, neighbourhood);
         analysis = new RootCauseAnalysis(new RootCauseAnalysis.Sources(
                 context.clock(),
                 this::control,
                 config,
                 () -> evidence.apply(AnalysisNodes.QUERY_TIMEOUT),
-                traces.queries().memory(),
+                traces.memory(),
                 probes::diagnose,
                 topology));
         BackgroundAnalyst analyst = new BackgroundAnalyst(
@@ -114,7 +114,7 @@ public final class DiagnosisModule implements NodeModule {
                 context.clock(),
                 config,
                 background,
-                examples -> tracing.keep(examples, "cause"));
+                examples -> telemetry.keep(examples, "cause"));
         incidents = new CauseDetector(
                 analyst,
                 monitor,
@@ -192,10 +192,10 @@ public final class DiagnosisModule implements NodeModule {
     }
 
     private CauseSampleReply readSample(CauseSampleRequest request) {
-        Optional<TraceStore> store = tracing.store();
+        Optional<TraceStore> store = telemetry.store();
         try {
             return store.isPresent()
-                    ? LocalSampler.read(store.get(), tracing::metrics, request)
+                    ? LocalSampler.read(store.get(), telemetry::metrics, request)
                     : CauseSampleReply.newBuilder().setNoStore(true).build();
         } catch (StorageException failed) {
             throw new CallFailure(

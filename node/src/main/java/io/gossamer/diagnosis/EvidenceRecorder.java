@@ -3,11 +3,11 @@ package io.gossamer.diagnosis;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.config.RuleNames;
 import io.gossamer.core.events.Topic;
-import io.gossamer.host.changes.ChangeLog;
-import io.gossamer.host.watch.HostWatchModule;
+import io.gossamer.history.changes.ChangeLog;
+import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.storage.trace.LogEntry;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.telemetry.TelemetryModule;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +33,8 @@ final class EvidenceRecorder {
         this.file = file;
     }
 
-    static void attach(HostWatchModule host, TracingModule tracing, ChangeLog changes, Topic<MeshPicture> evaluations) {
+    static void attach(
+            LocalPrograms host, TelemetryModule telemetry, ChangeLog changes, Topic<MeshPicture> evaluations) {
         String file = System.getProperty("gossamer.evidence.file");
         if (file == null) {
             return;
@@ -43,7 +44,7 @@ final class EvidenceRecorder {
                 .subscribe(sample -> recorder.write(EvidenceFrame.newBuilder().setSockets(sample)));
         changes.observed()
                 .subscribe(change -> recorder.write(EvidenceFrame.newBuilder().setChange(change)));
-        tracing.hostLogs().subscribe(recorder::addLogs);
+        telemetry.hostLogs().subscribe(recorder::addLogs);
         evaluations.subscribe(recorder::addLeader);
     }
 

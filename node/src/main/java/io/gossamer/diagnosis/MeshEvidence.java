@@ -9,13 +9,13 @@ import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;
 import io.gossamer.diagnosis.spans.Explainer;
 import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.history.hosts.HostEvidence;
-import io.gossamer.host.changes.ChangeLog;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.QueryCoverage;
-import io.gossamer.tracing.query.TraceQueries;
+import io.gossamer.telemetry.query.StoreQueries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -30,12 +30,12 @@ final class MeshEvidence implements Evidence {
     private static final long BEFORE_NANOS = Duration.ofMinutes(5).toNanos();
 
     private final AnalysisNodes nodes;
-    private final TraceQueries queries;
+    private final StoreQueries queries;
     private final HostEvidence hosts;
     private final ChangeLog changes;
     private final Set<String> warnings = new TreeSet<>();
 
-    MeshEvidence(AnalysisNodes nodes, TraceQueries queries, HostEvidence hosts, ChangeLog changes) {
+    MeshEvidence(AnalysisNodes nodes, StoreQueries queries, HostEvidence hosts, ChangeLog changes) {
         this.nodes = nodes;
         this.queries = queries;
         this.hosts = hosts;

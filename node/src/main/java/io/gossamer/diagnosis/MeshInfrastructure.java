@@ -13,8 +13,8 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.HostFindingsReply;
 import io.gossamer.proto.TraceSummary;
-import io.gossamer.tracing.blame.Attribution;
-import io.gossamer.tracing.query.TraceQueries;
+import io.gossamer.telemetry.query.StoreQueries;
+import io.gossamer.telemetry.spans.CallVerdicts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class MeshInfrastructure implements Infrastructure {
     /** An onset this close to the start of the range may be older. */
     private static final long EDGE_MILLIS = 3_000;
 
-    private final TraceQueries queries;
+    private final StoreQueries queries;
     private final HostEvidence hosts;
     private final List<AlertRecord> alerts;
     private final TimeRange range;
@@ -46,7 +46,7 @@ final class MeshInfrastructure implements Infrastructure {
 
     /** @param alerts those that were firing in the range */
     MeshInfrastructure(
-            TraceQueries queries, HostEvidence hosts, List<AlertRecord> alerts, TimeRange range, TimeRange baseline) {
+            StoreQueries queries, HostEvidence hosts, List<AlertRecord> alerts, TimeRange range, TimeRange baseline) {
         this.queries = queries;
         this.hosts = hosts;
         this.alerts = alerts;
@@ -112,7 +112,7 @@ final class MeshInfrastructure implements Infrastructure {
         }
         Map<List<String>, List<CallAttribution>> byLink = examples.stream()
                 .flatMap(trace -> trace.getNetworkCallsList().stream()
-                        .filter(call -> Attribution.isFault(call)
+                        .filter(call -> CallVerdicts.isFault(call)
                                 && call.getWaitingServicesList().contains(calls.caller())
                                 && isPartOf(call, calls)
                                 && (calls.failed()

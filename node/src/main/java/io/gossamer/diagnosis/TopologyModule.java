@@ -2,6 +2,7 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alerting.AlertingModule;
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -14,22 +15,23 @@ import io.gossamer.diagnosis.source.RequestSource;
 import io.gossamer.diagnosis.source.SocketSource;
 import io.gossamer.diagnosis.source.TargetSource;
 import io.gossamer.diagnosis.source.UnitSource;
-import io.gossamer.host.HostQuery;
-import io.gossamer.host.changes.ChangeLog;
-import io.gossamer.host.watch.HostWatchModule;
-import io.gossamer.kubernetes.KubernetesModule;
-import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.history.changes.ChangeLog;
+import io.gossamer.inventory.LocalPrograms;
+import io.gossamer.inventory.Platform;
+import io.gossamer.mirror.HostQuery;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.ListChangesReply;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TopologyPart;
 import io.gossamer.proto.TopologyRequest;
 import io.gossamer.proto.TopologyShardGrpc;
+import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.query.StoreQueries;
 import io.gossamer.text.HostNames;
-import io.gossamer.tracing.TracingModule;
-import io.gossamer.tracing.api.TraceQueryModule;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -44,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,9 +60,9 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
 
     private final NodeContext context;
     private final MembershipModule membership;
-    private final TraceQueryModule traces;
+    private final StoreQueries traces;
     private final ChangeLog changes;
-    private final KubernetesModule kubernetes;
+    private final Platform platform;
     private final WorkerPool reader;
     private final HostQuery<TopologyRequest, TopologyPart> query;
 
@@ -74,13 +77,15 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
             NodeContext context,
             MembershipModule membership,
             AlertingModule alerting,
-            HostWatchModule host,
-            TracingModule tracing,
-            TraceQueryModule traces,
-            KubernetesModule kubernetes,
+            LocalPrograms host,
+            TelemetryModule telemetry,
+            Topic<List<LoggedRequest>> loggedRequests,
+            UnaryOperator<String> withoutLogHeader,
+            StoreQueries traces,
+            Platform platform,
             SeriesSource series,
             ChangeLog changes) {
-        this.kubernetes = kubernetes;
+        this.platform = platform;
         this.context = context;
         this.membership = membership;
         this.traces = traces;
@@ -88,19 +93,19 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         String node = context.config().node().name();
         LocalSources sources = new LocalSources(context.clock());
         host.sockets().subscribe(sources.add(new SocketSource(node))::add);
-        tracing.loggedRequests().subscribe(sources.add(new RequestSource(node, context.clock()))::add);
-        LogSource logs = sources.add(new LogSource(node, context.clock()));
-        tracing.hostLogs().subscribe(logs::add);
-        tracing.sentLogs().subscribe(logs::add);
+        loggedRequests.subscribe(sources.add(new RequestSource(node, context.clock()))::add);
+        LogSource logs = sources.add(new LogSource(node, context.clock(), withoutLogHeader));
+        telemetry.hostLogs().subscribe(logs::add);
+        telemetry.sentLogs().subscribe(logs::add);
         sources.add(new ExporterSource(node, series));
         sources.add(new UnitSource(node, host::failedUnits));
-        sources.add(kubernetes.source());
+        sources.add(platform.source());
 
         alerting.evaluations().subscribe(picture -> {
             probes = picture.targets();
             targets = picture.control().targets().values();
         });
-        EvidenceRecorder.attach(host, tracing, changes, alerting.evaluations());
+        EvidenceRecorder.attach(host, telemetry, changes, alerting.evaluations());
         reader = new WorkerPool(Niceness.threads("gossamer-topology"), 1, context.apiTally());
         query = new HostQuery<>(membership, TopologyShardGrpc.getReadTopologyMethod(), request -> {
             host.watchClosely();
@@ -116,12 +121,9 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     /** Only the name of a target is looked up in DNS. Any other comes from a log or a span, where a stranger may have put it. */
     @Override
     public Optional<String> nodeAt(String address) {
-        return kubernetes
-                .nodeAt(address)
-                .or(() -> traces.queries().nodeAt(address))
-                .or(() -> lookUp(address).stream()
-                        .flatMap(each -> traces.queries().nodeAt(each).stream())
-                        .findFirst());
+        return platform.nodeAt(address).or(() -> traces.nodeAt(address)).or(() -> lookUp(address).stream()
+                .flatMap(each -> traces.nodeAt(each).stream())
+                .findFirst());
     }
 
     private synchronized List<String> lookUp(String name) {

@@ -15,21 +15,18 @@ import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.history.HistoryStore;
 import io.gossamer.history.hosts.HostsModule;
+import io.gossamer.inventory.targets.Discovery;
+import io.gossamer.inventory.targets.ScrapeRegistry;
 import io.gossamer.metrics.builtin.HostSource;
 import io.gossamer.metrics.builtin.LinkSource;
 import io.gossamer.metrics.builtin.NodeSource;
 import io.gossamer.metrics.copy.CopiedSeries;
 import io.gossamer.metrics.copy.LostTargets;
 import io.gossamer.metrics.copy.SeriesFeed;
-import io.gossamer.metrics.discovery.Discovery;
 import io.gossamer.metrics.discovery.PeerTargets;
 import io.gossamer.metrics.export.RemoteWriters;
 import io.gossamer.metrics.ingest.RemoteWriteReceiver;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.otlp.OtlpStore;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.metrics.query.PrometheusApi;
 import io.gossamer.metrics.query.QueryService;
@@ -42,6 +39,10 @@ import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.metrics.series.SeriesService;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.RaftView;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.SeriesSource;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Scrapes and stores series, and answers PromQL. It starts no thread and opens no store until there is a job, a sample, a span or a query. */
-public final class MetricsModule implements NodeModule {
+public final class MetricsModule implements NodeModule, ScrapeRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsModule.class);
 
     private final NodeContext context;
@@ -164,13 +165,15 @@ public final class MetricsModule implements NodeModule {
     }
 
     /** Says how the entries under a {@code DiscoveryType}'s key are opened. Must be called before {@link #start}. */
+    @Override
     public void addDiscovery(ConfigKey<?> key, Discovery.Factory factory) {
         scraper.addDiscovery(key, factory);
     }
 
     /** Must be called before {@link #start}. */
-    public void addJob(BuiltInJob job) {
-        scraper.addJob(job);
+    @Override
+    public void addJob(ScrapeRegistry.Job job) {
+        scraper.addJob(new BuiltInJob(job.name(), job.settings(), job.targets()));
     }
 
     /** Where application metrics go. */

@@ -1,4 +1,4 @@
-/** Distributed tracing: applications send telemetry to the local node, and any node answers queries about it. */
+/** Queries of traces, and what is derived from spans. */
 @NullMarked
 package io.gossamer.tracing;
 

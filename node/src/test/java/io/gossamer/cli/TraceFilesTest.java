@@ -8,8 +8,8 @@ import io.gossamer.storage.trace.LogFilter;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Telemetry;
-import io.gossamer.tracing.TracingModule;
-import io.gossamer.tracing.codec.TraceFileReader;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.codec.TraceFileReader;
 import io.gossamer.waiting.OutsideData;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.io.IOException;
@@ -149,7 +149,7 @@ class TraceFilesTest {
         Set<Telemetry> sent = read(file);
         assertThat(sent).isNotEmpty();
         List<LogEntry> logs =
-                node.module(TracingModule.class).store().orElseThrow().logs(LogFilter.ANY, 0, Long.MAX_VALUE, 10_000);
+                node.module(TelemetryModule.class).store().orElseThrow().logs(LogFilter.ANY, 0, Long.MAX_VALUE, 10_000);
         for (LogEntry log : Otlp.only(LogEntry.class, sent)) {
             assertThat(logs)
                     .anyMatch(stored -> stored.log().getBody().equals(log.log().getBody())

@@ -14,13 +14,15 @@ import io.gossamer.diagnosis.source.LogSource;
 import io.gossamer.diagnosis.source.RequestSource;
 import io.gossamer.diagnosis.source.SocketSource;
 import io.gossamer.diagnosis.source.TargetSource;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
+import io.gossamer.logs.format.LogParser;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TopologyRequest;
+import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.time.Clock;
@@ -33,7 +35,6 @@ import io.gossamer.topology.Product;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.topology.Source;
 import io.gossamer.topology.Topology;
-import io.gossamer.tracing.requests.LoggedRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.util.Collections;
@@ -89,7 +90,7 @@ class SiteFaultsTest {
 
     private List<CauseSuspect> explain(Supplier<String> faulty, String line) throws Exception {
         SocketSource sockets = sources.add(new SocketSource("n1"));
-        LogSource logs = sources.add(new LogSource("n1", clock));
+        LogSource logs = sources.add(new LogSource("n1", clock, LogParser::message));
         RequestSource requests = sources.add(new RequestSource("n1", clock));
         for (now = ONSET - 300_000; now < ONSET + 20_000; now += 2_000) {
             sockets.add(TextFormat.parse(

@@ -15,7 +15,7 @@ import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.telemetry.TelemetryModule;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Metric;
@@ -314,7 +314,7 @@ class MetricsModuleTest {
         assertThat(run(node, "metrics", "hits", "-o", "json")).contains("web-a", "web-b");
 
         // Written as an earlier release did: to the trace store alone.
-        TraceStore traces = node.module(TracingModule.class).store().orElseThrow();
+        TraceStore traces = node.module(TelemetryModule.class).store().orElseThrow();
         for (int age = 130; age > 0; age -= 10) {
             traces.appendMetric(
                     new MetricSample(Origin.of("old"), deltaCounter().build(), delta(age, 5)));

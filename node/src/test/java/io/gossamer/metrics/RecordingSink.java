@@ -1,10 +1,10 @@
 package io.gossamer.metrics;
 
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.series.SampleSink;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -13,6 +13,7 @@ import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.telemetry.Fixtures;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.net.URLEncoder;

@@ -4,7 +4,7 @@ import io.gossamer.bench.report.Call;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.FreePorts;
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.proto.IngestStatusRequest;
 import io.gossamer.proto.TraceIngestGrpc;
 import java.io.Closeable;

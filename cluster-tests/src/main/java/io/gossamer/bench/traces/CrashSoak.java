@@ -9,7 +9,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.codec.ZipkinMapper;
+import io.gossamer.telemetry.codec.ZipkinMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

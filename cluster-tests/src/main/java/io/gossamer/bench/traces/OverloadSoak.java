@@ -11,7 +11,7 @@ import io.gossamer.proto.EventsRequest;
 import io.gossamer.proto.RaftRequest;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
-import io.gossamer.tracing.codec.ZipkinMapper;
+import io.gossamer.telemetry.codec.ZipkinMapper;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -2,7 +2,7 @@ package io.gossamer.bench.traces;
 
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.codec.ZipkinMapper;
+import io.gossamer.telemetry.codec.ZipkinMapper;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
 import io.gossamer.detect.Verdict;
 import io.gossamer.diagnosis.Neighbourhood;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.Change;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.PreviousRelease;
+import io.gossamer.core.logging.MovedLoggers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLClassLoader;
@@ -43,14 +44,18 @@ class NamesCompatibilityIT {
         assertThat(ruleNames(released)).contains("link_loss").isSubsetOf(ruleNames(ClusterTest.checkout()));
     }
 
-    /** A logger is named after its class. If that class must move, list it in {@code MovedLoggers}, and translate it here. */
+    /** A logger is named after its class. If that class must move, list it in {@code MovedLoggers}. */
     @ParameterizedTest
     @EnumSource(names = {"V0_4", "V0_5"})
     void loggersKeepTheirNames(PreviousRelease release) throws IOException {
+        var current = Jars.current().classNames("node");
         assertThat(classesThatLog(Jars.released(release)))
                 .contains("io.gossamer.daemon.config.MeshConfigModule")
-                .map(name -> name.replace("gossamer.host.logs.", "gossamer.logs.follow."))
-                .isSubsetOf(Jars.current().classNames("node"));
+                .map(name -> MovedLoggers.covered(name).stream()
+                        .filter(current::contains)
+                        .findFirst()
+                        .orElse(name))
+                .isSubsetOf(current);
     }
 
     private static List<String> ruleNames(Path home) throws IOException {

@@ -8,7 +8,7 @@ import io.gossamer.cluster.Needs;
 import io.gossamer.logs.logql.LogMetricQuery;
 import io.gossamer.logs.logql.LogPipeline;
 import io.gossamer.logs.logql.SearchTranslator;
-import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.QueryException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

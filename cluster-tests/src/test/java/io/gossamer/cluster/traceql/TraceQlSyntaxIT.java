@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.bench.traces.TracingTools;
 import io.gossamer.cluster.Needs;
-import io.gossamer.tracing.traceql.Query;
-import io.gossamer.tracing.traceql.TraceQlException;
+import io.gossamer.traceql.Query;
+import io.gossamer.traceql.TraceQlException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gossamer.cli.alerts;
 
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
 import io.gossamer.cli.output.Words;
-import io.gossamer.host.programs.ProgramMap;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.model.Endpoint;
 import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.ChangeReply;

@@ -9,7 +9,7 @@ import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
-import io.gossamer.host.Phrases;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.PodUsage;
 import io.gossamer.proto.WorkloadInfo;
 import io.gossamer.proto.WorkloadWatchGrpc;

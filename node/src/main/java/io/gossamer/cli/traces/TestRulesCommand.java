@@ -10,7 +10,7 @@ import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.QueryRulesGrpc;
 import io.gossamer.proto.TestRulesReply;
 import io.gossamer.proto.TestRulesRequest;

@@ -11,7 +11,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.codec.TraceFileReader;
+import io.gossamer.telemetry.codec.TraceFileReader;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;

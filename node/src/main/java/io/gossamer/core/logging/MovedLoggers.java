@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Translates the logger names of earlier releases, whose packages have moved, to today's names. */
-final class MovedLoggers {
+public final class MovedLoggers {
     private static final String ROOT = "io.gossamer.";
 
     /** Released name and current name. An entry also covers the names below it, unless a longer entry does. */
@@ -31,10 +31,12 @@ final class MovedLoggers {
             events core.events
             gossip core.membership.transport
             host core.os
+            host.changes.ChangeLog history.changes.ChangeLog
             host.logs logs.follow
             http core.http
             identity core.identity
             instrument network.bandwidth
+            kubernetes workloads.kubernetes
             links network.links
             logging core.logging
             measure network.measure
@@ -66,6 +68,12 @@ final class MovedLoggers {
             status daemon.status
             targets network.targets.spec
             tls core.tls
+            tracing.TracingModule telemetry.TelemetryModule
+            tracing.alerts services
+            tracing.api.QueryRoutes telemetry.query.QueryRoutes
+            tracing.clean telemetry.clean
+            tracing.ingest telemetry.ingest
+            tracing.keep telemetry.keep
             """;
 
     private static final NavigableMap<String, String> MOVED = new TreeMap<>();
@@ -77,7 +85,7 @@ final class MovedLoggers {
     private MovedLoggers() {}
 
     /** The name itself, then the current names of all loggers that it covered in a release. */
-    static Set<String> covered(String name) {
+    public static Set<String> covered(String name) {
         Set<String> names = new LinkedHashSet<>();
         names.add(name);
         for (Map.Entry<String, String> move :

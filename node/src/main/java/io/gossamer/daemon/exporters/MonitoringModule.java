@@ -3,6 +3,7 @@ package io.gossamer.daemon.exporters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.JsonApi;
 import io.gossamer.core.http.Operation;
@@ -17,9 +18,11 @@ import io.gossamer.model.RaftView;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.MatrixRequest;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.telemetry.TelemetryModule;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Map;
 
 /** Exports measurements to Prometheus and the topology to SDN controllers. */
@@ -33,7 +36,8 @@ public final class MonitoringModule implements NodeModule {
     private final ReplicationModule replication;
     private final LinksModule links;
     private final TargetsModule targets;
-    private final TracingModule tracing;
+    private final TelemetryModule telemetry;
+    private final Topic<List<LoggedRequest>> loggedRequests;
 
     public MonitoringModule(
             NodeContext context,
@@ -41,13 +45,15 @@ public final class MonitoringModule implements NodeModule {
             ReplicationModule replication,
             LinksModule links,
             TargetsModule targets,
-            TracingModule tracing) {
+            TelemetryModule telemetry,
+            Topic<List<LoggedRequest>> loggedRequests) {
         this.context = context;
         this.membership = membership;
         this.replication = replication;
         this.links = links;
         this.targets = targets;
-        this.tracing = tracing;
+        this.telemetry = telemetry;
+        this.loggedRequests = loggedRequests;
     }
 
     @Override
@@ -58,8 +64,8 @@ public final class MonitoringModule implements NodeModule {
                 .subscribe(window -> context.scheduler().soon("link metrics", () -> series.onLinkWindow(window)));
         targets.windows()
                 .subscribe(window -> context.scheduler().soon("target metrics", () -> series.onTargetWindow(window)));
-        tracing.spans().subscribe(series::onSpans);
-        tracing.loggedRequests().subscribe(series::onLoggedRequests);
+        telemetry.spans().subscribe(series::onSpans);
+        loggedRequests.subscribe(series::onLoggedRequests);
         registry.metrics()
                 .beforeScrape(
                         () -> series.refresh(replication.consensus().view().role() == RaftView.Role.LEADER));

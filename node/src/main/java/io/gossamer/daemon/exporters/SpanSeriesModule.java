@@ -3,7 +3,7 @@ package io.gossamer.daemon.exporters;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.telemetry.TelemetryModule;
 import io.gossamer.tracing.api.TraceQueryModule;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Exports {@link SpanSeries}. Its timer starts with the first span. */
 public final class SpanSeriesModule implements NodeModule {
     private final NodeContext context;
-    private final TracingModule tracing;
+    private final TelemetryModule telemetry;
     private final TraceQueryModule queries;
 
-    public SpanSeriesModule(NodeContext context, TracingModule tracing, TraceQueryModule queries) {
+    public SpanSeriesModule(NodeContext context, TelemetryModule telemetry, TraceQueryModule queries) {
         this.context = context;
-        this.tracing = tracing;
+        this.telemetry = telemetry;
         this.queries = queries;
     }
 
@@ -33,7 +33,7 @@ public final class SpanSeriesModule implements NodeModule {
                 queries::unawareClients,
                 context.clock());
         AtomicBoolean started = new AtomicBoolean();
-        tracing.spans().subscribe(spans -> {
+        telemetry.spans().subscribe(spans -> {
             if (!started.getAndSet(true)) {
                 context.scheduler().every(Duration.ofSeconds(1), "span series", series::tick);
             }

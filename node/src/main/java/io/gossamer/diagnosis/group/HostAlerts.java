@@ -2,7 +2,7 @@ package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;

@@ -7,7 +7,7 @@ import io.gossamer.detect.Rules;
 import io.gossamer.model.Finding;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.StateMoment;
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
+import io.gossamer.services.ServiceAlertConfig;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.tracing.alerts.ServiceRule;
+import io.gossamer.services.ServiceRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,12 +6,12 @@ import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.host.alerts.HostReports;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.services.Symptom;
 import io.gossamer.topology.ServiceId;
-import io.gossamer.tracing.alerts.Symptom;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +113,7 @@ record Mesh(
 
     /** Whether a service of this name sends spans from the node of an alert about a program. */
     private boolean isService(String name, AlertRecord alert) {
-        return servicesOn.apply(HostReports.nodeOf(alert.getKey())).stream()
+        return servicesOn.apply(HostRule.nodeOf(alert.getKey())).stream()
                 .anyMatch(service -> service.name().equals(name));
     }
 

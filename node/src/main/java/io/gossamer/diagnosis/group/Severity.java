@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.group;
 
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
-import io.gossamer.tracing.alerts.ServiceRule;
-import io.gossamer.tracing.alerts.Symptom;
+import io.gossamer.services.ServiceAlertConfig;
+import io.gossamer.services.ServiceRule;
+import io.gossamer.services.Symptom;
 import java.util.List;
 
 /** An incident's severity follows what users lose at the entry services. */

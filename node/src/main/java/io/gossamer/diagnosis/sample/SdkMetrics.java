@@ -2,11 +2,11 @@ package io.gossamer.diagnosis.sample;
 
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.CauseSampleReply.Saturation;
+import io.gossamer.services.ServiceIds;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.MetricSeries;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.topology.ServiceId;
-import io.gossamer.tracing.alerts.ServiceIds;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.gossamer.diagnosis.sample;
 
+import io.gossamer.services.SpanOutcome;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.telemetry.spans.Placement;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.alerts.SpanOutcome;
-import io.gossamer.tracing.blame.Placement;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.Objects;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.gossamer.diagnosis.sample;
 
 import io.gossamer.diagnosis.spans.SampledSpan;
 import io.gossamer.proto.CauseSampleReply;
+import io.gossamer.services.ServiceIds;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.alerts.ServiceIds;
-import io.gossamer.tracing.blame.Placement;
-import io.gossamer.tracing.tree.SpanNode;
-import io.gossamer.tracing.tree.SpanTree;
+import io.gossamer.telemetry.spans.Placement;
+import io.gossamer.telemetry.spans.SpanNode;
+import io.gossamer.telemetry.spans.SpanTree;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
 import java.util.HashMap;

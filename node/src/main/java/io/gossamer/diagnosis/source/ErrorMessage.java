@@ -1,15 +1,15 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.logs.format.LogParser;
+import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Product;
-import io.gossamer.tracing.query.Templates;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -78,14 +78,15 @@ final class ErrorMessage {
     private final String upstream;
     private final boolean relayed;
 
-    ErrorMessage(String record) {
-        String first = decisiveLine(record).split(", (client|referer): ", 2)[0];
+    ErrorMessage(String record, UnaryOperator<String> withoutHeader) {
+        String first = decisiveLine(record, withoutHeader).split(", (client|referer): ", 2)[0];
         int message = first.lastIndexOf(RELAYED);
         relayed = message >= 0;
         String text = COLOUR.matcher(
                         Escape.truncate(relayed ? first.substring(message + RELAYED.length()) : first, LINE_LENGTH_MAX))
                 .replaceAll("");
-        String body = CONTEXT.matcher(relayed ? text : LogParser.message(text)).replaceAll("");
+        String body =
+                CONTEXT.matcher(relayed ? text : withoutHeader.apply(text)).replaceAll("");
         line = body.isBlank() ? text : body;
         String plain = PACKAGE.matcher(line).replaceAll("").strip();
         quotation = plain.endsWith(")") && !plain.contains("(") ? plain.substring(0, plain.length() - 1) : plain;
@@ -98,7 +99,7 @@ final class ErrorMessage {
     }
 
     /** Of a record with a stack trace, the last exception; otherwise the first line that says anything. */
-    private static String decisiveLine(String record) {
+    private static String decisiveLine(String record, UnaryOperator<String> withoutHeader) {
         List<String> lines = record.lines().filter(each -> !each.isBlank()).toList();
         for (int i = lines.size() - 1; i > 0; i--) {
             Matcher exception = EXCEPTION.matcher(lines.get(i));
@@ -108,7 +109,8 @@ final class ErrorMessage {
         }
         return lines.stream()
                 .limit(5)
-                .filter(each -> !LogParser.message(Escape.truncate(each, LINE_LENGTH_MAX))
+                .filter(each -> !withoutHeader
+                        .apply(Escape.truncate(each, LINE_LENGTH_MAX))
                         .isEmpty())
                 .findFirst()
                 .orElse("");

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;

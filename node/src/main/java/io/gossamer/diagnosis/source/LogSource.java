@@ -1,17 +1,17 @@
 package io.gossamer.diagnosis.source;
 
+import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.FairCache;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.telemetry.ingest.SkewedLogs;
+import io.gossamer.telemetry.query.Templates;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Source;
-import io.gossamer.tracing.ingest.SkewedLogs;
-import io.gossamer.tracing.query.Templates;
-import io.gossamer.tracing.requests.AccessLogs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Observes the log patterns that are new, or far more frequent, since the onset. It counts lines as they arrive. Thread-safe. */
@@ -52,11 +53,14 @@ public final class LogSource implements Source {
 
     private final String node;
     private final Clock clock;
+    private final UnaryOperator<String> withoutHeader;
     private final FairCache<Key, Occurrences> patterns = new FairCache<>(PATTERNS_MAX);
     private final Map<Budget, Integer> linesInSecond = new HashMap<>();
     private long second;
 
-    public LogSource(String node, Clock clock) {
+    /** @param withoutHeader gives the message of a line in any known format */
+    public LogSource(String node, Clock clock, UnaryOperator<String> withoutHeader) {
+        this.withoutHeader = withoutHeader;
         this.node = node;
         this.clock = clock;
     }
@@ -96,7 +100,7 @@ public final class LogSource implements Source {
                 .findFirst()
                 .orElse("");
         String body = Attributes.text(entry.log().getBody());
-        ErrorMessage message = new ErrorMessage(body.contains(detail) ? body : body + ": " + detail);
+        ErrorMessage message = new ErrorMessage(body.contains(detail) ? body : body + ": " + detail, withoutHeader);
         message.kind(entry.severity()).ifPresent(kind -> {
             Key key = new Key(
                     message.author(Entity.instance(node, owner)),

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.source;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
@@ -8,7 +9,6 @@ import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Source;
-import io.gossamer.tracing.requests.LoggedRequest;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -12,6 +12,7 @@ import java.net.URL;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -59,7 +60,7 @@ public record TargetSource(TargetRecord target, Map<String, String> errors, bool
 
     /** The phase in which a probe failed. */
     private Optional<Observation.Kind> kindOf(String error) {
-        Optional<Observation.Kind> meaning = new ErrorMessage(error).kind(0);
+        Optional<Observation.Kind> meaning = new ErrorMessage(error, UnaryOperator.identity()).kind(0);
         if (!down || error.isEmpty()) {
             return meaning.filter(kind -> kind == Observation.Kind.REFUSED || kind == Observation.Kind.CERTIFICATE);
         }

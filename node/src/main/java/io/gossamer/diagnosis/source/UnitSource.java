@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.host.programs.FailedUnit;
+import io.gossamer.inventory.FailedUnit;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.spans;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.services.SpanOutcome;
+import io.gossamer.services.SymptomLimits;
 import io.gossamer.topology.Entity;
-import io.gossamer.tracing.alerts.SpanOutcome;
-import io.gossamer.tracing.alerts.SymptomLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

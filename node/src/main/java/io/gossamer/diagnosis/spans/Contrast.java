@@ -2,9 +2,9 @@ package io.gossamer.diagnosis.spans;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.services.Surprise;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.topology.Entity;
-import io.gossamer.tracing.alerts.Surprise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

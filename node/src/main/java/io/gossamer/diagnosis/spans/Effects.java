@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.spans;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.services.SymptomLimits;
 import io.gossamer.topology.Entity;
-import io.gossamer.tracing.alerts.SymptomLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.tracing.query.Templates;
+import io.gossamer.telemetry.query.Templates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

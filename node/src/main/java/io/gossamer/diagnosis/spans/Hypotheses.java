@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.spans;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.services.Surprise;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.ServiceId;
-import io.gossamer.tracing.alerts.Surprise;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package io.gossamer.diagnosis.spans;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.Templates;
 import io.gossamer.topology.Entity;
-import io.gossamer.tracing.query.Templates;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.tracing.alerts.Surprise;
+import io.gossamer.services.Surprise;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.spans;
 
+import io.gossamer.services.ServiceAlertConfig;
+import io.gossamer.services.Symptom;
 import io.gossamer.topology.ServiceId;
-import io.gossamer.tracing.alerts.ServiceAlertConfig;
-import io.gossamer.tracing.alerts.Symptom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

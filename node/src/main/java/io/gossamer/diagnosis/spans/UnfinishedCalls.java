@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.tracing.alerts.SymptomLimits;
+import io.gossamer.services.SymptomLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package io.gossamer.host.alerts;
 
 import io.gossamer.control.ControlLimits;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.text.Escape;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.detect.Detector;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;

@@ -9,6 +9,7 @@ import io.gossamer.detect.NodeFate;
 import io.gossamer.detect.RuleDefinition;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertPhase;
@@ -52,11 +53,6 @@ public final class HostReports {
     /** An alert's key starts with its node, so that a drain silences it. */
     static String key(NodeId node, String id) {
         return node + "|" + id;
-    }
-
-    /** The node in the key of an alert about a host or program. */
-    public static NodeId nodeOf(String key) {
-        return NodeId.parse(key.substring(0, 2 * NodeId.BYTES));
     }
 
     /** @param lookUp is called once for each condition that is new */
@@ -105,7 +101,7 @@ public final class HostReports {
             /** Only the host's own word ends an alert: a disk does not empty because its node fell silent. */
             @Override
             public Verdict judge(MeshPicture picture, String key) {
-                NodeId node = nodeOf(key);
+                NodeId node = HostRule.nodeOf(key);
                 if (received.containsKey(node)) {
                     return find(name, key).isPresent()
                             ? Verdict.blind()
@@ -143,7 +139,7 @@ public final class HostReports {
     }
 
     private Optional<HostCondition> find(String rule, String key) {
-        NodeId node = nodeOf(key);
+        NodeId node = HostRule.nodeOf(key);
         return Optional.ofNullable(received.get(node)).stream()
                 .flatMap(report -> report.conditions().stream())
                 .filter(condition -> condition.getRule().equals(rule)
@@ -165,7 +161,7 @@ public final class HostReports {
         if (key.indexOf('|') != 2 * NodeId.BYTES || !RuleNames.OF_HOSTS.contains(rule)) {
             return "";
         }
-        if (!received.containsKey(nodeOf(key))) {
+        if (!received.containsKey(HostRule.nodeOf(key))) {
             // After a restart or failover the host has not reported yet, so what spoke for the alert still does.
             return picture.control()
                     .open(rule, key)
@@ -179,7 +175,7 @@ public final class HostReports {
         if (effect == null) {
             return "";
         }
-        String causeKey = key(nodeOf(key), effect.getCauseId());
+        String causeKey = key(HostRule.nodeOf(key), effect.getCauseId());
         Optional<AlertRecord> cause = picture.control().open(effect.getCauseRule(), causeKey);
         if (cause.isPresent()) {
             return speaks(cause.get()) ? cause.get().getId() : "";
@@ -191,7 +187,7 @@ public final class HostReports {
 
     /** The open alert of the same host that inhibits this one. */
     static Optional<AlertRecord> causeOf(ControlView view, AlertRecord effect) {
-        String host = key(nodeOf(effect.getKey()), "");
+        String host = key(HostRule.nodeOf(effect.getKey()), "");
         return effect.getInhibitedBy().isEmpty()
                 ? Optional.empty()
                 : view.open().values().stream()

@@ -3,7 +3,7 @@ package io.gossamer.host.changes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.proto.Change;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,7 +5,7 @@ import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.RuleDefinition;
 import io.gossamer.detect.Verdict;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Finding;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.RpcRegistry;
-import io.gossamer.host.HostQuery;
+import io.gossamer.mirror.HostQuery;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.JobRecords;
 import io.gossamer.proto.JobWatchGrpc;

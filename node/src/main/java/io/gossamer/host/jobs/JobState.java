@@ -3,7 +3,7 @@ package io.gossamer.host.jobs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.host.Phrases;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.Job;
 import io.gossamer.proto.JobRecord;
 import io.gossamer.proto.JobReport;

@@ -16,7 +16,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.Job;
 import io.gossamer.proto.JobRecord;

@@ -1,7 +1,7 @@
 package io.gossamer.host.programs;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.proto.ProgramCall;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,6 +1,8 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
+import io.gossamer.core.os.sockets.ProcSockets;
+import io.gossamer.core.os.sockets.TcpSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;

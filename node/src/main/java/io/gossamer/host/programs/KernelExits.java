@@ -2,8 +2,8 @@ package io.gossamer.host.programs;
 
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
-import io.gossamer.host.Pods;
-import io.gossamer.network.probe.kernel.libc.LibC;
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.inventory.Pods;
 import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpSocket;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.gossamer.host.programs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.core.os.Cgroups;
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

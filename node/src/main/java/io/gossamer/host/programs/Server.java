@@ -1,6 +1,6 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.HostWatchConfig;
+import io.gossamer.inventory.HostWatchConfig;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.Phrases;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.core.os.sockets.TcpSocket;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.HostCondition;
 import java.time.Duration;
 import java.util.ArrayList;

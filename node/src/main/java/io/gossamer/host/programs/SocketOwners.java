@@ -1,5 +1,6 @@
 package io.gossamer.host.programs;
 
+import io.gossamer.core.os.sockets.TcpSocket;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

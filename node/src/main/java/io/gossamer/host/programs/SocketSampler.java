@@ -1,7 +1,9 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.Pods;
-import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpSocket;
+import io.gossamer.core.os.sockets.UnixSocket;
+import io.gossamer.inventory.Pods;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Product;
 import io.netty.util.NetUtil;

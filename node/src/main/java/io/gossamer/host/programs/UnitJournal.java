@@ -1,6 +1,6 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.LastLines;
+import io.gossamer.inventory.LastLines;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.opentelemetry.proto.common.v1.KeyValue;

@@ -1,9 +1,10 @@
 package io.gossamer.host.programs;
 
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.LastLines;
-import io.gossamer.host.Phrases;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.FailedUnit;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.LastLines;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.Program;
 import io.gossamer.text.Escape;

@@ -1,7 +1,7 @@
 package io.gossamer.host.resources;
 
-import io.gossamer.host.alerts.HostRule;
 import io.gossamer.host.programs.ProgramProblem;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostConditionOrBuilder;
 import java.time.Duration;

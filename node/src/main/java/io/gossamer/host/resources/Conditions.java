@@ -1,7 +1,7 @@
 package io.gossamer.host.resources;
 
 import io.gossamer.host.alerts.HostAlertsModule;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.HostCondition;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.gossamer.host.resources;
 
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.host.Phrases;
 import io.gossamer.host.alerts.HostAlertsModule;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.text.Escape;
 import java.util.List;

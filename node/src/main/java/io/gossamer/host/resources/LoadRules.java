@@ -1,8 +1,8 @@
 package io.gossamer.host.resources;
 
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.host.Phrases;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostSample;
 import java.time.Duration;

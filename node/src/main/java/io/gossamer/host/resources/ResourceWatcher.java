@@ -1,14 +1,14 @@
 package io.gossamer.host.resources;
 
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.Phrases;
-import io.gossamer.host.Pods;
-import io.gossamer.host.ProcFiles;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.host.programs.ProgramProblem;
 import io.gossamer.host.programs.ProgramWatcher;
 import io.gossamer.host.programs.Scope;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.Phrases;
+import io.gossamer.inventory.Pods;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.proto.CgroupSample;
 import io.gossamer.proto.HostCondition;

@@ -7,32 +7,34 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.os.ProcFiles;
+import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.history.hosts.HostsConfig;
 import io.gossamer.history.hosts.HostsModule;
-import io.gossamer.host.HostQuery;
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.Phrases;
-import io.gossamer.host.Pods;
-import io.gossamer.host.ProcFiles;
 import io.gossamer.host.alerts.HostAlertsModule;
-import io.gossamer.host.alerts.HostRule;
-import io.gossamer.host.changes.ChangeLog;
 import io.gossamer.host.changes.ConfigChanges;
 import io.gossamer.host.changes.HostChanges;
-import io.gossamer.host.programs.FailedUnit;
 import io.gossamer.host.programs.KnownPrograms;
-import io.gossamer.host.programs.ProgramDirectory;
 import io.gossamer.host.programs.ProgramWatcher;
 import io.gossamer.host.programs.SocketLimits;
 import io.gossamer.host.programs.UnitJournal;
 import io.gossamer.host.resources.ResourceWatcher;
+import io.gossamer.inventory.FailedUnit;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.LocalPrograms;
+import io.gossamer.inventory.Phrases;
+import io.gossamer.inventory.Pods;
+import io.gossamer.inventory.ProgramCopies;
+import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.mirror.HostQuery;
 import io.gossamer.mirror.MirrorModule;
-import io.gossamer.network.bandwidth.passive.HostAddress;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
@@ -69,7 +71,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Watches this host's programs, resources and changes on one thread. With {@code host.watch} off it starts none. */
-public final class HostWatchModule implements NodeModule {
+public final class HostWatchModule implements NodeModule, LocalPrograms {
     private static final Logger LOG = LoggerFactory.getLogger(HostWatchModule.class);
     /** The replicated state may still be catching up for this long after a leader is known. */
     private static final long CATCH_UP_NANOS = Duration.ofSeconds(4).toNanos();
@@ -283,11 +285,13 @@ public final class HostWatchModule implements NodeModule {
     }
 
     /** See {@link ProgramWatcher#identities}. Fails while programs are not watched. */
+    @Override
     public CompletableFuture<List<Program>> identities() {
         return onThread(ProgramWatcher::identities);
     }
 
     /** Lets a higher layer add to this host's list of programs. */
+    @Override
     public void annotateWith(UnaryOperator<HostPrograms> additions) {
         annotator = additions;
     }
@@ -297,10 +301,12 @@ public final class HostWatchModule implements NodeModule {
     }
 
     /** Must be called before {@link #start}. */
+    @Override
     public void usePods(Pods known) {
         pods = known;
     }
 
+    @Override
     public Pods pods() {
         return pods;
     }
@@ -311,16 +317,19 @@ public final class HostWatchModule implements NodeModule {
     }
 
     /** Any thread. */
+    @Override
     public List<FailedUnit> failedUnits() {
         return running().map(all -> all.programs().failedUnits()).orElse(List.of());
     }
 
     /** Published on the host thread. */
+    @Override
     public Topic<SocketSample> sockets() {
         return sockets;
     }
 
     /** Samples sockets and checks configuration files more often for a while. Any thread. */
+    @Override
     public void watchClosely() {
         urgentUntilNanos = context.clock().monotonicNanos() + URGENT_FOR.toNanos();
     }

@@ -4,57 +4,74 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.logs.push.LokiPush;
+import io.gossamer.logs.push.PushedLogs;
 import io.gossamer.logs.query.LogQueries;
 import io.gossamer.logs.query.LogShard;
-import io.gossamer.metrics.query.QueryService;
-import io.gossamer.metrics.rules.Telemetry;
+import io.gossamer.promql.api.QueryMessages;
 import io.gossamer.proto.LogQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
-import io.gossamer.tracing.TracingModule;
-import io.gossamer.tracing.api.QueryRoutes;
-import io.gossamer.tracing.api.TraceQueryModule;
-import io.gossamer.tracing.ingest.SkewedLogs;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.ingest.SkewedLogs;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.QueryRoutes;
+import io.gossamer.telemetry.query.StoreQueries;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Answers log queries, on the threads of trace queries, and takes Loki's pushes. */
 public final class LogQueryModule implements NodeModule {
     private final NodeContext context;
     private final MembershipModule membership;
-    private final TracingModule tracing;
-    private final TraceQueryModule traceQuery;
+    private final TelemetryModule telemetry;
+    private final Function<Registry, QueryRoutes> queryRoutes;
     private final LogShard shard;
     private final LogQueries queries;
 
     public LogQueryModule(
-            NodeContext context, MembershipModule membership, TracingModule tracing, TraceQueryModule traceQuery) {
+            NodeContext context,
+            MembershipModule membership,
+            TelemetryModule telemetry,
+            StoreQueries store,
+            Supplier<String> nodeName,
+            Function<Registry, QueryRoutes> queryRoutes) {
         this.context = context;
         this.membership = membership;
-        this.tracing = tracing;
-        this.traceQuery = traceQuery;
-        shard = new LogShard(traceQuery.shard()::name, tracing.skewedLogs(), context.clock()::monotonicNanos);
-        queries = new LogQueries(traceQuery.queries(), context.clock()::wallMillis);
+        this.telemetry = telemetry;
+        this.queryRoutes = queryRoutes;
+        shard = new LogShard(nodeName, telemetry.skewedLogs(), context.clock()::monotonicNanos);
+        queries = new LogQueries(store, context.clock()::wallMillis);
     }
 
     @Override
     public void register(Registry registry) {
-        traceQuery.shard().readLogsWith(shard);
-        traceQuery.readCopiedLogsWith(
-                node -> new LogShard(() -> node, new SkewedLogs(), context.clock()::monotonicNanos));
-        traceQuery.queries().findLogsWith(LogQueries::ofTrace);
-        QueryRoutes routes = traceQuery.routes(registry);
+        QueryRoutes routes = queryRoutes.apply(registry);
         routes.add("logs", TraceQueryGrpc.getSearchLogsMethod(), queries::search);
         routes.add("log-summary", TraceQueryGrpc.getSummarizeLogsMethod(), queries::summarize);
         routes.add("log-values", LogQlGrpc.getTopLogValuesMethod(), queries::topValues);
         routes.add(
                 "logql",
                 LogQlGrpc.getRunLogQlMethod(),
-                request -> QueryService.toReply(
-                        queries.metric(request.getQuery(), QueryService.steps(request, context.clock()), false),
+                request -> QueryMessages.toReply(
+                        queries.metric(request.getQuery(), QueryMessages.steps(request, context.clock()), false),
                         membership));
         new LokiApi(queries, routes, context.clock()).register(registry.http(), context.apiTally());
-        tracing.httpReceiver().registerLoki(registry.http(), PushedLogs::withLevelsAndTraces);
+        telemetry
+                .httpReceiver()
+                .registerLoki(
+                        registry.http(), (body, json) -> PushedLogs.withLevelsAndTraces(LokiPush.read(body, json)));
     }
 
-    public Telemetry forRules() {
-        return new RuleTelemetry(traceQuery.traceQl(), queries, shard, tracing::store);
+    public LogShard shard() {
+        return shard;
+    }
+
+    /** Reads the copied logs of the node with this name. */
+    public LogReader copyReader(String node) {
+        return new LogShard(() -> node, new SkewedLogs(), context.clock()::monotonicNanos);
+    }
+
+    public LogQueries queries() {
+        return queries;
     }
 }

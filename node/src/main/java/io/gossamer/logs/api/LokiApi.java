@@ -12,16 +12,16 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.logs.logql.LogLimits;
 import io.gossamer.logs.logql.SearchTranslator;
 import io.gossamer.logs.query.LogQueries;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
-import io.gossamer.metrics.query.ApiJson;
-import io.gossamer.metrics.query.ApiParameters;
-import io.gossamer.metrics.query.QueryService;
 import io.gossamer.model.Tally;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.api.ApiJson;
+import io.gossamer.promql.api.ApiParameters;
+import io.gossamer.promql.api.QueryMessages;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.SearchLogsReply;
+import io.gossamer.telemetry.query.QueryRoutes;
 import io.gossamer.time.Clock;
-import io.gossamer.tracing.api.QueryRoutes;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
     private static HttpReply failed(HttpCall call, Throwable thrown) {
         CallFailure failure = CallFailure.of(thrown);
         CallFailure shown =
-                failure.getCause() instanceof QueryException refused ? QueryService.failure(refused) : failure;
+                failure.getCause() instanceof QueryException refused ? QueryMessages.failure(refused) : failure;
         return error(call.failed(shown).status(), shown.sentence());
     }
 
@@ -127,7 +127,7 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
             LokiTail tail = new LokiTail(queries, new LokiRequest(call, clock));
             return () -> pool.submit(tail::next);
         } catch (QueryException refused) {
-            throw QueryService.failure(refused);
+            throw QueryMessages.failure(refused);
         }
     }
 }

@@ -2,8 +2,8 @@ package io.gossamer.logs.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.query.ApiJson;
+import io.gossamer.promql.api.ApiJson;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.QueryCoverage;
 import java.io.IOException;

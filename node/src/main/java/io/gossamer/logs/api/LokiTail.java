@@ -2,11 +2,11 @@ package io.gossamer.logs.api;
 
 import io.gossamer.logs.logql.LogLimits;
 import io.gossamer.logs.query.LogQueries;
-import io.gossamer.metrics.query.ApiJson;
+import io.gossamer.promql.api.ApiJson;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.SearchLogsReply;
 import io.gossamer.proto.SearchLogsRequest;
-import io.gossamer.tracing.query.PageTokens;
+import io.gossamer.telemetry.query.PageTokens;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package io.gossamer.logs.follow;
 
-import io.gossamer.host.Pods;
-import io.gossamer.logs.format.LogAttributes;
+import io.gossamer.inventory.Pods;
 import io.gossamer.logs.format.ReadTime;
+import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
-import io.gossamer.tracing.ingest.SkewedLogs;
-import io.gossamer.tracing.requests.AccessLogs;
+import io.gossamer.telemetry.attributes.LogAttributes;
+import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.ZoneId;

@@ -8,12 +8,12 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.history.hosts.HostsConfig;
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.watch.HostWatchModule;
-import io.gossamer.logs.format.LogAttributes;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.model.Endpoint;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ public final class HostLogsModule implements NodeModule {
     private static final long PROGRAMS_NANOS = Duration.ofSeconds(4).toNanos();
 
     private final NodeContext context;
-    private final HostWatchModule hostWatch;
+    private final LocalPrograms hostWatch;
     private final ProgramLogs programs;
     private final LogCoverage coverage = new LogCoverage();
     private volatile LogFollower.Settings settings = new LogFollower.Settings(List.of(), false, false);
@@ -60,7 +60,7 @@ public final class HostLogsModule implements NodeModule {
     /** @param storeEnabled whether this node accepts telemetry at all */
     public HostLogsModule(
             NodeContext context,
-            HostWatchModule hostWatch,
+            LocalPrograms hostWatch,
             LogSink sink,
             Predicate<InetAddress> allowedSenders,
             BooleanSupplier storeEnabled) {

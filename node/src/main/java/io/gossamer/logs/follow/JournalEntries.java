@@ -2,15 +2,15 @@ package io.gossamer.logs.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.logs.format.JsonFields;
 import io.gossamer.logs.format.Levels;
-import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.logs.format.LogParser;
 import io.gossamer.logs.format.ParsedLine;
 import io.gossamer.logs.format.ReadTime;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.gossamer.logs.follow;
 
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.text.Escape;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.gossamer.logs.follow;
 
-import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.KeyValue;

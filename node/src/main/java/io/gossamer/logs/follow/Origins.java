@@ -1,9 +1,9 @@
 package io.gossamer.logs.follow;
 
-import io.gossamer.host.ProcFiles;
-import io.gossamer.logs.format.LogAttributes;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;

@@ -1,6 +1,6 @@
 package io.gossamer.logs.follow;
 
-import io.gossamer.host.Pods;
+import io.gossamer.inventory.Pods;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramLogPaths;
 import io.gossamer.time.Clock;

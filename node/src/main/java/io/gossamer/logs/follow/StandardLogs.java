@@ -2,7 +2,7 @@ package io.gossamer.logs.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.proto.Program;
 import java.io.IOException;
 import java.io.InputStream;

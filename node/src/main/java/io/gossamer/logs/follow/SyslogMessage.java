@@ -3,13 +3,13 @@ package io.gossamer.logs.follow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.logs.format.Levels;
-import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.logs.format.LogParser;
 import io.gossamer.logs.format.ReadTime;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.telemetry.attributes.LogAttributes;
+import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.ingest.SkewedLogs;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.ByteBuffer;

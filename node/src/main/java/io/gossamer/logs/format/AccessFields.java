@@ -1,6 +1,7 @@
 package io.gossamer.logs.format;
 
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.OptionalDouble;
 

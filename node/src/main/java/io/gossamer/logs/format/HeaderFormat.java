@@ -1,5 +1,6 @@
 package io.gossamer.logs.format;
 
+import io.gossamer.telemetry.attributes.LogAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,5 +1,6 @@
 package io.gossamer.logs.format;
 
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.gossamer.logs.format;
 
+import io.gossamer.telemetry.attributes.LogAttributes;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

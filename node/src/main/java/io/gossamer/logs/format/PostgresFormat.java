@@ -1,5 +1,6 @@
 package io.gossamer.logs.format;
 
+import io.gossamer.telemetry.attributes.LogAttributes;
 import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's text log, with any {@code log_line_prefix} that begins with the time. */

@@ -1,6 +1,6 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.model.Formats;
+import io.gossamer.promql.model.Formats;
 import io.gossamer.text.Escape;
 import java.util.Locale;
 import java.util.OptionalDouble;

@@ -1,8 +1,8 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.rules.template.LineTemplate;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.template.LineTemplate;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;

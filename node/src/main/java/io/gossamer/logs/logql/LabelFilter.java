@@ -1,6 +1,6 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.model.Matcher;
+import io.gossamer.promql.model.Matcher;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 

@@ -3,9 +3,9 @@ package io.gossamer.logs.logql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.CharMatcher;
-import io.gossamer.metrics.rules.template.LineTemplate;
-import io.gossamer.metrics.rules.template.Template;
-import io.gossamer.metrics.rules.template.TemplateFunction;
+import io.gossamer.promql.template.LineTemplate;
+import io.gossamer.promql.template.Template;
+import io.gossamer.promql.template.TemplateFunction;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Duration;

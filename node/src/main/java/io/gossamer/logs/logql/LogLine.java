@@ -1,7 +1,7 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.text.Escape;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package io.gossamer.logs.logql;
 
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.metrics.promql.Engine;
-import io.gossamer.metrics.promql.QueryLimits;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.Aggregator;
-import io.gossamer.metrics.promql.syntax.Expr;
-import io.gossamer.metrics.promql.syntax.Parser;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Signature;
-import io.gossamer.metrics.promql.syntax.Steps;
-import io.gossamer.metrics.promql.syntax.ValueType;
+import io.gossamer.promql.Engine;
+import io.gossamer.promql.QueryLimits;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.syntax.Aggregator;
+import io.gossamer.promql.syntax.Expr;
+import io.gossamer.promql.syntax.Parser;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Signature;
+import io.gossamer.promql.syntax.Steps;
+import io.gossamer.promql.syntax.ValueType;
 import io.gossamer.proto.LogRangeRequest;
 import io.gossamer.text.Escape;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.model.Matcher;
+import io.gossamer.promql.model.Matcher;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.internal.LogScan;
 import io.gossamer.storage.trace.internal.Needle;

@@ -1,10 +1,10 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.logs.format.LogAttributes;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.internal.LogText;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import java.util.HashMap;
 import java.util.Map;
 

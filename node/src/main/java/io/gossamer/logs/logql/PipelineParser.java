@@ -1,7 +1,7 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Matcher;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Matcher;
 import io.gossamer.text.Escape;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.gossamer.logs.logql;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.promql.syntax.Expr;
-import io.gossamer.metrics.promql.syntax.Parser;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.syntax.Expr;
+import io.gossamer.promql.syntax.Parser;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.text.Escape;
 import java.util.function.Function;

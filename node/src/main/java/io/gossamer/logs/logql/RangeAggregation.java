@@ -2,9 +2,9 @@ package io.gossamer.logs.logql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.promql.syntax.Expr;
-import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.syntax.Expr;
+import io.gossamer.promql.syntax.QueryException;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;

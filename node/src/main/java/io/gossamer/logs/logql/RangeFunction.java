@@ -1,6 +1,6 @@
 package io.gossamer.logs.logql;
 
-import io.gossamer.metrics.promql.syntax.Aggregator;
+import io.gossamer.promql.syntax.Aggregator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package io.gossamer.logs.logql;
 
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.LogRangePart;
 import io.gossamer.proto.LogRangeRequest;
 import java.util.ArrayList;

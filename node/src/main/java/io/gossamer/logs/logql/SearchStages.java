@@ -1,11 +1,10 @@
 package io.gossamer.logs.logql;
 
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.query.AttributeFilter;
-import io.gossamer.tracing.query.LogPatterns;
-import io.gossamer.tracing.query.TraceQueries;
-import io.gossamer.tracing.traceql.SearchTerms;
-import io.gossamer.tracing.traceql.SpanCondition;
+import io.gossamer.telemetry.query.TraceIdParser;
+import io.gossamer.traceql.AttributeFilter;
+import io.gossamer.traceql.SearchTerms;
+import io.gossamer.traceql.SpanCondition;
 import java.util.List;
 import java.util.Set;
 
@@ -30,7 +29,7 @@ final class SearchStages {
             case WORDS -> terms(in, SearchTerm.parse(value), pipeline);
             case TEXT -> terms(in, List.of(new SearchTerm(value, false, false, false)), pipeline);
             case ATTRIBUTES -> attributes(value);
-            case TRACE -> trace(TraceQueries.parseId(value), pipeline);
+            case TRACE -> trace(TraceIdParser.parse(value), pipeline);
             default -> pattern(value);
         });
     }

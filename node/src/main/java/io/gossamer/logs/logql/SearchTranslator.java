@@ -1,12 +1,12 @@
 package io.gossamer.logs.logql;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.proto.SearchLogsRequest;
-import io.gossamer.tracing.query.AttributeFilter;
-import io.gossamer.tracing.query.TraceQueries;
+import io.gossamer.telemetry.query.TraceIdParser;
+import io.gossamer.traceql.AttributeFilter;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -38,7 +38,7 @@ public final class SearchTranslator {
         AttributeFilter.parse(request.getAttributes());
         String trace = request.getTraceId().isEmpty()
                 ? ""
-                : TraceQueries.parseId(request.getTraceId()).toString();
+                : TraceIdParser.parse(request.getTraceId()).toString();
         List<Matcher> service = request.getService().isEmpty() ? List.of() : List.of(service(request.getService()));
         return LogPipeline.parse(search(request.getQuery())
                 .textWith(

@@ -6,11 +6,11 @@ import io.gossamer.logs.logql.LogMetricQuery;
 import io.gossamer.logs.logql.LogStream;
 import io.gossamer.logs.logql.RangeTally;
 import io.gossamer.logs.logql.SearchTranslator;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
-import io.gossamer.metrics.query.QueryService;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.api.QueryMessages;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.LogRangeRequest;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.SearchLogsReply;
@@ -21,9 +21,9 @@ import io.gossamer.proto.SummarizeLogsReply;
 import io.gossamer.proto.TopLogValuesReply;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.LogText;
-import io.gossamer.tracing.query.PageTokens;
-import io.gossamer.tracing.query.QueryRun;
-import io.gossamer.tracing.query.TraceQueries;
+import io.gossamer.telemetry.query.PageTokens;
+import io.gossamer.telemetry.query.QueryRun;
+import io.gossamer.telemetry.query.StoreQueries;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +37,7 @@ public final class LogQueries {
     /** The first value of {@link SearchLogsRequest#getFollow}. */
     public static final String START_FOLLOWING = "start";
 
-    private final TraceQueries queries;
+    private final StoreQueries queries;
     private final LongSupplier wallMillis;
 
     /** One number per series, for a whole time range. */
@@ -49,7 +49,7 @@ public final class LogQueries {
         }
     }
 
-    public LogQueries(TraceQueries queries, LongSupplier wallMillis) {
+    public LogQueries(StoreQueries queries, LongSupplier wallMillis) {
         this.queries = queries;
         this.wallMillis = wallMillis;
     }
@@ -58,7 +58,7 @@ public final class LogQueries {
         try {
             return queries.run(query);
         } catch (QueryException refused) {
-            throw QueryService.failure(refused);
+            throw QueryMessages.failure(refused);
         }
     }
 

@@ -1,12 +1,12 @@
 package io.gossamer.logs.query;
 
-import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
-import io.gossamer.tracing.query.LocalShard;
-import io.gossamer.tracing.query.QueryRun;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.QueryRun;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ final class LogRound {
     /** A node whose release has ignored part of the question is named as missing, unless it has no records that could match. */
     static Map<String, ShardReply> ask(QueryRun run, Set<String> nodes, ShardRequest.Builder request) {
         if (nodes.size() > 1
-                && LocalShard.scansLogs(request)
+                && LogReader.scansLogs(request)
                 && !run.askedStores().containsAll(nodes)) {
             // A scan has a long timeout, so an empty question first rules out silent nodes.
             run.ask(nodes, ShardRequest.newBuilder().setLinks(ShardRequest.Links.getDefaultInstance()));

@@ -8,7 +8,7 @@ import io.gossamer.logs.logql.LogStream;
 import io.gossamer.logs.logql.RangeTally;
 import io.gossamer.logs.logql.SearchTranslator;
 import io.gossamer.logs.logql.WantedLabels;
-import io.gossamer.metrics.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.LogRangeRequest;
 import io.gossamer.proto.LogTailPositions;
@@ -21,9 +21,9 @@ import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.FirstLogs;
 import io.gossamer.storage.trace.internal.LogScan;
-import io.gossamer.tracing.ingest.SkewedLogs;
-import io.gossamer.tracing.query.LocalShard;
-import io.gossamer.tracing.query.TraceQueries;
+import io.gossamer.telemetry.ingest.SkewedLogs;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.TraceIdParser;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,8 +35,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** This node's part of a log query. Thread-safe. */
-public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime)
-        implements LocalShard.LogReader {
+public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime) implements LogReader {
     private static final long CONTEXT_NANOS = Duration.ofDays(1).toNanos();
 
     @Override
@@ -65,7 +64,7 @@ public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier na
     private static boolean mayMatch(TraceStore store, SearchLogsRequest filter) throws StorageException {
         return filter.getTraceId().isEmpty()
                 || !filter.getFollow().isEmpty()
-                || store.mayHaveLogs(TraceQueries.parseId(filter.getTraceId()));
+                || store.mayHaveLogs(TraceIdParser.parse(filter.getTraceId()));
     }
 
     private PipelineScan scan(SearchLogsRequest filter, BooleanSupplier expired) {

@@ -9,7 +9,7 @@ import io.gossamer.proto.LogTailPositions;
 import io.gossamer.proto.SearchLogsReply;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.ShardReply;
-import io.gossamer.tracing.query.QueryRun;
+import io.gossamer.telemetry.query.QueryRun;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;

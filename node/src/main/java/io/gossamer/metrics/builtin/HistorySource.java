@@ -2,10 +2,10 @@ package io.gossamer.metrics.builtin;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.time.Clock;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.gossamer.metrics.builtin;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.DiskSample;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.MountSample;

@@ -2,13 +2,13 @@ package io.gossamer.metrics.builtin;
 
 import io.gossamer.control.ControlView;
 import io.gossamer.history.HistoryStore;
-import io.gossamer.metrics.model.Labels;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.targets.TargetScheduler;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.time.Clock;

@@ -1,11 +1,11 @@
 package io.gossamer.metrics.builtin;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.model.MemorySource;
-import io.gossamer.metrics.model.MergedSource;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.model.MemorySource;
+import io.gossamer.promql.model.MergedSource;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.model.SeriesSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

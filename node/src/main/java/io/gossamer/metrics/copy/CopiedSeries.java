@@ -1,11 +1,11 @@
 package io.gossamer.metrics.copy;
 
-import io.gossamer.metrics.model.MergedSource;
-import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.metrics.series.StoredSeries;
 import io.gossamer.mirror.Copy;
 import io.gossamer.mirror.CopyHolder;
 import io.gossamer.mirror.Presence;
+import io.gossamer.promql.model.MergedSource;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.LocalTargets;
 import io.gossamer.storage.database.StorageException;

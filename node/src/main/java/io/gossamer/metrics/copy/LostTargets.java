@@ -1,11 +1,11 @@
 package io.gossamer.metrics.copy;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.model.SeriesSource;
 import io.gossamer.mirror.Feed;
 import io.gossamer.mirror.SnapshotFeed;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.LocalTargets;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossamer.metrics.copy;
 
-import io.gossamer.metrics.model.SeriesSource;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.CopyCoverage;
 import java.util.List;
 import java.util.Optional;

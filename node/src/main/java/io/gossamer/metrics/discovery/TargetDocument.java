@@ -1,5 +1,6 @@
 package io.gossamer.metrics.discovery;
 
+import io.gossamer.inventory.targets.TargetGroup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.gossamer.metrics.export;
 
 import com.google.protobuf.ByteString;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.StoredSeries;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.internal.series.LogFollowers;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.gossamer.metrics.export;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gossamer.metrics.model.Buckets;
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.scrape.RelabelRule;
 import io.gossamer.mirror.Pages;
+import io.gossamer.promql.model.Buckets;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.RemoteWriteRequest;
 import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.database.StorageException;

@@ -1,7 +1,7 @@
 package io.gossamer.metrics.otlp;
 
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Labels;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import java.util.ArrayList;
 import java.util.List;

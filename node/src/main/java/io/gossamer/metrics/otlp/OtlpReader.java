@@ -1,7 +1,7 @@
 package io.gossamer.metrics.otlp;
 
-import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.series.LocalSeries;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Condition;
 import io.gossamer.storage.internal.series.SeriesStore;

@@ -1,9 +1,9 @@
 package io.gossamer.metrics.otlp;
 
 import com.google.protobuf.Message;
-import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.series.Appender;
 import io.gossamer.metrics.series.LocalSeries;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Points;
 import io.gossamer.storage.internal.series.Rejection;
@@ -14,6 +14,7 @@ import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.DataPoints;
 import io.gossamer.storage.trace.internal.MetricSource;
+import io.gossamer.telemetry.ingest.MetricStore;
 import io.gossamer.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps OTLP points in the series store, as Prometheus' series and those of {@link Streams}. Thread-safe. */
-public final class OtlpStore {
+public final class OtlpStore implements MetricStore {
     private static final Logger LOG = LoggerFactory.getLogger(OtlpStore.class);
 
     /** A note with the time of the newest point that was copied from the trace store. */
@@ -81,6 +82,7 @@ public final class OtlpStore {
     }
 
     /** Reads the streams that have points since that time. Empty if this node has no series. */
+    @Override
     public Optional<MetricSource> reader(long sinceNanos) {
         patience.join();
         Optional<String> warning = migration.isDone() && !migration.isCompletedExceptionally()
@@ -91,6 +93,7 @@ public final class OtlpStore {
     }
 
     /** The same from the copy of another node's series. */
+    @Override
     public MetricSource reader(SeriesStore copy, long sinceNanos) {
         return new OtlpReader(copy, sinceNanos / 1_000_000, oldestMillis(), newestMillis(), Optional.empty());
     }
@@ -110,6 +113,7 @@ public final class OtlpStore {
     }
 
     /** Reports the outcome of each point once it is known. A point that is stored already is a duplicate, also after a restart. */
+    @Override
     public synchronized void append(
             List<MetricSample> points, int streamsMax, BiConsumer<MetricSample, MetricOutcome> outcomes)
             throws StorageException {
@@ -284,6 +288,7 @@ public final class OtlpStore {
     }
 
     /** Forces what was appended to the device. */
+    @Override
     public void sync() throws StorageException {
         series.open().sync();
     }

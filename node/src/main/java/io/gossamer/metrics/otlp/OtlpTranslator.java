@@ -1,11 +1,11 @@
 package io.gossamer.metrics.otlp;
 
-import io.gossamer.metrics.model.Buckets;
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.series.SampleSink;
+import io.gossamer.promql.model.Buckets;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;

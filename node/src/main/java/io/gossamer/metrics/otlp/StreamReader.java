@@ -2,11 +2,11 @@ package io.gossamer.metrics.otlp;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.gossamer.metrics.model.Buckets;
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.promql.Wire;
+import io.gossamer.promql.Wire;
+import io.gossamer.promql.model.Buckets;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.PromQlHistogram;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Points;

@@ -2,8 +2,8 @@ package io.gossamer.metrics.otlp;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.gossamer.metrics.model.Labels;
 import io.gossamer.metrics.series.LocalSeries;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.MetricSeries;

@@ -1,10 +1,10 @@
 package io.gossamer.metrics.query;
 
-import io.gossamer.metrics.model.SeriesSource;
-import io.gossamer.metrics.promql.syntax.Parser;
-import io.gossamer.metrics.promql.syntax.QueryException;
 import io.gossamer.metrics.scrape.TargetStatus;
 import io.gossamer.metrics.series.LocalSeries;
+import io.gossamer.promql.model.SeriesSource;
+import io.gossamer.promql.syntax.Parser;
+import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.proto.PromQlListReply;
 import io.gossamer.proto.PromQlListRequest;
 import java.time.Instant;

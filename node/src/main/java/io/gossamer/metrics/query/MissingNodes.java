@@ -1,9 +1,9 @@
 package io.gossamer.metrics.query;
 
-import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.mirror.Presence;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
+import io.gossamer.promql.QueryResult;
 import io.gossamer.proto.CopyCoverage;
 import java.time.Instant;
 import java.util.ArrayList;

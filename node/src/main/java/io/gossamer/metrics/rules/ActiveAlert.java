@@ -1,7 +1,7 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.template.Template;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.promql.syntax.Expr;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.syntax.Expr;
 import io.gossamer.proto.NodeRef;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.promql.syntax.Aggregator;
-import io.gossamer.metrics.promql.syntax.Expr;
-import io.gossamer.metrics.promql.syntax.Operator;
-import io.gossamer.metrics.promql.syntax.ValueType;
+import io.gossamer.promql.syntax.Aggregator;
+import io.gossamer.promql.syntax.Expr;
+import io.gossamer.promql.syntax.Operator;
+import io.gossamer.promql.syntax.ValueType;
 import java.util.List;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.gossamer.metrics.rules;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.MemorySource;
-import io.gossamer.metrics.promql.Engine;
-import io.gossamer.metrics.promql.QueryLimits;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.promql.Engine;
+import io.gossamer.promql.QueryLimits;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.MemorySource;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.RuleBatch;

@@ -1,12 +1,12 @@
 package io.gossamer.metrics.rules;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
-import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
+import io.gossamer.promql.template.Template;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RuleBatch;
 import io.gossamer.proto.Unreached;

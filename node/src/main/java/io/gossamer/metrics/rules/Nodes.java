@@ -1,10 +1,10 @@
 package io.gossamer.metrics.rules;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
-import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
+import io.gossamer.promql.template.Template;
 import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.RuleBatch;

@@ -1,11 +1,11 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.QueryException;
 import io.gossamer.metrics.series.Appender;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.storage.database.StorageException;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.gossamer.metrics.rules;
 
 import com.google.protobuf.TextFormat;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.rules.template.Template;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.template.Template;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.text.Durations;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.promql.syntax.Expr;
-import io.gossamer.metrics.promql.syntax.Parser;
-import io.gossamer.metrics.promql.syntax.QueryException;
-import io.gossamer.metrics.promql.syntax.Steps;
-import io.gossamer.metrics.promql.syntax.ValueType;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.syntax.Expr;
+import io.gossamer.promql.syntax.Parser;
+import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.promql.syntax.Steps;
+import io.gossamer.promql.syntax.ValueType;
 import io.gossamer.proto.PromQlSelection;
 import java.time.Duration;
 import java.util.ArrayList;

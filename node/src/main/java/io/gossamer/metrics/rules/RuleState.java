@@ -1,6 +1,6 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.gossamer.core.http.HttpRoutes;
 import io.gossamer.core.http.message.HttpCall;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.rpc.Permission;
-import io.gossamer.metrics.model.Formats;
+import io.gossamer.promql.model.Formats;
 import io.gossamer.proto.RuleGroupsReply;
 import io.gossamer.proto.RuleGroupsRequest;
 import io.netty.handler.codec.http.HttpMethod;

@@ -1,6 +1,6 @@
 package io.gossamer.metrics.rules;
 
-import io.gossamer.metrics.promql.QueryResult;
+import io.gossamer.promql.QueryResult;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.TraceQlReply;
 import io.gossamer.proto.TraceQlRequest;

@@ -2,7 +2,7 @@ package io.gossamer.metrics.scrape;
 
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.ValueType;
-import io.gossamer.metrics.discovery.Discovery;
+import io.gossamer.inventory.targets.Discovery;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

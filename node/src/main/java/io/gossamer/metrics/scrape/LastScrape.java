@@ -1,9 +1,9 @@
 package io.gossamer.metrics.scrape;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.promql.QueryResult;
 import io.gossamer.metrics.series.SampleSink;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.storage.database.StorageException;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.gossamer.metrics.scrape;
 
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
 import io.gossamer.metrics.series.SampleSink;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.storage.database.StorageException;
 import java.io.IOException;
 import java.io.Reader;

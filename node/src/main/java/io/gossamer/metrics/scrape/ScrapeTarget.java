@@ -1,7 +1,7 @@
 package io.gossamer.metrics.scrape;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.promql.syntax.DurationParser;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.syntax.DurationParser;
 import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Url;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package io.gossamer.metrics.scrape;
 
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Labels;
 
 /**
  * The outcome of a target's last scrape.

@@ -1,7 +1,7 @@
 package io.gossamer.metrics.scrape;
 
-import io.gossamer.metrics.model.Formats;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Formats;
+import io.gossamer.promql.model.Labels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gossamer.metrics.series;
 
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.promql.Wire;
+import io.gossamer.promql.Wire;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SampleBatch;

@@ -1,6 +1,6 @@
 package io.gossamer.metrics.series;
 
-import io.gossamer.metrics.model.Formats;
+import io.gossamer.promql.model.Formats;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SeriesLimits;
 import io.gossamer.text.Escape;

@@ -1,7 +1,7 @@
 package io.gossamer.metrics.series;
 
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
 
 /** Takes samples and descriptions of metrics. */

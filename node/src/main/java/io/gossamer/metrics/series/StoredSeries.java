@@ -1,11 +1,11 @@
 package io.gossamer.metrics.series;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.model.SeriesSource;
-import io.gossamer.metrics.promql.Wire;
+import io.gossamer.promql.Wire;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.PromQlHistogram;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Condition;

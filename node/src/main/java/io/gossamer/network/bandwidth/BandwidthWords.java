@@ -1,11 +1,11 @@
 package io.gossamer.network.bandwidth;
 
+import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.bandwidth.active.CapacityResult;
 import io.gossamer.network.bandwidth.active.LatestResults;
 import io.gossamer.network.bandwidth.active.ThroughputResult;
-import io.gossamer.network.bandwidth.passive.HostAddress;
 import io.gossamer.network.bandwidth.passive.PeerTraffic;
 import io.gossamer.proto.BandwidthReply;
 import io.gossamer.proto.Capacity;

@@ -1,8 +1,8 @@
 package io.gossamer.network.bandwidth;
 
+import io.gossamer.core.os.sockets.HostNetwork;
+import io.gossamer.core.os.sockets.NetworkCounters;
 import io.gossamer.model.Tally;
-import io.gossamer.network.bandwidth.passive.HostNetwork;
-import io.gossamer.network.bandwidth.passive.NetworkCounters;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;

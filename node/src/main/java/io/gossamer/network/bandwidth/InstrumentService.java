@@ -1,12 +1,12 @@
 package io.gossamer.network.bandwidth;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.core.os.sockets.HostNetwork;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.bandwidth.Instruments.Ends;
-import io.gossamer.network.bandwidth.passive.HostNetwork;
 import io.gossamer.proto.BandwidthReply;
 import io.gossamer.proto.BandwidthRequest;
 import io.gossamer.proto.CapacityReply;

@@ -1,7 +1,7 @@
 package io.gossamer.network.bandwidth;
 
-import io.gossamer.network.bandwidth.passive.HostNetwork;
-import io.gossamer.network.bandwidth.passive.NetworkCounters;
+import io.gossamer.core.os.sockets.HostNetwork;
+import io.gossamer.core.os.sockets.NetworkCounters;
 import io.gossamer.proto.InterfaceCounters;
 import io.gossamer.proto.InterfacesReply;
 import io.gossamer.time.Clock;

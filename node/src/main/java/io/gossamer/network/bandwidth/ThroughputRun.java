@@ -1,13 +1,13 @@
 package io.gossamer.network.bandwidth;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpConnection;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.bandwidth.active.BulkSender;
 import io.gossamer.network.bandwidth.active.LatestResults;
 import io.gossamer.network.bandwidth.active.ThroughputResult;
-import io.gossamer.network.bandwidth.passive.HostAddress;
-import io.gossamer.network.bandwidth.passive.TcpConnection;
 import io.gossamer.network.probe.LiveProbe;
 import io.gossamer.proto.BulkReceipt;
 import io.gossamer.proto.GrantReply;

@@ -4,7 +4,7 @@ import io.gossamer.proto.CallAttribution;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.internal.SpanBatch;
-import io.gossamer.tracing.blame.Attribution;
+import io.gossamer.telemetry.spans.CallVerdicts;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
 import java.util.HashMap;
@@ -101,7 +101,7 @@ final class CapacityWatch {
             Link link = call.getDirection().equals("forward")
                     ? new Link(call.getFrom(), call.getTo())
                     : new Link(call.getTo(), call.getFrom());
-            if (call.getVerdict().equals(Attribution.UNKNOWN)
+            if (call.getVerdict().equals(CallVerdicts.UNKNOWN)
                     && call.getCause().equals("capacity")
                     && measuredNanos.putIfAbsent(link, nanoTime.getAsLong()) == null) {
                 LOG.info("Measuring the capacity from {} to {}, which may explain slow calls", link.from(), link.to());

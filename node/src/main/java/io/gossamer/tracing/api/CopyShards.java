@@ -1,7 +1,6 @@
 package io.gossamer.tracing.api;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.metrics.copy.SeriesFeed;
 import io.gossamer.mirror.Copy;
 import io.gossamer.mirror.CopyReads;
 import io.gossamer.mirror.MirrorModule;
@@ -13,12 +12,13 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.SeriesCopy;
 import io.gossamer.storage.internal.series.SeriesStore;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.keep.CopiedTelemetry;
+import io.gossamer.telemetry.keep.LogFeed;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.Shards;
 import io.gossamer.time.Clock;
-import io.gossamer.tracing.TracingModule;
-import io.gossamer.tracing.keep.CopiedTelemetry;
-import io.gossamer.tracing.keep.LogFeed;
 import io.gossamer.tracing.query.LocalShard;
-import io.gossamer.tracing.query.Shards;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -33,12 +33,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Answers shard requests in place of a missing node: for its logs and application metrics, and for its spans if it copied those. */
-final class CopyShards {
+public final class CopyShards {
+    /** Finds the series in a node's copy. */
+    public interface SeriesFinder {
+        Optional<SeriesCopy> in(Copy copy) throws StorageException;
+    }
+
     private static final Duration ADOPTION_WAIT = Duration.ofSeconds(6);
 
     private final MirrorModule mirror;
-    private final TracingModule tracing;
+    private final TelemetryModule telemetry;
     private final Clock clock;
+    private final SeriesFinder copiedSeries;
     private final CopyReads.Query<ShardRequest, ShardReply> query;
 
     /** By node id, when a copy last had no spans. Analyses ask in many rounds, which must not each wait for the same answer. */
@@ -47,22 +53,23 @@ final class CopyShards {
     /** The copies that a search has waited for in vain. */
     private final Set<Copy> overdue = ConcurrentHashMap.newKeySet();
 
-    private volatile Optional<Function<String, LocalShard.LogReader>> logReaders = Optional.empty();
+    private volatile Optional<Function<String, LogReader>> logReaders = Optional.empty();
 
-    CopyShards(MirrorModule mirror, TracingModule tracing, Clock clock) {
+    CopyShards(MirrorModule mirror, TelemetryModule telemetry, SeriesFinder copiedSeries, Clock clock) {
+        this.copiedSeries = copiedSeries;
         this.mirror = mirror;
-        this.tracing = tracing;
+        this.telemetry = telemetry;
         this.clock = clock;
         query = mirror.reads().declare("shard", ShardRequest.parser(), ShardReply.parser(), this::read);
     }
 
-    void readLogsWith(Function<String, LocalShard.LogReader> byNode) {
+    void readLogsWith(Function<String, LogReader> byNode) {
         logReaders = Optional.of(byNode);
     }
 
     /** Reads this node's shard. Nobody asks for a node that is gone, so a search waits until its logs are adopted, or says that they are missing. */
     ShardReply readOwn(LocalShard shard, ShardRequest request) {
-        if (!request.hasLogs() || !LocalShard.scansLogs(request) || follows(request)) {
+        if (!request.hasLogs() || !LogReader.scansLogs(request) || follows(request)) {
             ShardReply reply = shard.read(request);
             // A search asks only the nodes that had a store in its first round.
             return request.hasLinks() && reply.getNoStore() && !unadopted().isEmpty()
@@ -142,7 +149,7 @@ final class CopyShards {
     }
 
     private static boolean needsSpans(ShardRequest request) {
-        return !(request.hasLogs() || LocalShard.scansLogs(request) || request.hasMetrics() || request.hasLinks());
+        return !(request.hasLogs() || LogReader.scansLogs(request) || request.hasMetrics() || request.hasLinks());
     }
 
     private ShardReply read(Copy copy, ShardRequest request) throws StorageException {
@@ -155,12 +162,12 @@ final class CopyShards {
         Optional<TraceStore> store = request.hasMetrics() || follows(request)
                 ? Optional.empty()
                 : CopiedTelemetry.store(copy, mirror.config(), clock);
-        Optional<SeriesCopy> series = request.hasMetrics() ? SeriesFeed.stored(copy) : Optional.empty();
+        Optional<SeriesCopy> series = request.hasMetrics() ? copiedSeries.in(copy) : Optional.empty();
         Optional<SeriesStore> readable =
                 series.isPresent() ? Optional.of(series.get().readable()) : Optional.empty();
         LocalShard shard = new LocalShard(
                 () -> store,
-                since -> readable.map(each -> tracing.metrics(each, since)),
+                since -> readable.map(each -> telemetry.metrics(each, since)),
                 minute -> List.of(),
                 () -> name);
         logReaders.ifPresent(byNode -> shard.readLogsWith(byNode.apply(name)));

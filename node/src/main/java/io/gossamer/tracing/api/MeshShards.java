@@ -15,9 +15,10 @@ import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.Shards;
 import io.gossamer.topology.HostDirectory;
 import io.gossamer.tracing.query.LocalShard;
-import io.gossamer.tracing.query.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,7 +112,7 @@ final class MeshShards implements Shards {
         boolean bulk = LocalShard.isLarge(request)
                 || request.hasAggregation()
                 || request.hasTotals()
-                || LocalShard.scansLogs(request);
+                || LogReader.scansLogs(request);
         Map<String, ShardReply> answers = new HashMap<>();
         BiConsumer<List<NodeRef>, ShardReply> collect = (from, reply) -> {
             // A merged reply names its nodes itself, and stands under the first.

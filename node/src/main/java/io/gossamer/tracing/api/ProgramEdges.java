@@ -1,6 +1,6 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.host.programs.ProgramMap;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ServiceDependenciesReply;

@@ -11,9 +11,9 @@ import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanName;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.query.Shards;
 import io.gossamer.tracing.query.Rosters;
-import io.gossamer.tracing.query.Shards;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +29,7 @@ final class RosterPublisher {
     private static final long REFRESH_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final NodeContext context;
-    private final TracingModule tracing;
+    private final TelemetryModule telemetry;
     private final Shards shards;
     private final Recipients recipients;
     /** Whoever sets this owns the fields below. */
@@ -40,16 +40,16 @@ final class RosterPublisher {
 
     private long changedNanos;
 
-    RosterPublisher(NodeContext context, TracingModule tracing, Shards shards, Recipients recipients) {
+    RosterPublisher(NodeContext context, TelemetryModule telemetry, Shards shards, Recipients recipients) {
         this.recipients = recipients;
         this.context = context;
-        this.tracing = tracing;
+        this.telemetry = telemetry;
         this.shards = shards;
     }
 
     void start(WorkerPool pool) {
         context.scheduler().every(CHECK_PERIOD, "service roster", () -> {
-            if (tracing.isUsed() && running.compareAndSet(false, true) && !pool.tryExecute(this::publishIfDue)) {
+            if (telemetry.isUsed() && running.compareAndSet(false, true) && !pool.tryExecute(this::publishIfDue)) {
                 running.set(false);
             }
         });
@@ -57,7 +57,7 @@ final class RosterPublisher {
 
     private void publishIfDue() {
         try {
-            TraceStore store = tracing.store().orElseThrow();
+            TraceStore store = telemetry.store().orElseThrow();
             int state = Objects.hash(
                     store.names().stream().map(SpanName::service).collect(Collectors.toSet()), shards.nodes());
             long now = context.clock().monotonicNanos();

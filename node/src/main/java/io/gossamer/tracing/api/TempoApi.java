@@ -23,14 +23,17 @@ import io.gossamer.proto.TraceQlRequest;
 import io.gossamer.proto.TraceQlValuesReply;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.ChargedBuffer;
+import io.gossamer.telemetry.query.QueryRoutes;
+import io.gossamer.telemetry.query.TraceIdParser;
 import io.gossamer.text.Durations;
 import io.gossamer.text.Escape;
+import io.gossamer.traceql.Query;
+import io.gossamer.traceql.TempoDialect;
 import io.gossamer.tracing.query.AssembledTrace;
 import io.gossamer.tracing.query.TraceFetcher;
 import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
-import io.gossamer.tracing.traceql.Query;
-import io.gossamer.tracing.traceql.TempoDialect;
 import io.netty.handler.codec.http.HttpMethod;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.io.BufferedWriter;
@@ -92,7 +95,7 @@ final class TempoApi {
 
     /** The range is ignored: the index finds a trace at any age. */
     private HttpReply trace(HttpCall call, boolean wrapped) {
-        TraceId id = TraceQueries.parseId(call.variable("id"));
+        TraceId id = TraceIdParser.parse(call.variable("id"));
         return queries.run(run -> {
             AssembledTrace trace = TraceFetcher.one(run, id).orElseThrow(() -> TraceQueries.notFound(run, id));
             // Tempo's trace message and OTLP's have the same one field.

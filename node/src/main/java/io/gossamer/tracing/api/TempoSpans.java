@@ -2,8 +2,8 @@ package io.gossamer.tracing.api;
 
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.tracing.tree.SpanNode;
-import io.gossamer.tracing.tree.SpanTree;
+import io.gossamer.telemetry.spans.SpanNode;
+import io.gossamer.telemetry.spans.SpanTree;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.api;
 
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -10,8 +11,8 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.hosts.HostEvidence;
-import io.gossamer.host.programs.ProgramDirectory;
-import io.gossamer.host.programs.ProgramMap;
+import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Member;
 import io.gossamer.network.bandwidth.InstrumentModule;
@@ -21,14 +22,18 @@ import io.gossamer.proto.TraceLinksGrpc;
 import io.gossamer.proto.TraceQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceShardGrpc;
+import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.storage.history.LinkHistoryReader;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.QueryRoutes;
+import io.gossamer.telemetry.query.ReadMemory;
 import io.gossamer.tracing.query.LinkedTraces;
 import io.gossamer.tracing.query.LocalShard;
+import io.gossamer.tracing.query.LoggedTotals;
 import io.gossamer.tracing.query.QueryWarmUp;
-import io.gossamer.tracing.query.ReadMemory;
 import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
 import java.io.OutputStream;
@@ -50,8 +55,9 @@ public final class TraceQueryModule implements NodeModule {
     private static final Duration WARM_UP_PAUSE = Duration.ofMillis(50);
 
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final LoggedTotals loggedTotals = new LoggedTotals();
     private final NodeContext context;
-    private final TracingModule tracing;
+    private final TelemetryModule telemetry;
     private final InstrumentModule instruments;
     private volatile Optional<ProgramDirectory> programs = Optional.empty();
     private final LocalShard shard;
@@ -71,26 +77,30 @@ public final class TraceQueryModule implements NodeModule {
     public TraceQueryModule(
             NodeContext context,
             MembershipModule membership,
-            TracingModule tracing,
+            TelemetryModule telemetry,
             LinkHistoryReader history,
             HostEvidence hosts,
             InstrumentModule instruments,
-            MirrorModule mirror) {
-        this.tracing = tracing;
+            MirrorModule mirror,
+            CopyShards.SeriesFinder copiedSeries,
+            Topic<List<LoggedRequest>> loggedRequests) {
+        this.telemetry = telemetry;
         this.instruments = instruments;
         this.context = context;
         shard = new LocalShard(
-                tracing::store,
-                tracing::metrics,
+                telemetry::store,
+                telemetry::metrics,
                 new StoredLinkWindows(membership.directory(), history, hosts, instruments),
                 () -> membership
                         .view()
                         .member(membership.directory().self())
                         .map(Member::name)
                         .orElse(""));
-        copies = new CopyShards(mirror, tracing, context.clock());
-        MeshShards shards = new MeshShards(membership, shard, copies, tracing::holders);
-        rosters = new RosterPublisher(context, tracing, shards, mirror.recipients());
+        loggedRequests.subscribe(
+                requests -> loggedTotals.add(requests, context.clock().wallMillis()));
+        copies = new CopyShards(mirror, telemetry, copiedSeries, context.clock());
+        MeshShards shards = new MeshShards(membership, shard, copies, telemetry::holders);
+        rosters = new RosterPublisher(context, telemetry, shards, mirror.recipients());
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
         coordinators =
@@ -148,7 +158,7 @@ public final class TraceQueryModule implements NodeModule {
                         QueryRoutes.compressed(
                                 request -> LocalShard.isLarge(request)
                                         ? largeReader
-                                        : LocalShard.scansLogs(request) ? logReaders : readers,
+                                        : LogReader.scansLogs(request) ? logReaders : readers,
                                 request -> copies.readOwn(shard, request)));
         new ZipkinApi(queries, context.clock()::wallMillis, () -> context.config()
                         .section(TraceQueryConfig.SECTION)
@@ -158,10 +168,15 @@ public final class TraceQueryModule implements NodeModule {
 
     @Override
     public void start() {
+        telemetry.addUpkeep(
+                Duration.ofSeconds(5),
+                "Request totals",
+                store -> loggedTotals.save(
+                        store, context.clock().wallMillis(), telemetry.limits().retention()));
         rosters.start(coordinators);
         watchCapacities();
         AtomicBoolean warmed = new AtomicBoolean();
-        tracing.spans().subscribe(spans -> {
+        telemetry.spans().subscribe(spans -> {
             if (!spans.groups().isEmpty() && !warmed.getAndSet(true)) {
                 SpanRecord first = spans.groups().get(0).longest();
                 Niceness.threads("gossamer-warm-up")
@@ -195,7 +210,7 @@ public final class TraceQueryModule implements NodeModule {
                 instruments::measureCapacity,
                 context.clock()::monotonicNanos);
         AtomicBoolean started = new AtomicBoolean();
-        tracing.spans().subscribe(spans -> {
+        telemetry.spans().subscribe(spans -> {
             if (context.config().section(TraceQueryConfig.SECTION).measureCapacity()) {
                 if (!started.getAndSet(true)) {
                     context.scheduler().every(CapacityWatch.PERIOD, "capacity watch", watch::tick);
@@ -210,7 +225,7 @@ public final class TraceQueryModule implements NodeModule {
     }
 
     /** Sets what reads the copied logs of the node with a given name. */
-    public void readCopiedLogsWith(Function<String, LocalShard.LogReader> byNode) {
+    public void readCopiedLogsWith(Function<String, LogReader> byNode) {
         copies.readLogsWith(byNode);
     }
 

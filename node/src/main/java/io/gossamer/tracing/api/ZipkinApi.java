@@ -11,11 +11,13 @@ import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ServiceDependency;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.codec.ZipkinMapper;
+import io.gossamer.telemetry.query.HeapSize;
+import io.gossamer.telemetry.query.QueryRoutes;
+import io.gossamer.telemetry.query.QueryRun;
+import io.gossamer.telemetry.query.TraceIdParser;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.codec.ZipkinMapper;
 import io.gossamer.tracing.query.AssembledTrace;
-import io.gossamer.tracing.query.HeapSize;
-import io.gossamer.tracing.query.QueryRun;
 import io.gossamer.tracing.query.SearchConditions;
 import io.gossamer.tracing.query.TraceFetcher;
 import io.gossamer.tracing.query.TraceQueries;
@@ -122,13 +124,13 @@ final class ZipkinApi {
     }
 
     private static byte[] trace(QueryRun run, HttpCall call) {
-        TraceId id = TraceQueries.parseId(call.variable("id"));
+        TraceId id = TraceIdParser.parse(call.variable("id"));
         return new ZipkinTraces(run).whole(TraceFetcher.one(run, id).orElseThrow(() -> TraceQueries.notFound(run, id)));
     }
 
     private static byte[] traceMany(QueryRun run, HttpCall call) {
         List<TraceId> ids = Stream.of(required(call, "traceIds").split(","))
-                .map(TraceQueries::parseId)
+                .map(TraceIdParser::parse)
                 .distinct()
                 .toList();
         List<byte[]> encoded = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.gossamer.tracing.blame;
 
 import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.HostFinding;
+import io.gossamer.telemetry.spans.CallVerdicts;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -13,11 +14,6 @@ import java.util.Optional;
  * outside the server span, and the link showed delay or loss that accounts for it. It is cleared only when neither could.
  */
 public final class Attribution {
-    public static final String NETWORK = "network";
-    public static final String APPLICATION = "application";
-    public static final String UNKNOWN = "unknown";
-    /** Less network time than this is never blamed, and a smaller rise of the round trip is no fault. */
-    public static final long NOTICEABLE_NANOS = 2_000_000;
 
     /** The network must account for this share of a call, or a link for this share of a request. */
     static final double SHARE_MIN = 0.25;
@@ -64,11 +60,6 @@ public final class Attribution {
         return new Attribution(call, history).judge().build();
     }
 
-    /** Whether the link was faulty, as opposed to healthy or merely long. */
-    public static boolean isFault(CallAttribution call) {
-        return call.getVerdict().equals(NETWORK) && !call.getCause().equals("distance");
-    }
-
     /** Blames a call's round trips, because together with those of other calls they slowed the request. */
     static CallAttribution blameRoundTrips(RemoteCall call, ProbeHistory history) {
         return new Attribution(call, history).inFlight().build();
@@ -92,7 +83,7 @@ public final class Attribution {
             return timedOut();
         }
         long share = (long) (SHARE_MIN * call.clientNanos());
-        long significant = Math.max(link.isDelayed() ? NOTICEABLE_NANOS : SLOW_NANOS, share);
+        long significant = Math.max(link.isDelayed() ? CallVerdicts.NOTICEABLE_NANOS : SLOW_NANOS, share);
         if (isLimitedByCapacity()) {
             return onNarrowLink();
         }
@@ -116,7 +107,7 @@ public final class Attribution {
         }
         if (!opaque && transit >= significant && link.wasCongestedFor(transit)) {
             return verdict(
-                    NETWORK,
+                    CallVerdicts.NETWORK,
                     "congestion",
                     transit,
                     "Round trips repeatedly rose to as much as " + time(link.peakNanos)
@@ -157,7 +148,7 @@ public final class Attribution {
                 time(sendingNanos()),
                 link.capacityBitsPerSecond / 1e6,
                 time(call.clientNanos()));
-        return verdict(NETWORK, "capacity", network, evidence)
+        return verdict(CallVerdicts.NETWORK, "capacity", network, evidence)
                 .setDirection(payloadDirection())
                 .setServerSeconds(server / 1e9)
                 .setOtherSeconds((call.clientNanos() - network - server) / 1e9);
@@ -211,15 +202,15 @@ public final class Attribution {
                 + (link.retransmits > 0 ? " and TCP retransmitted " + count(link.retransmits, "segment") : "")
                 + " within 30 s of the call";
         if (link.hostImpaired && !byTcp) {
-            return Optional.of(
-                    verdict(UNKNOWN, "inconclusive", flight, loss + ", but one of the hosts was overloaded."));
+            return Optional.of(verdict(
+                    CallVerdicts.UNKNOWN, "inconclusive", flight, loss + ", but one of the hosts was overloaded."));
         }
         String effect = call.served()
                 ? ", which stalled for " + time(transit) + " outside the server."
                 : opaque
                         ? ", which took " + time(transit) + ", as after a retransmission."
                         : ", which failed without a server span.";
-        return Optional.of(verdict(NETWORK, link.down ? "down" : "loss", transit, loss + effect)
+        return Optional.of(verdict(CallVerdicts.NETWORK, link.down ? "down" : "loss", transit, loss + effect)
                 .setDirection(link.lossDirection()));
     }
 
@@ -241,7 +232,7 @@ public final class Attribution {
         String why = link.rttNanos < 0
                 ? ", and no usable probes between " + call.from() + " and " + call.to() + " cover that time."
                 : "; the link's measurements for that time are not in yet.";
-        return Optional.of(verdict(UNKNOWN, "unmeasured", flight, outside() + why));
+        return Optional.of(verdict(CallVerdicts.UNKNOWN, "unmeasured", flight, outside() + why));
     }
 
     /** A reason why the link cannot be cleared, although it cannot be blamed either. */
@@ -275,7 +266,7 @@ public final class Attribution {
                         link.capacityBitsPerSecond / 1e6));
             }
             return Optional.of(verdict(
-                            UNKNOWN,
+                            CallVerdicts.UNKNOWN,
                             "capacity",
                             flight,
                             String.format(
@@ -295,7 +286,7 @@ public final class Attribution {
         return details.via().isEmpty()
                 ? Optional.empty()
                 : Optional.of(verdict(
-                        UNKNOWN,
+                        CallVerdicts.UNKNOWN,
                         "proxy",
                         flight,
                         outside() + ". Between " + call.from() + " and " + call.to() + ", " + measured()
@@ -304,7 +295,8 @@ public final class Attribution {
     }
 
     private Optional<CallAttribution.Builder> inconclusive(String evidence) {
-        return Optional.of(withShortage(verdict(UNKNOWN, "inconclusive", flight, evidence), link.shortage(true)));
+        return Optional.of(
+                withShortage(verdict(CallVerdicts.UNKNOWN, "inconclusive", flight, evidence), link.shortage(true)));
     }
 
     /** One to three data timeouts of 200 ms, or a SYN timeout of 1 s. */
@@ -321,13 +313,13 @@ public final class Attribution {
                         + time(call.serverNanos()) + "."
                 : "The server took " + time(call.clientNanos() - transit) + " of the call's " + time(call.clientNanos())
                         + ".";
-        return withShortage(verdict(APPLICATION, "server", flight, evidence), link.shortage(false));
+        return withShortage(verdict(CallVerdicts.APPLICATION, "server", flight, evidence), link.shortage(false));
     }
 
     private CallAttribution.Builder inCallee() {
         String evidence =
                 outside() + ", but " + measured() + ". The time was spent in the callee or the client library.";
-        return withShortage(verdict(APPLICATION, "server", flight, evidence), link.shortage(false));
+        return withShortage(verdict(CallVerdicts.APPLICATION, "server", flight, evidence), link.shortage(false));
     }
 
     private CallAttribution.Builder outsideServer() {
@@ -335,7 +327,7 @@ public final class Attribution {
                 .map(this::onHost)
                 .orElseGet(
                         () -> verdict(
-                                APPLICATION,
+                                CallVerdicts.APPLICATION,
                                 "host",
                                 flight,
                                 outside() + ", but " + measured()
@@ -344,7 +336,7 @@ public final class Attribution {
 
     private CallAttribution.Builder onHost(HostFinding shortage) {
         String evidence = outside() + (link.rttNanos < 0 ? "." : ", but " + measured() + ".");
-        return withShortage(verdict(APPLICATION, "host", flight, evidence), Optional.of(shortage));
+        return withShortage(verdict(CallVerdicts.APPLICATION, "host", flight, evidence), Optional.of(shortage));
     }
 
     private CallAttribution.Builder withShortage(CallAttribution.Builder result, Optional<HostFinding> shortage) {
@@ -358,13 +350,13 @@ public final class Attribution {
     private CallAttribution.Builder inFlight() {
         String rtt = "Probes measured a round trip of " + time(link.rttNanos);
         if (link.baselineNanos < 0) {
-            return verdict(NETWORK, "distance", flight, rtt + "; the link has no baseline yet.");
+            return verdict(CallVerdicts.NETWORK, "distance", flight, rtt + "; the link has no baseline yet.");
         }
         if (!link.isDelayed()) {
-            return verdict(NETWORK, "distance", flight, rtt + ", which is normal for this link.");
+            return verdict(CallVerdicts.NETWORK, "distance", flight, rtt + ", which is normal for this link.");
         }
         return verdict(
-                        NETWORK,
+                        CallVerdicts.NETWORK,
                         "delay",
                         flight,
                         rtt + " at the time of the call; it is normally " + time(link.baselineNanos) + ".")

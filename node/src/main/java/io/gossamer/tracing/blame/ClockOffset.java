@@ -1,8 +1,8 @@
 package io.gossamer.tracing.blame;
 
 import io.gossamer.proto.ProbeWindow;
-import io.gossamer.tracing.tree.SpanNode;
-import io.gossamer.tracing.tree.SpanTree;
+import io.gossamer.telemetry.spans.SpanNode;
+import io.gossamer.telemetry.spans.SpanTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package io.gossamer.tracing.blame;
 import io.gossamer.model.DelayRise;
 import io.gossamer.proto.HostFinding;
 import io.gossamer.proto.ProbeWindow;
+import io.gossamer.telemetry.spans.CallVerdicts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -133,7 +134,7 @@ final class LinkConditions {
 
     boolean isDelayed() {
         return baselineNanos >= 0
-                && rttNanos - baselineNanos >= Math.max(Attribution.NOTICEABLE_NANOS, baselineNanos / 5);
+                && rttNanos - baselineNanos >= Math.max(CallVerdicts.NOTICEABLE_NANOS, baselineNanos / 5);
     }
 
     /** Whether probes met a queue that long during the call's window and in most others: a standing condition, not one spike. */

@@ -2,8 +2,9 @@ package io.gossamer.tracing.blame;
 
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.telemetry.spans.Placement;
+import io.gossamer.telemetry.spans.SpanNode;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.tree.SpanNode;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.net.URI;
 import java.net.URISyntaxException;

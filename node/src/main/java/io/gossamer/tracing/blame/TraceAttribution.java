@@ -1,15 +1,16 @@
 package io.gossamer.tracing.blame;
 
-import static io.gossamer.tracing.blame.Attribution.APPLICATION;
-import static io.gossamer.tracing.blame.Attribution.NETWORK;
-import static io.gossamer.tracing.blame.Attribution.UNKNOWN;
+import static io.gossamer.telemetry.spans.CallVerdicts.APPLICATION;
+import static io.gossamer.telemetry.spans.CallVerdicts.NETWORK;
+import static io.gossamer.telemetry.spans.CallVerdicts.UNKNOWN;
 import static io.gossamer.tracing.blame.Attribution.time;
 
 import io.gossamer.proto.CallAttribution;
 import io.gossamer.proto.TraceSummary;
-import io.gossamer.tracing.tree.CriticalPath;
-import io.gossamer.tracing.tree.SpanNode;
-import io.gossamer.tracing.tree.SpanTree;
+import io.gossamer.telemetry.spans.CallVerdicts;
+import io.gossamer.telemetry.spans.CriticalPath;
+import io.gossamer.telemetry.spans.SpanNode;
+import io.gossamer.telemetry.spans.SpanTree;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +35,7 @@ public final class TraceAttribution {
     private static final double ROUND_TRIP_SECONDS_MIN = 0.001;
 
     private static final Comparator<CallAttribution> WORST =
-            Comparator.comparing(Attribution::isFault).thenComparingDouble(CallAttribution::getNetworkSeconds);
+            Comparator.comparing(CallVerdicts::isFault).thenComparingDouble(CallAttribution::getNetworkSeconds);
     private static final Comparator<CallAttribution> MOST_TELLING = Comparator.<CallAttribution>comparingInt(
                     call -> List.of(APPLICATION, UNKNOWN, NETWORK).indexOf(call.getVerdict()))
             .thenComparing(WORST);
@@ -130,7 +131,8 @@ public final class TraceAttribution {
                 .mapToDouble(CallAttribution::getNetworkSeconds)
                 .sum());
         // A request of many calls is slowed by a fault even where its servers take most of the time.
-        double share = blamed.values().stream().allMatch(Attribution::isFault) ? DECISIVE_SHARE : Attribution.SHARE_MIN;
+        double share =
+                blamed.values().stream().allMatch(CallVerdicts::isFault) ? DECISIVE_SHARE : Attribution.SHARE_MIN;
         if (blamed.size() > 1 && total >= Math.max(Attribution.SLOW_NANOS, share * tree.root().durationNanos)) {
             String sum = " " + blamed.size() + " calls over this link add up to " + time(total) + " of the request's "
                     + time(tree.root().durationNanos) + ".";

@@ -1,15 +1,16 @@
 package io.gossamer.tracing.changes;
 
 import io.gossamer.proto.Change;
+import io.gossamer.services.Processes;
+import io.gossamer.services.ServiceIds;
+import io.gossamer.services.SpanOutcome;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.internal.SpanBatch;
+import io.gossamer.telemetry.spans.Flags;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.ServiceId;
-import io.gossamer.tracing.alerts.Processes;
-import io.gossamer.tracing.alerts.ServiceIds;
-import io.gossamer.tracing.alerts.SpanOutcome;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-/** Validation, repair, redaction and truncation of telemetry before it is stored. */
+/** The plug-in interface for spans. It is released, so it stays here, though {@code telemetry.clean} calls it. */
 @NullMarked
 package io.gossamer.tracing.clean;
 

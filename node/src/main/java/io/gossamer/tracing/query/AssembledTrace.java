@@ -2,10 +2,10 @@ package io.gossamer.tracing.query;
 
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.blame.Placement;
+import io.gossamer.telemetry.spans.Placement;
+import io.gossamer.telemetry.spans.SpanNode;
+import io.gossamer.telemetry.spans.SpanTree;
 import io.gossamer.tracing.blame.RemoteCall;
-import io.gossamer.tracing.tree.SpanNode;
-import io.gossamer.tracing.tree.SpanTree;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,10 +2,10 @@ package io.gossamer.tracing.query;
 
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.tree.ServiceCalls;
-import io.gossamer.tracing.tree.ServiceCalls.Edge;
-import io.gossamer.tracing.tree.SpanNode;
-import io.gossamer.tracing.tree.SpanTree;
+import io.gossamer.telemetry.spans.ServiceCalls;
+import io.gossamer.telemetry.spans.ServiceCalls.Edge;
+import io.gossamer.telemetry.spans.SpanNode;
+import io.gossamer.telemetry.spans.SpanTree;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

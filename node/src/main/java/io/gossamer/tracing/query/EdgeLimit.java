@@ -1,8 +1,8 @@
 package io.gossamer.tracing.query;
 
 import io.gossamer.storage.trace.SpanGroup;
+import io.gossamer.telemetry.spans.ServiceCalls.Edge;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.tree.ServiceCalls.Edge;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

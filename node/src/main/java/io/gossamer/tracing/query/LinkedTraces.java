@@ -13,6 +13,8 @@ import io.gossamer.storage.trace.SpanLink;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.telemetry.query.QueryRun;
+import io.gossamer.telemetry.query.TraceIdParser;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +32,7 @@ public final class LinkedTraces {
     private LinkedTraces() {}
 
     public static LinkedTracesReply find(TraceQueries queries, LinkedTracesRequest request) {
-        TraceId id = TraceQueries.parseId(request.getTraceId());
+        TraceId id = TraceIdParser.parse(request.getTraceId());
         Map<TraceId, LinkedTrace.Builder> outgoing = new TreeMap<>();
         Map<TraceId, LinkedTrace.Builder> incoming = new TreeMap<>();
         LinkedTracesReply.Builder reply = queries.run(run -> {

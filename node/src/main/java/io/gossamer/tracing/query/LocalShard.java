@@ -6,7 +6,6 @@ import io.gossamer.proto.LinkMinute;
 import io.gossamer.proto.ProbeWindow;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
-import io.gossamer.proto.ShardRequestOrBuilder;
 import io.gossamer.proto.SpanTotals;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanName;
@@ -14,6 +13,8 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceHit;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
+import io.gossamer.telemetry.query.LogReader;
+import io.gossamer.telemetry.query.ReadBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +31,6 @@ public final class LocalShard {
     public interface LinkWindows {
         /** The windows that start in the minute, or none if another node measures that link. */
         List<ProbeWindow> read(LinkMinute minute) throws StorageException;
-    }
-
-    /** Answers the requests about logs, whose language lies above this package. */
-    public interface LogReader {
-        void read(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException;
     }
 
     private static final int LIMIT_MAX = 20_000;
@@ -81,13 +77,6 @@ public final class LocalShard {
 
     public String name() {
         return name.get();
-    }
-
-    /** Whether a read may scan all logs of its range. */
-    public static boolean scansLogs(ShardRequestOrBuilder request) {
-        return request.hasLogRange()
-                || request.hasLogSummary()
-                || (request.hasLogs() && request.getLogs().getTraceId().isEmpty());
     }
 
     /** What a relay makes of its members' replies: their totals added up, or null for a read whose replies must stay apart. */

@@ -2,10 +2,10 @@ package io.gossamer.tracing.query;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.proto.SpanTotals;
+import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanGroup;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.requests.LoggedRequest;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.gossamer.storage.trace.SpanGroup;
 import io.gossamer.storage.trace.SpanLink;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
-import io.gossamer.tracing.tree.SpanNode;
+import io.gossamer.telemetry.spans.SpanNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

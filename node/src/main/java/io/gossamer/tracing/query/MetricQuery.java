@@ -9,6 +9,7 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.internal.MetricSource;
+import io.gossamer.telemetry.query.QueryRun;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

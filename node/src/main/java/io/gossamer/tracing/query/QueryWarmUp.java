@@ -11,6 +11,7 @@ import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.SpanRecord;
+import io.gossamer.telemetry.query.Shards;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

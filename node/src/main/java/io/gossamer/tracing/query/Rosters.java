@@ -9,6 +9,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.SpanGroup;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.telemetry.query.QueryRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
 package io.gossamer.tracing.query;
 
 import io.gossamer.proto.SpanTotals.Table;
+import io.gossamer.telemetry.query.QueryRun;
+import io.gossamer.telemetry.spans.SpanNode;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.tree.SpanNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -9,7 +9,7 @@ import io.gossamer.storage.trace.SpanView;
 import io.gossamer.storage.trace.TraceHit;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.traceql.SpanCondition;
+import io.gossamer.traceql.SpanCondition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.gossamer.storage.trace.GroupedSpan;
 import io.gossamer.storage.trace.SpanSummary;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.tree.SpanNode;
+import io.gossamer.telemetry.spans.SpanNode;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -23,8 +23,14 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.PageTokens;
+import io.gossamer.telemetry.query.QueryRun;
+import io.gossamer.telemetry.query.ReadMemory;
+import io.gossamer.telemetry.query.Shards;
+import io.gossamer.telemetry.query.StoreQueries;
+import io.gossamer.telemetry.query.TraceIdParser;
+import io.gossamer.telemetry.spans.CallVerdicts;
 import io.gossamer.text.Escape;
-import io.gossamer.tracing.blame.Attribution;
 import io.gossamer.tracing.blame.ProbeHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,18 +42,13 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The handlers of the {@code TraceQuery} service. They block, and any thread may call them. */
-public final class TraceQueries {
+public final class TraceQueries implements StoreQueries {
     /** In a search: the network verdict, without links that are merely long. */
     private static final String FAULT = "fault";
-
-    private static final Pattern TRACEPARENT =
-            Pattern.compile("\\p{XDigit}{2}-(\\p{XDigit}{32})-\\p{XDigit}{16}-\\p{XDigit}{2}");
 
     private final Shards shards;
     private final LongSupplier wallMillis;
@@ -76,6 +77,7 @@ public final class TraceQueries {
     }
 
     /** Runs one query under this node's concurrency and memory limits. */
+    @Override
     public <R> R run(Function<QueryRun, R> query) {
         return memory.with(budget -> query.apply(new QueryRun(shards, budget, nanoTime)));
     }
@@ -85,6 +87,7 @@ public final class TraceQueries {
         logSearch = search;
     }
 
+    @Override
     public ReadMemory memory() {
         return memory;
     }
@@ -94,20 +97,9 @@ public final class TraceQueries {
     }
 
     /** The one node that has this address or host name. */
+    @Override
     public Optional<String> nodeAt(String address) {
         return shards.nodeAt(address);
-    }
-
-    /** Accepts hex digits, a UUID or a W3C traceparent. */
-    public static TraceId parseId(String text) {
-        Matcher traceparent = TRACEPARENT.matcher(text.strip());
-        try {
-            return TraceId.parse(
-                    traceparent.matches() ? traceparent.group(1) : text.strip().replace("-", ""));
-        } catch (IllegalArgumentException malformed) {
-            throw CallFailure.invalid(
-                    "'" + Escape.truncate(text, 64) + "' is not a trace id", "a trace id has up to 32 hex digits");
-        }
     }
 
     /** Distinguishes a trace that does not exist from one that may be on a node that did not answer. */
@@ -130,7 +122,7 @@ public final class TraceQueries {
     }
 
     public GetTraceReply getTrace(GetTraceRequest request) {
-        TraceId id = parseId(request.getTraceId());
+        TraceId id = TraceIdParser.parse(request.getTraceId());
         return run(run -> {
             AssembledTrace trace = TraceFetcher.one(run, id).orElseThrow(() -> notFound(run, id));
             TraceView view = new TraceView(trace, new FetchedProbes(run, List.of(trace)), request.getRawTimes());
@@ -167,7 +159,7 @@ public final class TraceQueries {
         List<ShardRequest.Find> conditions = SearchConditions.of(request, Map.of());
         Set<String> link = parseLink(request.getLink());
         String verdict = request.getVerdict();
-        if (!List.of("", FAULT, Attribution.NETWORK, Attribution.APPLICATION, Attribution.UNKNOWN)
+        if (!List.of("", FAULT, CallVerdicts.NETWORK, CallVerdicts.APPLICATION, CallVerdicts.UNKNOWN)
                 .contains(verdict)) {
             throw CallFailure.invalid(
                     "'" + Escape.truncate(verdict, 64) + "' is not a verdict",
@@ -192,12 +184,13 @@ public final class TraceQueries {
     private static boolean hasVerdict(TraceSummary summary, String verdict, Set<String> link) {
         return switch (verdict) {
             case "" -> link.isEmpty() || !summary.getVerdict().isEmpty();
-            case FAULT -> Attribution.isFault(summary.getNetworkCall());
+            case FAULT -> CallVerdicts.isFault(summary.getNetworkCall());
             default -> summary.getVerdict().equals(verdict);
         };
     }
 
     /** Summarizes those of the given traces that exist. With a link, only the spans on its two nodes are read. */
+    @Override
     public List<TraceSummary> summaries(List<TraceId> ids, Set<String> link) {
         return run(run -> {
             if (!link.isEmpty()) {

@@ -7,6 +7,8 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.PageTokens;
+import io.gossamer.telemetry.query.QueryRun;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.Comparator;

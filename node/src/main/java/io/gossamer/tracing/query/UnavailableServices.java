@@ -7,6 +7,7 @@ import io.gossamer.proto.ServiceRoster;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanGroup;
+import io.gossamer.telemetry.query.QueryRun;
 import io.gossamer.topology.ServiceAddresses;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;

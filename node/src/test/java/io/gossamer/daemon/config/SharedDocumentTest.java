@@ -11,7 +11,7 @@ import io.gossamer.config.Restart;
 import io.gossamer.config.SharedConfig;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.notify.receiver.ReceiverSettings;
-import io.gossamer.tracing.config.TracingConfig;
+import io.gossamer.telemetry.config.TracingConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

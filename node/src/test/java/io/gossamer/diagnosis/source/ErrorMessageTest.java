@@ -2,9 +2,10 @@ package io.gossamer.diagnosis.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.logs.format.LogParser;
+import io.gossamer.telemetry.query.Templates;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
-import io.gossamer.tracing.query.Templates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ class ErrorMessageTest {
             """)
     void readsTheMeaningTheBlamedAndTheDecisiveWords(
             String record, Observation.Kind kind, String blamed, String quotation) {
-        ErrorMessage message = new ErrorMessage(record.replace('~', '\n'));
+        ErrorMessage message = new ErrorMessage(record.replace('~', '\n'), LogParser::message);
         assertThat(message.quotation).isEqualTo(quotation);
         assertThat(message.kind(Templates.ERROR)).contains(kind);
         assertThat(message.blamed(kind, "n1").map(Entity::label).orElse("")).isEqualTo(blamed);
@@ -41,7 +42,8 @@ class ErrorMessageTest {
     void whatAClientAskedForIsNotPartOfTheMessage() {
         ErrorMessage message = new ErrorMessage(
                 "[error] 7#7: *9 FastCGI sent in stderr: \"PHP message: PHP Fatal error: boom\" while reading response header from upstream,"
-                        + " client: 10.0.0.9, request: \"GET /PHP message: redis too many connections\", upstream: \"fastcgi://unix:/run/php.sock:\"");
+                        + " client: 10.0.0.9, request: \"GET /PHP message: redis too many connections\", upstream: \"fastcgi://unix:/run/php.sock:\"",
+                LogParser::message);
         assertThat(message.quotation).isEqualTo("PHP Fatal error: boom");
         assertThat(message.author(Entity.instance("n1", "nginx")).label()).isEqualTo("/run/php.sock");
     }
@@ -49,7 +51,7 @@ class ErrorMessageTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "[", "a.", "1 ", "\n", "(", "x@", "a-", "PHP message: "})
     void longRepetitionsGiveABoundedQuotation(String part) {
-        ErrorMessage message = new ErrorMessage(part.repeat(30_000));
+        ErrorMessage message = new ErrorMessage(part.repeat(30_000), LogParser::message);
         assertThat(message.quotation).hasSizeLessThanOrEqualTo(600);
         assertThat(message.blamed(Observation.Kind.UNRESOLVED, "n1")).isEmpty();
     }

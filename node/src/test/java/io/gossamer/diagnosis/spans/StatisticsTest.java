@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.tracing.query.Templates;
+import io.gossamer.telemetry.query.Templates;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;

@@ -3,8 +3,8 @@ package io.gossamer.host.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
-import io.gossamer.host.programs.ProgramDirectory;
-import io.gossamer.host.programs.ProgramMap;
+import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.time.ManualClock;

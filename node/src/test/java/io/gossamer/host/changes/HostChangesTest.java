@@ -2,7 +2,7 @@ package io.gossamer.host.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.host.ProcFiles;
+import io.gossamer.core.os.ProcFiles;
 import io.gossamer.host.programs.KnownPrograms;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,11 @@
 package io.gossamer.host.programs;
 
 import io.gossamer.core.os.Cgroups;
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.Pods;
-import io.gossamer.host.ProcFiles;
-import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.core.os.ProcFiles;
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpSocket;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.Pods;
 import io.gossamer.proto.SocketSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package io.gossamer.host.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.host.HostWatchConfig;
-import io.gossamer.host.alerts.HostRule;
+import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.HostWatchConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

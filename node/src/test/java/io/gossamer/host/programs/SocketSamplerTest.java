@@ -3,8 +3,9 @@ package io.gossamer.host.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.core.module.Limits;
-import io.gossamer.host.Pods;
-import io.gossamer.network.bandwidth.passive.HostAddress;
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpSocket;
+import io.gossamer.inventory.Pods;
 import io.gossamer.proto.SocketSample;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.gossamer.host.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.host.HostWatchConfig;
+import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.Program;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.gossamer.logs.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import io.gossamer.logs.format.LogAttributes;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.time.ManualClock;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.logs.logql.SearchTranslator;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.AppLog;
 import io.gossamer.proto.LogPattern;
 import io.gossamer.proto.SearchLogsReply;

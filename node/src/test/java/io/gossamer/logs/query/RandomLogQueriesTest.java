@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.gossamer.logs.logql.LogPipeline;
 import io.gossamer.logs.logql.WantedLabels;
-import io.gossamer.metrics.promql.QueryResult;
-import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.SearchLogsReply;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.storage.trace.Attributes;

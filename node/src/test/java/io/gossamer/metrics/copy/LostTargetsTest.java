@@ -2,13 +2,13 @@ package io.gossamer.metrics.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.MemorySource;
-import io.gossamer.metrics.model.Samples;
-import io.gossamer.metrics.promql.Engine;
-import io.gossamer.metrics.promql.QueryLimits;
-import io.gossamer.metrics.promql.syntax.Steps;
 import io.gossamer.mirror.SimulatedMesh;
+import io.gossamer.promql.Engine;
+import io.gossamer.promql.QueryLimits;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.MemorySource;
+import io.gossamer.promql.model.Samples;
+import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.LocalTargets;
 import java.nio.file.Path;
 import java.util.HashSet;

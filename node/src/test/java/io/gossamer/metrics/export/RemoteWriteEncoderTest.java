@@ -2,10 +2,10 @@ package io.gossamer.metrics.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.metrics.model.Buckets;
-import io.gossamer.metrics.model.Histogram;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Samples;
+import io.gossamer.promql.model.Buckets;
+import io.gossamer.promql.model.Histogram;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.RemoteWriteSeries;
 import java.time.Duration;
 import java.util.List;

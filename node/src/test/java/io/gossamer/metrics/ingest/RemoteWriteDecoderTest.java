@@ -7,7 +7,7 @@ import static io.gossamer.metrics.PrometheusClient.series;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.metrics.RecordingSink;
-import io.gossamer.metrics.model.Samples;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.RemoteWriteSeries;
 import java.io.IOException;
 import java.util.List;

@@ -8,8 +8,8 @@ import static io.gossamer.storage.trace.MetricOutcome.TOO_OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.Matcher;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.Matcher;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Points;
 import io.gossamer.storage.trace.Attributes;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.gossamer.metrics.RecordingSink;
-import io.gossamer.metrics.model.Labels;
+import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;

@@ -2,7 +2,7 @@ package io.gossamer.metrics.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.metrics.promql.syntax.Steps;
+import io.gossamer.promql.syntax.Steps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

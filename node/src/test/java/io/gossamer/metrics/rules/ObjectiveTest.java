@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.metrics.model.Labels;
-import io.gossamer.metrics.model.MemorySource;
-import io.gossamer.metrics.model.Samples;
+import io.gossamer.promql.model.Labels;
+import io.gossamer.promql.model.MemorySource;
+import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.ServiceObjective;
 import io.gossamer.proto.TestRulesReply;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.RuleFiles;
 import io.gossamer.config.SharedConfig;
-import io.gossamer.logs.api.RuleTelemetry;
+import io.gossamer.daemon.rules.RuleTelemetry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.gossamer.network.bandwidth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.core.os.sockets.HostNetwork;
+import io.gossamer.core.os.sockets.NetworkCounters;
 import io.gossamer.model.Tally;
-import io.gossamer.network.bandwidth.passive.HostNetwork;
-import io.gossamer.network.bandwidth.passive.NetworkCounters;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.TextFormat;
-import io.gossamer.host.programs.ProgramMap;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;

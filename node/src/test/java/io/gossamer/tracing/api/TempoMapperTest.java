@@ -10,7 +10,7 @@ import io.gossamer.proto.TraceQlMatch;
 import io.gossamer.proto.TraceQlReply;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.tracing.codec.ZipkinMapper;
+import io.gossamer.telemetry.codec.ZipkinMapper;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.proto.ServiceNamesRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.TracingModule;
+import io.gossamer.telemetry.TelemetryModule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ abstract class ZipkinKit {
 
     private void clearStores() throws StorageException {
         for (EmbeddedNode node : nodes) {
-            Optional<TraceStore> store = node.module(TracingModule.class).store();
+            Optional<TraceStore> store = node.module(TelemetryModule.class).store();
             if (store.isPresent()) {
                 store.get().clear();
             }

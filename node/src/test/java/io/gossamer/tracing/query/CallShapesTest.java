@@ -23,6 +23,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Otlp;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.Shards;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;

@@ -8,6 +8,7 @@ import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.Shards;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;

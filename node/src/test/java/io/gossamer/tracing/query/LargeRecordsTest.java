@@ -16,7 +16,7 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.ingest.SkewedLogs;
+import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.Histogram;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;

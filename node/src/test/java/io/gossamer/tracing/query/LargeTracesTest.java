@@ -14,6 +14,7 @@ import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.ReadMemory;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.file.Path;
 import java.util.ArrayList;

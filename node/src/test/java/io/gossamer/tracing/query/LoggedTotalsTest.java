@@ -3,9 +3,9 @@ package io.gossamer.tracing.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.proto.RequestStats;
+import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.requests.LoggedRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

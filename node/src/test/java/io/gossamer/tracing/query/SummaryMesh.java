@@ -9,6 +9,7 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.telemetry.query.Shards;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -33,7 +33,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
-import io.gossamer.tracing.ingest.SkewedLogs;
+import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.waiting.OutsideData;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;

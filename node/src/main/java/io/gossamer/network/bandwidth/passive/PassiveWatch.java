@@ -1,5 +1,9 @@
 package io.gossamer.network.bandwidth.passive;
 
+import io.gossamer.core.os.sockets.DiagSocket;
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.InetDiag;
+import io.gossamer.core.os.sockets.TcpConnection;
 import io.gossamer.model.Tally;
 import io.gossamer.time.Clock;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package io.gossamer.network.bandwidth.passive;
 
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpConnection;
+import io.gossamer.core.os.sockets.TcpFigures;
 import io.gossamer.model.Tally;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

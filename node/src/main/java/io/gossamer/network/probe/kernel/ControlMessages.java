@@ -1,6 +1,6 @@
 package io.gossamer.network.probe.kernel;
 
-import io.gossamer.network.probe.kernel.libc.LibC;
+import io.gossamer.core.os.libc.LibC;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.gossamer.network.probe.kernel;
 
-import io.gossamer.network.probe.kernel.libc.LibC;
-import io.gossamer.network.probe.kernel.libc.NativeBlock;
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.core.os.libc.NativeBlock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

@@ -1,6 +1,6 @@
 package io.gossamer.network.probe.kernel;
 
-import io.gossamer.network.probe.kernel.libc.NativeBlock;
+import io.gossamer.core.os.libc.NativeBlock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

@@ -1,7 +1,7 @@
 package io.gossamer.network.probe.kernel;
 
 import com.sun.jna.Native;
-import io.gossamer.network.probe.kernel.libc.LibC;
+import io.gossamer.core.os.libc.LibC;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
 package io.gossamer.network.probe.kernel;
 
 import com.sun.jna.Native;
-import io.gossamer.network.probe.kernel.libc.LibC;
-import io.gossamer.network.probe.kernel.libc.NativeBlock;
-import io.gossamer.network.probe.kernel.libc.SocketAddresses;
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.core.os.libc.NativeBlock;
+import io.gossamer.core.os.libc.SocketAddresses;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;

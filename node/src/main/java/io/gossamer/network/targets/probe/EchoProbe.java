@@ -1,8 +1,8 @@
 package io.gossamer.network.targets.probe;
 
+import io.gossamer.core.os.libc.LibC;
 import io.gossamer.network.probe.kernel.StampClock;
 import io.gossamer.network.probe.kernel.icmp.EchoSocket;
-import io.gossamer.network.probe.kernel.libc.LibC;
 import io.gossamer.network.targets.spec.Outcome;
 import io.gossamer.time.Clock;
 import io.netty.channel.EventLoop;

@@ -1,6 +1,6 @@
 package io.gossamer.network.targets.probe;
 
-import io.gossamer.network.probe.kernel.libc.LibC;
+import io.gossamer.core.os.libc.LibC;
 import io.gossamer.text.Escape;
 import java.io.IOException;
 import java.net.UnknownHostException;

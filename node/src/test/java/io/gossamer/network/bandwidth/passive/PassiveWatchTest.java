@@ -2,6 +2,8 @@ package io.gossamer.network.bandwidth.passive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpConnection;
 import io.gossamer.time.Clock;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,6 +2,9 @@ package io.gossamer.network.bandwidth.passive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.core.os.sockets.TcpConnection;
+import io.gossamer.core.os.sockets.TcpFigures;
 import io.gossamer.model.Tally;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossamer.network.probe.kernel;
 
-import io.gossamer.network.probe.kernel.libc.LibC;
+import io.gossamer.core.os.libc.LibC;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

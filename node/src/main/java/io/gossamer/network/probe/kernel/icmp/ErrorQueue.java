@@ -1,10 +1,10 @@
 package io.gossamer.network.probe.kernel.icmp;
 
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.core.os.libc.NativeBlock;
+import io.gossamer.core.os.libc.SocketAddresses;
 import io.gossamer.network.probe.kernel.ControlMessages;
 import io.gossamer.network.probe.kernel.StampedSocket;
-import io.gossamer.network.probe.kernel.libc.LibC;
-import io.gossamer.network.probe.kernel.libc.NativeBlock;
-import io.gossamer.network.probe.kernel.libc.SocketAddresses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

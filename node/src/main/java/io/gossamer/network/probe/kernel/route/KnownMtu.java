@@ -1,7 +1,7 @@
 package io.gossamer.network.probe.kernel.route;
 
-import io.gossamer.network.probe.kernel.libc.LibC;
-import io.gossamer.network.probe.kernel.libc.NativeBlock;
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.core.os.libc.NativeBlock;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.util.OptionalInt;

@@ -1,8 +1,8 @@
 package io.gossamer.network.probe.kernel.route;
 
-import io.gossamer.network.probe.kernel.libc.LibC;
-import io.gossamer.network.probe.kernel.libc.NativeBlock;
-import io.gossamer.network.probe.kernel.libc.SocketAddresses;
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.core.os.libc.NativeBlock;
+import io.gossamer.core.os.libc.SocketAddresses;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

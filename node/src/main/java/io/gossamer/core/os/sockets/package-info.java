@@ -1,0 +1,2 @@
+/** The kernel's socket tables and network counters. */
+package io.gossamer.core.os.sockets;

@@ -1,0 +1,64 @@
+package io.gossamer.inventory;
+
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.text.Escape;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The latest log lines of each of many writers, for the pages about them. Give it only records that are already redacted. Thread-safe. */
+public final class LastLines {
+    private static final int WRITERS_MAX = 1_024;
+    private static final int LINES_MAX = 5;
+    private static final int LENGTH_MAX = 200;
+
+    /** The least recently used first. */
+    private final Map<String, Deque<String>> lines = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Of a stack trace it keeps both ends, because Java puts the error first and Python last. */
+    public synchronized void add(String writer, LogEntry entry) {
+        String text = Attributes.text(entry.log().getBody()).strip();
+        if (text.isEmpty() || isGoFrame(text)) {
+            return;
+        }
+        Deque<String> own = lines.computeIfAbsent(writer, first -> new ArrayDeque<>(LINES_MAX + 2));
+        int firstEnd = text.indexOf('\n');
+        String last = text.substring(text.lastIndexOf('\n') + 1);
+        if (firstEnd >= 0) {
+            own.add(Escape.truncate(text.substring(0, firstEnd), LENGTH_MAX));
+        }
+        if (!Character.isWhitespace(last.charAt(0))) {
+            own.add(Escape.truncate(last, LENGTH_MAX));
+        }
+        while (own.size() > LINES_MAX) {
+            own.remove();
+        }
+        if (lines.size() > WRITERS_MAX) {
+            lines.remove(lines.keySet().iterator().next());
+        }
+    }
+
+    /** Go prints a panic's message first, and each frame after it becomes a record. */
+    private static boolean isGoFrame(String text) {
+        int second = text.indexOf('\n');
+        return second < 0
+                ? text.startsWith("goroutine ") && text.endsWith("]:")
+                : text.startsWith("\t", second + 1)
+                        && text.indexOf(".go:", second) > 0
+                        && (text.startsWith(")", second - 1) || text.startsWith("created by "));
+    }
+
+    /** Oldest first. */
+    public synchronized List<String> of(String writer) {
+        Deque<String> own = lines.get(writer);
+        return own == null ? List.of() : own.stream().map(Escape::line).toList();
+    }
+
+    /** What a summary adds to quote the last of these lines. */
+    public static String ending(List<String> lines) {
+        return lines.isEmpty() ? "" : "; last line: \"" + Escape.truncate(lines.get(lines.size() - 1), 100) + '"';
+    }
+}

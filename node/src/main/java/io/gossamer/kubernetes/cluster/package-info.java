@@ -1,5 +1,0 @@
-/** The leader's view of the workloads, and the alerts and changes that follow from it. */
-@NullMarked
-package io.gossamer.kubernetes.cluster;
-
-import org.jspecify.annotations.NullMarked;

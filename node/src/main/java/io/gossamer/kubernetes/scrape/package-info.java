@@ -1,5 +1,0 @@
-/** Scrape targets in Kubernetes: {@code kubernetes_sd_configs}, annotated pods and the kubelet. */
-@NullMarked
-package io.gossamer.kubernetes.scrape;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Evaluates PromQL, on one source or split over the nodes of a mesh. */
-@NullMarked
-package io.gossamer.metrics.promql;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The part of Go's template language that the labels and annotations of Prometheus' rules use. */
-@NullMarked
-package io.gossamer.metrics.rules.template;
-
-import org.jspecify.annotations.NullMarked;

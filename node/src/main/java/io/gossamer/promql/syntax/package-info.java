@@ -1,0 +1,5 @@
+/** Parses PromQL and checks its types. */
+@NullMarked
+package io.gossamer.promql.syntax;
+
+import org.jspecify.annotations.NullMarked;

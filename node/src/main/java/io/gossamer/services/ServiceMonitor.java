@@ -1,0 +1,183 @@
+package io.gossamer.services;
+
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.ServiceHealthReport;
+import io.gossamer.time.Clock;
+import io.gossamer.topology.ServiceId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The leader's view of the services: it holds the nodes' latest reports and finds the symptoms in them. Thread-safe. */
+public final class ServiceMonitor {
+    /** A report counts for this many intervals. */
+    private static final int FRESH_INTERVALS = 3;
+
+    /** A dead host's alert names its services for this long. */
+    private static final long REMEMBERED_NANOS = Duration.ofDays(1).toNanos();
+
+    /** As long as a node that missed the retirement may report the service. */
+    private static final long RETIRED_NANOS = Duration.ofDays(8).toNanos();
+
+    private record Received(ServiceHealthReport report, long atNanos) {}
+
+    private record Hosted(SortedSet<ServiceId> services, long atNanos) {}
+
+    private final Supplier<ServiceAlertConfig> config;
+    private final Clock clock;
+    private final Map<NodeId, Received> received = new ConcurrentHashMap<>();
+    private final Map<NodeId, Hosted> hosted = new ConcurrentHashMap<>();
+    private final Map<ServiceId, Long> retiredNanos = new HashMap<>();
+    private final AtomicBoolean changed = new AtomicBoolean();
+
+    /** By {@link Symptom#id}. */
+    private volatile Map<String, Assessment> assessments = Map.of();
+
+    private volatile List<Symptom> symptoms = List.of();
+    private volatile Map<String, String> links = Map.of();
+
+    public ServiceMonitor(Supplier<ServiceAlertConfig> config, Clock clock) {
+        this.config = config;
+        this.clock = clock;
+    }
+
+    /** The rules that turn the symptoms into alerts. */
+    public List<Detector> detectors(ServiceAlertConfig settings) {
+        return Stream.of(ServiceRule.values())
+                .<Detector>map(rule -> new ServiceDetector(rule, settings, this))
+                .toList();
+    }
+
+    /** Adds to the alert about a lost host the services that ran on it. */
+    public UnaryOperator<Detection> hostedServices() {
+        return new HostedServices(this);
+    }
+
+    public void receive(NodeId node, ServiceHealthReport report) {
+        long now = clock.monotonicNanos();
+        received.put(node, new Received(report, now));
+        hosted.put(
+                node,
+                new Hosted(
+                        report.getRequestsList().stream()
+                                .filter(requests -> requests.getCount() > 0)
+                                .map(ServiceIds::of)
+                                .collect(Collectors.toCollection(TreeSet::new)),
+                        now));
+        changed.set(true);
+    }
+
+    /** Ends a service's alerts, and ignores reports of it until it has requests again. */
+    public synchronized void retire(ServiceId service) {
+        retiredNanos.put(service, clock.monotonicNanos());
+        changed.set(true);
+    }
+
+    boolean isIdle() {
+        return received.isEmpty() && assessments.isEmpty();
+    }
+
+    Map<NodeId, ServiceHealthReport> reports() {
+        Map<NodeId, ServiceHealthReport> reports = new TreeMap<>();
+        received.forEach((node, each) -> reports.put(node, each.report()));
+        return reports;
+    }
+
+    /** Assesses every service again, if a report has arrived or expired. */
+    public synchronized void evaluate() {
+        ServiceAlertConfig settings = config.get();
+        long now = clock.monotonicNanos();
+        boolean expired = received.values()
+                .removeIf(each -> now - each.atNanos()
+                        > FRESH_INTERVALS * settings.interval().toNanos());
+        if (!changed.getAndSet(false) && !expired) {
+            return;
+        }
+        hosted.values().removeIf(each -> now - each.atNanos() > REMEMBERED_NANOS);
+        Map<ServiceId, List<NodeRequests>> byService = new TreeMap<>();
+        new TreeMap<>(received)
+                .forEach((node, each) -> each.report().getRequestsList().forEach(requests -> byService
+                        .computeIfAbsent(ServiceIds.of(requests), first -> new ArrayList<>())
+                        .add(new NodeRequests(
+                                node,
+                                requests,
+                                (now - each.atNanos()) / 1_000_000,
+                                each.report().getStepMillis()))));
+
+        long unixMillis = clock.wallMillis();
+        Absence absence = new Absence(byService.values(), settings);
+        Map<String, Assessment> found = new LinkedHashMap<>();
+        retiredNanos
+                .entrySet()
+                .removeIf(retired -> now - retired.getValue() > RETIRED_NANOS
+                        || byService.getOrDefault(retired.getKey(), List.of()).stream()
+                                .anyMatch(node -> node.idleMillis() < (now - retired.getValue()) / 1_000_000));
+        for (ServiceId id : retiredNanos.keySet()) {
+            byService.remove(id);
+            Stream.of(ServiceRule.values())
+                    .forEach(rule -> found.put(Symptom.id(rule.ruleName, id.key()), new Assessment.Retired()));
+        }
+        byService.forEach((id, nodes) -> {
+            Supplier<String> subject = () -> id.nameAmong(byService.keySet());
+            ServiceCounts counts = new ServiceCounts(id, nodes, settings);
+            for (ServiceRule rule : ServiceRule.values()) {
+                found.put(
+                        Symptom.id(rule.ruleName, id.key()),
+                        rule == ServiceRule.ABSENT
+                                ? continued(absence.assess(id, nodes, subject, unixMillis), id)
+                                : counts.assess(rule, subject, unixMillis));
+            }
+        });
+        assessments = found;
+        symptoms = found.values().stream()
+                .flatMap(each ->
+                        each instanceof Assessment.Troubled troubled ? Stream.of(troubled.symptom()) : Stream.empty())
+                .toList();
+    }
+
+    /** A few requests do not end an absence, nor make it less severe. */
+    private Assessment continued(Assessment absence, ServiceId id) {
+        Assessment earlier = assessment(ServiceRule.ABSENT, id.key());
+        return absence instanceof Assessment.Recovering && earlier instanceof Assessment.Troubled ? earlier : absence;
+    }
+
+    /** The symptoms of the latest evaluation. */
+    public List<Symptom> symptoms() {
+        return symptoms;
+    }
+
+    /** The services that had requests in a node's last report, even if it has stopped reporting since. */
+    public SortedSet<ServiceId> servicesOn(NodeId node) {
+        Hosted last = hosted.get(node);
+        return last == null ? Collections.emptySortedSet() : Collections.unmodifiableSortedSet(last.services());
+    }
+
+    Assessment assessment(ServiceRule rule, String key) {
+        return assessments.getOrDefault(Symptom.id(rule.ruleName, key), Assessment.UNKNOWN);
+    }
+
+    /** Sets, by symptom id, the faulty link that explains its examples. */
+    void useLinks(Map<String, String> bySymptom) {
+        links = bySymptom;
+    }
+
+    Optional<String> link(Symptom symptom) {
+        return Optional.ofNullable(links.get(symptom.id()));
+    }
+}

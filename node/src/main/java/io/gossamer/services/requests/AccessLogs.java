@@ -1,0 +1,152 @@
+package io.gossamer.services.requests;
+
+import io.gossamer.core.events.Topic;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.internal.SpanBatch;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.ingest.SkewedLogs;
+import io.gossamer.time.Clock;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the requests among a host's log records. A server that also sends spans is counted by those alone. For the ingest thread. */
+public final class AccessLogs {
+    /** The resource attribute that names the program whose log it is. */
+    public static final String PROGRAM = "gossamer.program";
+
+    private static final String STATUS = "http.response.status_code";
+    private static final String PATH = "url.path";
+    private static final int SITES_MAX = 500;
+
+    /** An older line is a backlog. Some servers date a request by its start, so this exceeds their usual timeouts. */
+    private static final long AGE_NANOS_MAX = Duration.ofMinutes(6).toNanos();
+
+    private static final long TRACED_NANOS = Duration.ofMinutes(10).toNanos();
+
+    /** As in shop.access.log, access-shop.log or nginx/shop/access.log. */
+    private static final Pattern SITE_FILE = Pattern.compile(
+            ".*/(?:([^/]+)[._-]access[._]log|access[._-]([a-z][^/]*)\\.log|(?:nginx|apache2)/([^/]+)/access\\.log)");
+
+    private static final Set<String> NO_SITE = Set.of("other_vhosts", "ssl", "localhost", "default");
+
+    private final Clock clock;
+    private final Map<String, Routes> sites = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** By lower-case name, when each service last sent a server span. */
+    private final Map<String, Long> tracedNanos = new HashMap<>();
+
+    public AccessLogs(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** The requests in this host's access logs, except those that have spans. Published on the ingest thread. */
+    public static Topic<List<LoggedRequest>> follow(TelemetryModule telemetry, Clock clock) {
+        Topic<List<LoggedRequest>> logged = new Topic<>("logged requests");
+        AccessLogs access = new AccessLogs(clock);
+        telemetry.spans().subscribe(access::addSpans);
+        telemetry.hostLogs().subscribe(logs -> Optional.of(access.requests(logs))
+                .filter(requests -> !requests.isEmpty())
+                .ifPresent(logged::publish));
+        return logged;
+    }
+
+    public static boolean isRequest(LogEntry entry) {
+        List<KeyValue> attributes = entry.log().getAttributesList();
+        return Attributes.find(attributes, STATUS) != null && Attributes.find(attributes, PATH) != null;
+    }
+
+    public void addSpans(SpanBatch spans) {
+        long now = clock.monotonicNanos();
+        String previous = "";
+        for (SpanBatch.Group group : spans.groups()) {
+            SpanBatch.Shape span = group.shape();
+            if (!span.service().equals(previous) && span.kind() == Span.SpanKind.SPAN_KIND_SERVER) {
+                previous = span.service();
+                if (tracedNanos.size() >= 10 * SITES_MAX) {
+                    tracedNanos.clear();
+                }
+                tracedNanos.put(previous.toLowerCase(Locale.ROOT), now);
+            }
+        }
+    }
+
+    public List<LoggedRequest> requests(List<LogEntry> entries) {
+        List<LoggedRequest> requests = new ArrayList<>();
+        Map<String, String> namesByFile = new HashMap<>();
+        long oldest = clock.wallNanos() - AGE_NANOS_MAX;
+        long now = clock.monotonicNanos();
+        tracedNanos.values().removeIf(nanos -> now - nanos > TRACED_NANOS);
+        for (LogEntry entry : entries) {
+            if (SkewedLogs.countedNanos(entry) < oldest || !isRequest(entry) || isProbe(entry)) {
+                continue;
+            }
+            String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
+            String ofFile = namesByFile.computeIfAbsent(
+                    Attributes.text(entry.origin().resource().getAttributesList(), "log.file.path"),
+                    AccessLogs::siteOf);
+            String site = entry.service().equals(program) && !ofFile.isEmpty() ? ofFile : entry.service();
+            if (!site.isEmpty() && !isTraced(site) && !isTraced(program)) {
+                requests.add(request(site, program, entry.log().getAttributesList()));
+            }
+        }
+        return requests;
+    }
+
+    /** The kubelet's probes fail during every start, and are no user's requests. */
+    private static boolean isProbe(LogEntry entry) {
+        return Attributes.find(entry.origin().resource().getAttributesList(), "k8s.pod.name") != null
+                && entry.log().getBody().getStringValue().contains("kube-probe/");
+    }
+
+    private boolean isTraced(String name) {
+        return !tracedNanos.isEmpty() && tracedNanos.containsKey(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** The site that an access log's path names, or an empty string. */
+    public static String siteOf(String file) {
+        Matcher name = SITE_FILE.matcher(file);
+        String site = name.matches() ? name.replaceFirst("$1$2$3") : "";
+        return NO_SITE.contains(site) ? "" : site;
+    }
+
+    private LoggedRequest request(String site, String program, List<KeyValue> attributes) {
+        if (sites.size() >= SITES_MAX && !sites.containsKey(site)) {
+            sites.remove(sites.keySet().iterator().next());
+        }
+        long logged =
+                Objects.requireNonNull(Attributes.find(attributes, STATUS)).getIntValue();
+        // HAProxy logs no status, or 503, if the client left before the reply began.
+        String ending = Attributes.text(attributes, "haproxy.termination_state");
+        int status = logged < 100 || (ending.startsWith("C") && logged >= 400) ? LoggedRequest.ABANDONED : (int) logged;
+        AnyValue seconds = Attributes.find(attributes, "http.server.request.duration");
+        // An upgraded connection lasts for as long as its client stays.
+        boolean timed = status != 101;
+        return new LoggedRequest(
+                site,
+                program,
+                sites.computeIfAbsent(site, first -> new Routes())
+                        .of(
+                                Attributes.text(attributes, "http.request.method"),
+                                Attributes.text(attributes, PATH),
+                                status < 400),
+                status,
+                seconds != null && timed ? OptionalDouble.of(1e3 * seconds.getDoubleValue()) : OptionalDouble.empty(),
+                Attributes.text(attributes, "client.address"),
+                Attributes.text(attributes, "upstream.address"));
+    }
+}

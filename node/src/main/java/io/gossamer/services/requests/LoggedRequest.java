@@ -1,0 +1,37 @@
+package io.gossamer.services.requests;
+
+import java.util.OptionalDouble;
+
+/**
+ * A request that an access log reports.
+ *
+ * @param service the site's name
+ * @param program that wrote the line; empty if unknown
+ * @param route its method and its folded path, such as {@code GET /issues/{id}}
+ * @param millis its duration, if that is logged
+ * @param client its address, or empty
+ * @param upstream the address to which it was passed on, or empty
+ */
+public record LoggedRequest(
+        String service,
+        String program,
+        String route,
+        int status,
+        OptionalDouble millis,
+        String client,
+        String upstream) {
+    /** The status of a request whose client gave up, as nginx and Traefik log it. */
+    public static final int ABANDONED = 499;
+
+    /** Follows the method in the route of the paths that have none of their own. */
+    public static final String OTHER_PATHS = " /*";
+
+    /** False for the paths that have hardly ever succeeded, which share one route. */
+    public boolean hasOwnRoute() {
+        return !route.endsWith(OTHER_PATHS);
+    }
+
+    public boolean failed() {
+        return status >= 500;
+    }
+}

@@ -1,0 +1,5 @@
+/** Reads the lines of access logs as requests. */
+@NullMarked
+package io.gossamer.services.requests;
+
+import org.jspecify.annotations.NullMarked;

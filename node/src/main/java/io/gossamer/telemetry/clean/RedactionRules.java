@@ -1,0 +1,14 @@
+package io.gossamer.telemetry.clean;
+
+import java.util.List;
+
+/**
+ * What must not reach the disk.
+ *
+ * @param masked attribute keys whose values are replaced; {@code *} matches anything and case is ignored
+ * @param dropped attribute keys that are removed
+ * @param patterns regular expressions whose matches are replaced in all text
+ */
+public record RedactionRules(boolean credentials, List<String> masked, List<String> dropped, List<String> patterns) {
+    public static final RedactionRules DEFAULT = new RedactionRules(true, List.of(), List.of(), List.of());
+}

@@ -1,0 +1,111 @@
+package io.gossamer.telemetry.clean;
+
+import io.gossamer.text.CredentialMasker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Applies {@link RedactionRules} to keys and text. Not thread-safe. */
+final class Redactor {
+    static final String MASK = CredentialMasker.MASK;
+
+    /** What happens to an attribute because of its key. */
+    enum Action {
+        KEEP,
+        /** Masks all but numbers and booleans, which under a key such as {@code time_to_first_token} are no secrets. */
+        MASK_TEXT,
+        MASK,
+        DROP,
+        /** A database command, which may be a Redis AUTH in lower case. */
+        COMMAND
+    }
+
+    private static final int CACHED_KEYS_MAX = 4096;
+
+    private final boolean credentials;
+    private final Predicate<String> masked;
+    private final Predicate<String> dropped;
+    private final List<Pattern> patterns;
+    private final Map<String, Action> actions = new HashMap<>();
+
+    Redactor(RedactionRules rules) {
+        credentials = rules.credentials();
+        masked = globs(rules.masked());
+        dropped = globs(rules.dropped());
+        patterns = rules.patterns().stream().map(Pattern::compile).toList();
+    }
+
+    private static Predicate<String> globs(List<String> globs) {
+        String regex = globs.stream()
+                .map(glob -> Pattern.quote(glob).replace("*", "\\E.*\\Q"))
+                .collect(Collectors.joining("|"));
+        return globs.isEmpty()
+                ? key -> false
+                : Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.DOTALL)
+                        .asMatchPredicate();
+    }
+
+    Action action(String key) {
+        Action action = actions.get(key);
+        if (action == null) {
+            if (actions.size() >= CACHED_KEYS_MAX) {
+                actions.clear();
+            }
+            action = classify(key);
+            actions.put(key, action);
+        }
+        return action;
+    }
+
+    private Action classify(String key) {
+        if (dropped.test(key)) {
+            return Action.DROP;
+        }
+        if (masked.test(key) || credentials && CredentialMasker.isPasswordName(key)) {
+            return Action.MASK;
+        }
+        if (credentials && (key.equals("db.statement") || key.equals("db.query.text"))) {
+            return Action.COMMAND;
+        }
+        return credentials && CredentialMasker.isSecretName(key) ? Action.MASK_TEXT : Action.KEEP;
+    }
+
+    /** Whether a command-line argument announces that the next one is a secret, as {@code --password} does. */
+    boolean isSecretOption(String argument) {
+        return credentials && argument.startsWith("-") && CredentialMasker.isSecretName(argument);
+    }
+
+    /** Returns the command itself if it holds no password. Other credentials are left to {@link #redact}. */
+    static String redactCommand(String command) {
+        return CredentialMasker.maskRedisAuth(command);
+    }
+
+    String redact(String text) {
+        String result = credentials ? CredentialMasker.mask(text) : text;
+        for (int i = 0; i < patterns.size(); i++) {
+            result = mask(patterns.get(i), result);
+        }
+        return result;
+    }
+
+    private static String mask(Pattern pattern, String text) {
+        StringBuilder result = new StringBuilder();
+        int copied = 0;
+        try {
+            for (Matcher match = pattern.matcher(text); match.find(); ) {
+                if (match.end() > match.start()) {
+                    result.append(text, copied, match.start()).append(MASK);
+                    copied = match.end();
+                }
+            }
+        } catch (StackOverflowError e) {
+            // A configured pattern recursed too deeply on a long value. What cannot be checked is not stored.
+            return MASK;
+        }
+        return copied == 0 ? text : result.append(text, copied, text.length()).toString();
+    }
+}

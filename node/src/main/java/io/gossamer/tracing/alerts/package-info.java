@@ -1,5 +1,0 @@
-/** Detects failing, slow and absent requests, and names the services that a network alert affects. Nodes count locally and the leader decides. */
-@NullMarked
-package io.gossamer.tracing.alerts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Receives OTLP and Zipkin requests: admission, decoding, storing and counting. */
-@NullMarked
-package io.gossamer.tracing.ingest;
-
-import org.jspecify.annotations.NullMarked;

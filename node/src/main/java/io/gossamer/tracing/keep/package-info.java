@@ -1,5 +1,0 @@
-/** Retroactive sampling, pins, second copies, the trace directory and forwarding. All follow the store from saved positions. */
-@NullMarked
-package io.gossamer.tracing.keep;
-
-import org.jspecify.annotations.NullMarked;

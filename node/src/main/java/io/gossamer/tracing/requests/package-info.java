@@ -1,5 +1,0 @@
-/** Reads the lines of access logs as requests. */
-@NullMarked
-package io.gossamer.tracing.requests;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The TraceQL language: parsing, evaluation on spans and traces, and mergeable metrics. It does no I/O. */
-@NullMarked
-package io.gossamer.tracing.traceql;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The parent-child structure of one trace, and what follows from it: the critical path and calls between services. */
-@NullMarked
-package io.gossamer.tracing.tree;
-
-import org.jspecify.annotations.NullMarked;

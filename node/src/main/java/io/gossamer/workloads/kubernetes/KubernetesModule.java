@@ -1,0 +1,236 @@
+package io.gossamer.workloads.kubernetes;
+
+import io.gossamer.alerting.rule.DetectorRegistry;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.detect.SharedHosts;
+import io.gossamer.history.changes.ChangeLog;
+import io.gossamer.history.hosts.HostsModule;
+import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.LocalPrograms;
+import io.gossamer.inventory.Platform;
+import io.gossamer.inventory.targets.Discovery;
+import io.gossamer.inventory.targets.ScrapeRegistry;
+import io.gossamer.model.RaftView;
+import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.topology.Source;
+import io.gossamer.workloads.kubernetes.api.ApiServer;
+import io.gossamer.workloads.kubernetes.api.Feed;
+import io.gossamer.workloads.kubernetes.cluster.ClusterMembers;
+import io.gossamer.workloads.kubernetes.cluster.ClusterWatcher;
+import io.gossamer.workloads.kubernetes.cluster.NodeReports;
+import io.gossamer.workloads.kubernetes.cluster.WorkloadDetector;
+import io.gossamer.workloads.kubernetes.local.LocalPods;
+import io.gossamer.workloads.kubernetes.local.NodeWatcher;
+import io.gossamer.workloads.kubernetes.local.PodEnricher;
+import io.gossamer.workloads.kubernetes.local.WorkloadSource;
+import io.gossamer.workloads.kubernetes.model.ClusterNode;
+import io.gossamer.workloads.kubernetes.scrape.DefaultJobs;
+import io.gossamer.workloads.kubernetes.scrape.KubernetesDiscovery;
+import io.gossamer.workloads.kubernetes.scrape.SdConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Watches this node's pods and, while this node leads, the whole cluster. Without {@code kubernetes.node} it starts no thread and loads no client. */
+public final class KubernetesModule implements NodeModule, Platform {
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration CLUSTER_PERIOD = Duration.ofSeconds(2);
+
+    private final NodeContext context;
+    private final MembershipModule membership;
+    private final ReplicationModule replication;
+    private final DetectorRegistry rules;
+    private final TelemetryModule telemetry;
+    private final ChangeLog changes;
+
+    /** Empty outside Kubernetes. */
+    private final String node;
+
+    /** False for a voter, whose node has an agent. */
+    private final boolean watchesPods;
+
+    private final ApiServer api = new ApiServer();
+    private final LocalPods pods;
+    private final NodeReports reports;
+    private final WorkloadService service;
+    private final ClusterMembers members = new ClusterMembers(this::cluster);
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Niceness.threads("gossamer-k8s"));
+    private volatile Optional<Feed<ClusterNode>> ownNode = Optional.empty();
+    private volatile Optional<NodeWatcher> local = Optional.empty();
+    private volatile Optional<ClusterWatcher> cluster = Optional.empty();
+    private volatile boolean described = true;
+
+    public KubernetesModule(
+            NodeContext context,
+            MembershipModule membership,
+            ReplicationModule replication,
+            DetectorRegistry rules,
+            HostsModule hosts,
+            LocalPrograms host,
+            TelemetryModule telemetry,
+            ScrapeRegistry metrics,
+            ChangeLog changes) {
+        this.context = context;
+        this.membership = membership;
+        this.replication = replication;
+        this.rules = rules;
+        this.telemetry = telemetry;
+        this.changes = changes;
+        node = config().node().orElse("");
+        watchesPods = !node.isEmpty()
+                && context.config().section(HostWatchConfig.SECTION).enabled();
+        pods = new LocalPods(context.clock(), config().logs());
+        reports = new NodeReports(context.clock());
+        service = new WorkloadService(context, membership, replication, reports, this::cluster);
+        metrics.addDiscovery(SdConfig.KEY, entry -> discovery(SdConfig.read(entry)));
+        if (watchesPods) {
+            host.usePods(pods);
+            metrics.addJob(DefaultJobs.containers(node, this::kubelet));
+            metrics.addJob(DefaultJobs.annotated(pods, () -> config().annotations()));
+            hosts.samples().subscribe(sample -> local.ifPresent(watcher -> watcher.observe(sample)));
+        }
+    }
+
+    private Discovery discovery(SdConfig entry) {
+        if (!node.isEmpty()) {
+            return new KubernetesDiscovery(api, entry, watchesPods ? node : "", () -> cluster.isPresent());
+        }
+        return problems -> {
+            if (membership.view().members().stream()
+                    .allMatch(member -> SharedHosts.tagOf(member).isEmpty())) {
+                problems.accept("kubernetes_sd_configs finds nothing, because no member runs in Kubernetes");
+            }
+            return List.of();
+        };
+    }
+
+    private KubernetesConfig config() {
+        return context.config().section(KubernetesConfig.SECTION);
+    }
+
+    private Optional<ClusterWatcher> cluster() {
+        return cluster;
+    }
+
+    @Override
+    public void register(Registry registry) {
+        service.register(registry.rpcs());
+        if (node.isEmpty()) {
+            return;
+        }
+        if (watchesPods) {
+            telemetry.enrichWith(new PodEnricher(pods));
+            telemetry.hostLogs().subscribe(pods::addLogs);
+        }
+        rules.inhibitWith(members);
+        rules.annotateWith(detection -> members.annotate(detection, membership.view()));
+        replication.keepEphemeral(member -> members.isExpected(member)
+                || members.isReplaced(
+                        member, context.config().node().name(), context.clock().wallMillis()));
+        registry.addProblems(this::problems);
+        prepareReload(context.config()).run();
+    }
+
+    @Override
+    public Runnable prepareReload(GossamerConfig config) {
+        return rules.prepare(
+                "kubernetes",
+                WorkloadDetector.RULES.stream()
+                        .filter(rule -> !node.isEmpty() && rule.isEnabled(config))
+                        .map(rule -> new WorkloadDetector(rule, rule.definition(config), this::cluster))
+                        .toList());
+    }
+
+    @Override
+    public void start() {
+        if (node.isEmpty()) {
+            return;
+        }
+        ownNode = Optional.of(api.watch("api/v1/nodes?fieldSelector=metadata.name%3D" + node, ClusterNode::of));
+        if (watchesPods) {
+            local = Optional.of(new NodeWatcher(
+                    api,
+                    node,
+                    context.config().section(HostWatchConfig.SECTION).root(),
+                    context.clock(),
+                    pods,
+                    service::send));
+        }
+        context.scheduler().every(thread, PERIOD, "Kubernetes node check", this::checkNode);
+        context.scheduler().every(thread, CLUSTER_PERIOD, "Kubernetes cluster check", this::checkCluster);
+    }
+
+    private Optional<ClusterNode> self() {
+        return ownNode.flatMap(feed -> feed.values().stream().findFirst());
+    }
+
+    private Optional<String> kubelet() {
+        return self().flatMap(ClusterNode::kubelet).filter(address -> config().kubelet());
+    }
+
+    private void checkNode() {
+        described = membership.describeHost(
+                self().map(ClusterNode::zone).orElse(""), Map.of(SharedHosts.TAG, SharedHosts.tagOf(node)));
+        RaftView raft = replication.consensus().view();
+        local.ifPresent(watcher -> watcher.check(kubelet(), raft.leader().isPresent() ? raft.term() : 0));
+    }
+
+    private synchronized void checkCluster() {
+        reports.expire();
+        boolean leads = replication.consensus().view().isLeader() && !thread.isShutdown();
+        if (leads != cluster.isPresent()) {
+            cluster.ifPresent(ClusterWatcher::close);
+            cluster = leads
+                    ? Optional.of(new ClusterWatcher(api, context.clock(), reports, changes::record))
+                    : Optional.empty();
+        }
+        cluster.ifPresent(watcher -> watcher.check(context.config(), config().ignored()));
+    }
+
+    private List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        cluster.map(ClusterWatcher::problems).ifPresent(problems::addAll);
+        local.map(NodeWatcher::problems).ifPresent(problems::addAll);
+        ownNode.flatMap(Feed::problem).filter(problem -> problems.isEmpty()).ifPresent(problems::add);
+        if (ownNode.filter(Feed::isCurrent).isPresent() && self().isEmpty()) {
+            problems.add("The cluster has no node " + node + ". Check kubernetes.node.");
+        }
+        if (!described) {
+            problems.add(
+                    "The Kubernetes node's name and zone do not fit this member's record. Shorten node.tags, or set node.zone.");
+        }
+        return problems;
+    }
+
+    /** This node's pods, for the topology. */
+    @Override
+    public Source source() {
+        return new WorkloadSource(context.config().node().name(), pods);
+    }
+
+    /** The member that has a pod behind an address or a service's name. Only the leader knows. */
+    @Override
+    public Optional<String> nodeAt(String address) {
+        return members.memberAt(address, membership.view());
+    }
+
+    @Override
+    public synchronized void close() {
+        thread.shutdownNow();
+        ownNode.ifPresent(Feed::close);
+        local.ifPresent(NodeWatcher::close);
+        cluster.ifPresent(ClusterWatcher::close);
+        api.close();
+    }
+}
