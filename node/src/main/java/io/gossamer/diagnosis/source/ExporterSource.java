@@ -8,6 +8,7 @@ import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
+import io.gossamer.topology.Product;
 import io.gossamer.topology.Source;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,17 +20,26 @@ import java.util.Optional;
 
 /** Observes steps at the onset in the series that this node scrapes from the exporters of common servers. */
 public record ExporterSource(String node, SeriesSource series) implements Source {
+    private static final Map<String, String> PROGRAMS = programsByPrefix();
     private static final List<Matcher> EXPORTED = List.of(
-            new Matcher(
-                    "__name__",
-                    Matcher.Type.REGEX,
-                    "(mysql|pg|pgbouncer|redis|mongodb|memcached|rabbitmq|elasticsearch|nginx|haproxy|apache|varnish|phpfpm)_.*"),
+            new Matcher("__name__", Matcher.Type.REGEX, "(" + String.join("|", PROGRAMS.keySet()) + ")_.*"),
             new Matcher("__name__", Matcher.Type.NOT_REGEX, ".*(_bucket|exporter_.*|scrape_.*)"));
 
     private static final long BEFORE_MILLIS = Duration.ofMinutes(5).toMillis();
     private static final int SAMPLES_MIN = 3;
     private static final double STEP_FACTOR = 3;
     private static final int STEPS_PER_SERVER_MAX = 2;
+
+    /** A server is named after the prefix of its series, if that is one of its names. */
+    private static Map<String, String> programsByPrefix() {
+        Map<String, String> programs = new HashMap<>();
+        for (Product product : Product.values()) {
+            product.seriesPrefix()
+                    .ifPresent(prefix ->
+                            programs.put(prefix, Product.ofProgram(prefix).isPresent() ? prefix : product.id()));
+        }
+        return programs;
+    }
 
     @Override
     public void observe(Inquiry inquiry, Facts facts) {
@@ -59,7 +69,7 @@ public record ExporterSource(String node, SeriesSource series) implements Source
         String name = labels.metricName();
         String prefix = name.substring(0, name.indexOf('_'));
         Entity server = Entity.instance(
-                labels.get("node").isEmpty() ? node : labels.get("node"), prefix.equals("phpfpm") ? "php" : prefix);
+                labels.get("node").isEmpty() ? node : labels.get("node"), PROGRAMS.getOrDefault(prefix, prefix));
         return Optional.of(Observation.of(server, Observation.Kind.STEP, samples.time(before), samples.time(last))
                 .measuring(samples.value(last), samples.value(before - 1))
                 .quoting(name));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.ProcFiles;
+import io.gossamer.topology.Product;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -204,7 +205,7 @@ final class ProcessTable {
             process.uid = (int) ProcFiles.numberAfter(proc.text(process.pid + "/status"), "Uid:")
                     .orElse(0);
             process.scope = scope(proc.text(process.pid + "/cgroup"));
-            process.application = KnownPrograms.isRuntime(process.command)
+            process.application = Product.isRuntime(process.command)
                     ? ApplicationName.of(new String(proc.buffer(), 0, proc.readShort(process.pid + "/cmdline"), UTF_8))
                     : "";
             process.foreign = !hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup);
@@ -276,7 +277,7 @@ final class ProcessTable {
                     || !parent.scope.path().equals(root.scope.path())
                     || root.command.equals("java")
                     || root.command.equals("node")
-                    || (!root.forked && KnownPrograms.isRuntime(root.command))) {
+                    || (!root.forked && Product.isRuntime(root.command))) {
                 break;
             }
             root = parent;

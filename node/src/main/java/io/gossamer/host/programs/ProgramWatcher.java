@@ -22,6 +22,7 @@ import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
+import io.gossamer.topology.Product;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -543,9 +544,7 @@ public final class ProgramWatcher implements AutoCloseable {
                 .setCommand(command)
                 .setUnit(scope.unit())
                 .setContainer(scope.shortContainer())
-                .setType(KnownPrograms.server(command)
-                        .map(KnownPrograms.Known::type)
-                        .orElse("service"));
+                .setType(Product.ofCommand(command).map(Product::type).orElse("service"));
     }
 
     private Program.Builder describe(Server server) {

@@ -5,6 +5,7 @@ import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.HostCondition;
+import io.gossamer.topology.Product;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -541,7 +542,7 @@ final class ServerTracker {
         if (exit == null) {
             boolean meantToListen = expected
                     || !server.scope.isSession()
-                    || KnownPrograms.server(server.command).isPresent();
+                    || Product.ofCommand(server.command).isPresent();
             return meantToListen && lostFor >= PATIENCE_NANOS
                     ? problem(
                             HostRule.PROGRAM_STUCK,

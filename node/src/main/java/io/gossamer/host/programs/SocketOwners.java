@@ -1,6 +1,7 @@
 package io.gossamer.host.programs;
 
 import io.gossamer.core.os.sockets.TcpSocket;
+import io.gossamer.topology.Product;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -112,8 +113,7 @@ final class SocketOwners {
 
     private Optional<Family> likeliest(
             List<Family> possible, TcpSocket listener, boolean isNew, Predicate<Family> listens) {
-        Predicate<Family> known =
-                family -> KnownPrograms.server(family.command()).isPresent();
+        Predicate<Family> known = family -> Product.ofCommand(family.command()).isPresent();
         Predicate<Family> justStarted = family -> isNew && table.ageMillis(family.root()) < STARTUP_MILLIS;
         return only(possible, family -> hasUsualPort(family, listener.localPort()))
                 .or(() -> only(possible, justStarted))
@@ -127,7 +127,7 @@ final class SocketOwners {
     }
 
     static boolean hasUsualPort(Family family, int port) {
-        return KnownPrograms.server(family.command())
+        return Product.ofCommand(family.command())
                 .filter(known -> known.ports().contains(port))
                 .isPresent();
     }

@@ -25,17 +25,6 @@ final class LogCoverage {
     private static final int LISTED_MAX = 16;
     private static final int FILES_MAX = 512;
     private static final int PROGRAMS_MAX = 1_024;
-    /** By the names of the servers that can write an access log. */
-    private static final Map<String, String> ACCESS_LOG_STEPS = Map.of(
-            "nginx", "Turn on access_log, or give its path and log_format in host.logs.files.",
-            "Apache", "Add a CustomLog in the combined format, or give its path in host.logs.files.",
-            "HAProxy", "Set `log global` and `option httplog`.",
-            "Traefik", "Start it with --accesslog.",
-            "Caddy", "Add the log directive to its sites.");
-
-    private static final Map<String, String> DURATION_STEPS = Map.of(
-            "nginx", "Add $request_time to the end of its log_format.",
-            "Apache", "Add %{ms}Tms to the end of its LogFormat.");
 
     /** What has arrived in one file, or by the journal or syslog, since the daemon started. */
     private static final class Seen {
@@ -158,7 +147,9 @@ final class LogCoverage {
             spots.add(spot(
                     "no_durations",
                     which + ", so slow requests go unnoticed.",
-                    DURATION_STEPS.getOrDefault(name, "End each line with the duration and its unit, such as 12ms.")));
+                    Product.listedAs(name)
+                            .flatMap(Product::durationFix)
+                            .orElse("End each line with the duration and its unit, such as 12ms.")));
         }
         return spots;
     }
@@ -186,7 +177,8 @@ final class LogCoverage {
         if (!program.getService().isEmpty() || channels.values().stream().anyMatch(each -> each.requests)) {
             return Optional.empty();
         }
-        return Optional.ofNullable(ACCESS_LOG_STEPS.get(name))
+        return Product.listedAs(name)
+                .flatMap(Product::accessLogFix)
                 .filter(step -> program.getState().equals("established"))
                 .map(step -> spot("no_requests", "No request has appeared in its logs.", step));
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.core.os.ProcFiles;
 import io.gossamer.proto.Program;
+import io.gossamer.topology.Product;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Knows where programs write their logs on Debian and Red Hat. Arguments are searched for names and log files, and are not kept. For one thread. */
+/** Finds where programs write their logs. Arguments are searched for names and log files, and are not kept. For one thread. */
 final class StandardLogs {
     private static final int ARGUMENT_BYTES_MAX = 32 << 10;
     private static final int PATTERNS_MAX = 32;
@@ -48,20 +49,9 @@ final class StandardLogs {
             Pattern.compile("(?i)-.{0,60}log(?:ging)?[._-]?(?:file|error|path|to)(?:[._-]?(?:path|name))?");
 
     static {
-        add("nginx openresty", "nginx/*.log nginx/*_log nginx/*/*.log /usr/local/nginx/logs/*.log");
-        add("apache httpd", "apache2/*.log apache2/*/*.log httpd/*access_log httpd/*error_log httpd/*.log");
-        add("haproxy", "haproxy*.log haproxy/*.log");
-        add("php-fpm", "php*-fpm.log php-fpm/*.log php/*.log php_errors.log fpm-php.*.log");
-        add("mariadbd mysqld", "mysql/*err*.log mysql/*.err mysql/mysqld.log mariadb/mariadb.log mysqld.log");
-        add(
-                "postgres postmaster",
-                "postgresql/postgresql*.log /var/lib/pgsql/data/log/*.log /var/lib/pgsql/*/data/log/*.log");
-        add("pgbouncer", "postgresql/pgbouncer.log pgbouncer/*.log");
-        add("redis-server", "redis/*.log");
-        add("redis-sentinel", "redis/redis-sentinel.log redis/sentinel.log");
-        add("valkey-server", "valkey/*.log");
-        add("mongod", "mongodb/*.log");
-        add("clickhouse-serv", "clickhouse-server/*.err.log");
+        for (Product product : Product.values()) {
+            product.logsByCommand().forEach((command, patterns) -> KNOWN.put(withoutVersion(command), patterns));
+        }
     }
 
     private final ProcFiles proc;
@@ -73,8 +63,8 @@ final class StandardLogs {
         this.root = root + "/";
     }
 
-    private static void add(String commands, String patterns) {
-        Stream.of(commands.split(" ")).forEach(command -> KNOWN.put(command, List.of(patterns.split(" "))));
+    private static String withoutVersion(String command) {
+        return VERSION.matcher(command).replaceFirst("");
     }
 
     /** Whether a file that nobody listed may be read. A link must lead to something that is named like a log. */
@@ -95,7 +85,7 @@ final class StandardLogs {
         Set<String> patterns = new LinkedHashSet<>();
         List<String> arguments = arguments(program.getPid());
         addFromArguments(program.getPid(), arguments, isServer, patterns);
-        List<String> known = KNOWN.get(VERSION.matcher(program.getCommand()).replaceFirst(""));
+        List<String> known = KNOWN.get(withoutVersion(program.getCommand()));
         if (known != null) {
             known.forEach(pattern -> patterns.add(pattern.startsWith("/") ? pattern : root + pattern));
         } else {

@@ -1,5 +1,6 @@
 package io.gossamer.logs.format;
 
+import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.ZoneId;
@@ -45,10 +46,11 @@ public final class LogParser {
     private static final Map<String, List<String>> ALIASES = new TreeMap<>();
 
     static {
-        ALIASES.put("nginx", List.of("access", "nginx_error", "json"));
-        ALIASES.put("apache", List.of("access", "apache_error"));
-        ALIASES.put("traefik", List.of("access", "traefik_error", "json", "logfmt"));
-        ALIASES.put("mariadb", List.of("mysql"));
+        for (Product product : Product.values()) {
+            if (!product.formats().isEmpty()) {
+                ALIASES.put(product.id(), product.formats());
+            }
+        }
         ALIASES.put("common", List.of("access"));
         ALIASES.put("combined", List.of("access"));
     }

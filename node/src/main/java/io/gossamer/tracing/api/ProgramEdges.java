@@ -7,6 +7,7 @@ import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;
 import io.gossamer.proto.ServiceDependencyLink;
 import io.gossamer.proto.ServiceMapNode;
+import io.gossamer.topology.Product;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,23 +28,7 @@ final class ProgramEdges {
     private static final Pattern PEER =
             Pattern.compile("(?:([\\w.]+)://)?(?:\\[([^]]+)]|([^:/]+))(?::(\\d{1,5}))?(?:/.*)?");
 
-    private static final Map<String, List<Integer>> DEFAULT_PORTS = Map.of(
-            "",
-            List.of(80, 443),
-            "postgresql",
-            List.of(5432),
-            "mysql",
-            List.of(3306),
-            "mariadb",
-            List.of(3306),
-            "redis",
-            List.of(6379),
-            "valkey",
-            List.of(6379),
-            "mongodb",
-            List.of(27017),
-            "memcached",
-            List.of(11211));
+    private static final List<Integer> WEB_PORTS = List.of(80, 443);
 
     private final ProgramMap programs;
     private final List<ProgramMap.Edge> sockets;
@@ -78,7 +63,9 @@ final class ProgramEdges {
         String address = Objects.requireNonNullElse(peer.group(2), peer.group(3));
         List<Integer> ports = peer.group(4) != null
                 ? List.of(Integer.parseInt(peer.group(4)))
-                : DEFAULT_PORTS.getOrDefault(Objects.requireNonNullElse(peer.group(1), ""), List.of());
+                : peer.group(1) == null
+                        ? WEB_PORTS
+                        : Product.defaultPort(peer.group(1)).stream().toList();
         List<Program> found = caller.getNodesList().stream()
                 .flatMap(from -> ports.stream().flatMap(port -> programs.resolve(from, address, port).stream()))
                 .distinct()
