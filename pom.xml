@@ -85,6 +85,8 @@
     <assembly.skipAssembly>true</assembly.skipAssembly>
     <!-- Whether the compiler runs its checks. The profile "fast" turns them off. -->
     <javac.checked>true</javac.checked>
+    <!-- Whether a change compiles its whole module. The profile "changed" compiles only the changed files. -->
+    <maven.compiler.useIncrementalCompilation>true</maven.compiler.useIncrementalCompilation>
 
     <!-- -DskipTests means all of them; failsafe by itself asks for -DskipITs only. -->
     <skipTests>false</skipTests>
@@ -726,7 +728,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- The compiler takes classes for up to date whatever options made them, so a checked build deletes unchecked ones. -->
+      <!-- The compiler takes classes for up to date whatever options made them, so a build deletes those of a less thorough one. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -739,11 +741,24 @@
             </goals>
             <configuration>
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
-                <property name="marker" location="${project.build.directory}/unchecked"/>
-                <available if:true="${javac.checked}" file="${marker}" property="recompile"/>
-                <delete if:set="recompile" dir="${project.build.directory}" includes="classes/**/*.class test-classes/**/*.class"/>
-                <delete if:set="recompile" file="${marker}"/>
-                <touch unless:true="${javac.checked}" file="${marker}" mkdirs="true" verbose="false"/>
+                <macrodef name="redo">
+                  <attribute name="marker"/>
+                  <attribute name="thorough"/>
+                  <sequential>
+                    <available file="${project.build.directory}/@{marker}" property="has.@{marker}"/>
+                    <touch unless:true="@{thorough}" unless:set="has.@{marker}" file="${project.build.directory}/@{marker}" mkdirs="true" verbose="false"/>
+                    <delete if:true="@{thorough}" if:set="has.@{marker}">
+                      <fileset dir="${project.build.directory}" includes="classes/**/*.class test-classes/**/*.class" excludes="classes/io/gossamer/proto/**">
+                        <depend targetdir="${project.build.directory}" granularity="0">
+                          <mergemapper to="@{marker}"/>
+                        </depend>
+                      </fileset>
+                    </delete>
+                    <delete if:true="@{thorough}" file="${project.build.directory}/@{marker}" quiet="true"/>
+                  </sequential>
+                </macrodef>
+                <redo marker="unchecked" thorough="${javac.checked}"/>
+                <redo marker="partial" thorough="${maven.compiler.useIncrementalCompilation}"/>
               </target>
             </configuration>
           </execution>
@@ -795,6 +810,12 @@
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <assembly.skipAssembly>true</assembly.skipAssembly>
+      </properties>
+    </profile>
+    <profile>
+      <id>changed</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
     </profile>
     <!-- A test that is named runs whatever its tier, except for soak methods. -->
