@@ -2,13 +2,15 @@
 # shellcheck disable=SC2034,SC2154 # the settings come from ../lab, and the tables from an application's app.sh
 # Hosts, and the processes on them. A host is a set of network, UTS, mount and PID namespaces.
 
-declare -a hosts=() instances=()
+declare -a hosts=() mesh_hosts=() instances=()
 declare -A host_of=() port_of=() service_of=() env_of=() spare=() balanced=()
 # The server on port 80 to which users send their requests.
 front=nginx
 # An application of packages sets these: the URL of its one target, and the user that runs the daemons.
 target=
 daemon_user=root
+# Further options of "gossamer init".
+init_options=()
 base_path=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin
 
 fail() {
@@ -32,14 +34,17 @@ instance() {
     service_of[$1]=$2 host_of[$1]=$3 port_of[$1]=$4 env_of[$1]=${*:5}
 }
 
-# program NAME HOST PORT|SOCKET: declares a server without instrumentation, which run_NAME starts.
+# program NAME HOST PORT|SOCKET|-: declares a program without instrumentation, which run_NAME starts. With "-", it does not listen.
 program() { instance "$1" '' "$2" "$3"; }
 
 add_hosts() {
     local host
-    hosts=("$@")
+    hosts=("$@") mesh_hosts=("$@")
     for host; do instance "gossamer-$host" '' "$host" 7405; done
 }
+
+# Hosts without a daemon.
+add_outside_hosts() { hosts+=("$@"); }
 
 # address HOST|INSTANCE
 address() {
@@ -103,7 +108,7 @@ create_host() {
         # shellcheck disable=SC2016
         unshare --net --uts --mount --pid --fork --mount-proc bash -ec '
             hostname "$1"
-            for directory in /etc /var/lib /var/cache /usr/share /usr/local; do
+            for directory in /etc /var/lib /var/cache /usr/share /usr/local /srv; do
                 layer=$2/hosts/$1.files$directory
                 mkdir -p "$layer" "$layer.work"
                 mount -t overlay -o "lowerdir=$directory,upperdir=$layer,workdir=$layer.work" overlay "$directory"
@@ -146,7 +151,7 @@ remove_hosts() {
     done
 }
 
-# Lists the hosts in the file "nodes": name, address, and a process in its namespaces.
+# Lists the hosts of the mesh in the file "nodes": name, address, and a process in its namespaces.
 create_hosts() {
     local host
     mkdir -p "$state"/{hosts,pid,port,version,env,disabled,releases,data,flags,load,background,home}
@@ -155,8 +160,8 @@ create_hosts() {
     ip link add name "br-$application" type bridge
     ip address add "$network.1/24" dev "br-$application"
     ip link set dev "br-$application" up
-    for host in "${hosts[@]}"; do
-        create_host "$host"
+    for host in "${hosts[@]}"; do create_host "$host"; done
+    for host in "${mesh_hosts[@]}"; do
         echo "$host $(address "$host") $(<"$state/hosts/$host")" >>"$state/nodes"
     done
 }

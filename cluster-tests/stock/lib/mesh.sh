@@ -13,9 +13,10 @@ cli() {
 }
 
 run_gossamer() {
+    local files="-Djavax.net.ssl.trustStore=$state/ca.jks -Dgossamer.evidence.file=$state/mesh/$1.evidence"
     # shellcheck disable=SC2046 # a command with its arguments
     spawn "gossamer-$1" JAVA_HOME="$java_home" GOSSAMER_CDS=off GOSSAMER_CONFIG="$state/mesh/$1.yaml" \
-        GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0 -Dgossamer.evidence.file=$state/mesh/$1.evidence" $(gossamer_command) agent
+        GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0 $files" $(gossamer_command) agent
 }
 
 add_receiver() {
@@ -27,14 +28,15 @@ add_target() { [ -z "$target" ] || cli "${hosts[0]}" targets add "$target" --nam
 start_mesh() {
     local host join=()
     cp -r "${gossamer%/bin/gossamer}" "$state/gossamer"
+    create_authority
     mkdir "$state/mesh"
     head -c 32 /dev/urandom | base64 >"$state/mesh/secret"
     chown -R "$daemon_user" "$state/mesh"
-    for host in "${hosts[@]}"; do
+    for host in "${mesh_hosts[@]}"; do
         # The recording proxy forwards from the same host, without a token.
         cli "$host" init --config "$state/mesh/$host.yaml" --data-dir "$state/mesh/$host" --cluster "$application" \
             --secret-file "$state/mesh/secret" --advertise "$(address "$host")" --set api.anonymous_ingest=local \
-            "${join[@]}" >/dev/null
+            "${init_options[@]}" "${join[@]}" >/dev/null
         start "gossamer-$host"
         join=(--join "$(address "${hosts[0]}")")
     done

@@ -79,3 +79,18 @@ reload_nginx() {
     write_nginx_config
     signal HUP nginx
 }
+
+new_key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc)
+
+# The daemons and the load generator trust this certificate authority.
+create_authority() {
+    openssl req -x509 "${new_key[@]}" -subj /CN=lab -days 365 -keyout "$state/ca.key" -out "$state/ca.pem"
+    "$java_home/bin/keytool" -importcert -noprompt -file "$state/ca.pem" -storetype JKS -keystore "$state/ca.jks" -storepass unused
+}
+
+# certificate HOST NAME DAYS: installs /etc/ssl/site.pem and its key.
+certificate() {
+    on "$1" openssl req "${new_key[@]}" -subj "/CN=${2#*:}" -addext "subjectAltName=$2" -keyout /etc/ssl/site.key |
+        openssl x509 -req -CA "$state/ca.pem" -CAkey "$state/ca.key" -days "$3" -copy_extensions copy |
+        write "$1" /etc/ssl/site.pem
+}

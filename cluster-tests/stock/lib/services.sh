@@ -56,7 +56,7 @@ ready() {
     running "$1" || fail "$1 ended while it was starting; see $logs/$1.log"
     if [[ ${port_of[$1]} == /* ]]; then
         grep -q " ${port_of[$1]}$" "/proc/$(<"$state/hosts/${host_of[$1]}")/net/unix"
-    else
+    elif [ "${port_of[$1]}" != - ]; then
         listening "${host_of[$1]}" "$(current_port "$1")"
     fi
 }

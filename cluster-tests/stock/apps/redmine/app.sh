@@ -62,6 +62,23 @@ run_puma-a() { spawn puma-a "${as_redmine[@]}" puma -p 3000; }
 run_puma-b() { spawn puma-b "${as_redmine[@]}" puma -p 3000; }
 run_haproxy() { spawn haproxy haproxy -W -db -f /etc/haproxy/haproxy.cfg; }
 
+server_state() {
+    on tracker-1 ruby -rsocket -e 'UNIXSocket.open("/run/haproxy/admin.sock") { |s| s.puts ARGV[0]; s.read }' "set server redmine/$1 state $2"
+}
+
+# rolling_restart [FILE OLD NEW]: drains and restarts each instance of Puma in turn, after replacing a text in Redmine's code.
+rolling_restart() {
+    local server
+    for server in a b; do
+        [ $# = 0 ] || edit "${host_of[puma-$server]}" "/usr/share/redmine/$1" "$2" "$3"
+        server_state $server maint
+        stop puma-$server
+        start puma-$server
+        server_state $server ready
+        sleep 5
+    done
+}
+
 start_load() {
     stream users 3 "request 25 GET $target" "request 30 GET ${target}issues/{20}" "request 20 GET ${target}news" \
         "request 23 GET ${target}issues/{20}.json" "request 2 GET ${target}issues/9{99}0"

@@ -53,7 +53,7 @@ final class ApplicationRun {
             start(recorder);
             started.arriveAndAwaitAdvance();
             step("start_load");
-            load.start();
+            load.start(state.resolve("ca.jks"));
             startMs = System.currentTimeMillis();
             recording.write(new Truth(application, hosts, startMs, done));
             progress.say("Warming up for " + settings.warmUp().toSeconds() + " s");

@@ -1,5 +1,9 @@
 package io.gossamer.lab.stock;
 
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,10 +47,6 @@ final class LoadGenerator implements Closeable {
     private final Progress progress;
     private final Random random = new Random();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .build();
 
     LoadGenerator(Path streams, Path logFile, Progress progress) throws IOException {
         this.streams = streams;
@@ -55,19 +55,29 @@ final class LoadGenerator implements Closeable {
         log.println(RequestLog.HEADER);
     }
 
-    void start() {
-        var unused = timer.scheduleAtFixedRate(this::planPeriod, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+    /** @param trustStore holds the authority of the application's certificates */
+    void start(Path trustStore) throws IOException, GeneralSecurityException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(KeyStore.getInstance(trustStore.toFile(), (char[]) null));
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        HttpClient client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .sslContext(tls)
+                .build();
+        var unused = timer.scheduleAtFixedRate(() -> planPeriod(client), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void planPeriod() {
+    private void planPeriod(HttpClient client) {
         try (Stream<Path> files = Files.list(streams)) {
-            files.forEach(this::plan);
+            files.forEach(file -> plan(client, file));
         } catch (IOException unreadable) {
             progress.say("Cannot list the streams of requests: " + unreadable);
         }
     }
 
-    private void plan(Path file) {
+    private void plan(HttpClient client, Path file) {
         String name = String.valueOf(file.getFileName());
         try {
             double rate = 0;
@@ -89,7 +99,7 @@ final class LoadGenerator implements Closeable {
             for (double atMs = gapMs(rate); atMs < PERIOD_MS; atMs += gapMs(rate)) {
                 String[] chosen = requests.get(random.nextInt(requests.size()));
                 HttpRequest request = request(chosen[0], chosen[1], headers);
-                var unused = timer.schedule(() -> send(name, request), (long) (atMs * 1000), TimeUnit.MICROSECONDS);
+                var unused = timer.schedule(() -> send(client, name, request), (long) (atMs * 1000), TimeUnit.MICROSECONDS);
             }
         } catch (IOException | RuntimeException invalid) {
             if (!timer.isShutdown()) {
@@ -121,7 +131,7 @@ final class LoadGenerator implements Closeable {
         return request.build();
     }
 
-    private void send(String stream, HttpRequest request) {
+    private void send(HttpClient client, String stream, HttpRequest request) {
         long atMs = System.currentTimeMillis();
         long began = System.nanoTime();
         var unused = client.sendAsync(request, HttpResponse.BodyHandlers.discarding())

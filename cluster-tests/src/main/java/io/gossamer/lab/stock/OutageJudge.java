@@ -1,5 +1,6 @@
 package io.gossamer.lab.stock;
 
+import io.gossamer.detect.Rules;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import java.util.ArrayList;
@@ -120,9 +121,12 @@ public final class OutageJudge {
                 cause.getSubject(),
                 cause.getSummary(),
                 String.join(" ", cause.getAttributesMap().values()));
+        long hostsNamed = scenario.alike().stream().filter(host -> mentions(aboutCause, host)).count();
         return new Answer(
                 notification,
                 !isSymptom(alert)
+ && (hostsNamed == 0 || hostsNamed == scenario.alike().size())
+ && scenario.never().stream().noneMatch(word -> mentions(everything, word))
                         && scenario.guilty().stream()
                                 .anyMatch(name -> mentions(name.equals(LOAD) ? aboutCause : blamed, name)),
                 scenario.trigger().stream().anyMatch(word -> mentions(everything, word)),
@@ -150,7 +154,7 @@ public final class OutageJudge {
                     + cause.getDependency();
         }
         if (!serviceIsVictim) {
-            return alert.getSubject();
+            return alert.getSubject() + (alert.getRule().equals(Rules.CERTIFICATE_EXPIRING) ? " certificate" : "");
         }
         String text = alert.getSubject() + " " + lead(alert.getSummary());
         String victim = alert.getLabelsOrDefault("service", "");

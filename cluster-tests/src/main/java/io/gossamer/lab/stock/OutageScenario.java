@@ -29,16 +29,16 @@ public record OutageScenario(
         String title,
         Truth.Outage outage,
         List<String> guilty,
-        List<String> trigger,
+        List<String> trigger, List<String> alike, List<String> never,
         String inject,
         String verify,
         String heal,
         int seconds) {
     public static final List<String> APPLICATIONS =
-            List.of("node", "python", "spring", "wordpress", "redmine", "keycloak", "mediawiki");
+            List.of("node", "python", "spring", "wordpress", "redmine", "workers", "keycloak", "mediawiki");
 
     private static final List<String> KEYS = List.of(
-            "application", "title", "like", "outage", "guilty", "trigger", "seconds", "inject", "verify", "heal");
+            "application", "title", "like", "outage", "guilty", "trigger", "alike", "never", "seconds", "inject", "verify", "heal");
     private static final String SUFFIX = ".yaml";
     private static final int SECONDS_DEFAULT = 70;
     private static final int SECONDS_MAX = 3_600;
@@ -108,7 +108,7 @@ public record OutageScenario(
                 required(fields, "title"),
                 outage,
                 guilty,
-                words(fields, "trigger"),
+                words(fields, "trigger"), words(fields, "alike"), words(fields, "never"),
                 required(fields, "inject"),
                 text(fields, "verify"),
                 outage == Truth.Outage.NONE ? text(fields, "heal") : required(fields, "heal"),
@@ -146,6 +146,6 @@ public record OutageScenario(
     }
 
     Truth.Scenario truth(long onMs, long offMs, long endMs) {
-        return new Truth.Scenario(name, outage, guilty, trigger, onMs, offMs, endMs);
+        return new Truth.Scenario(name, outage, guilty, trigger, alike, never, onMs, offMs, endMs);
     }
 }

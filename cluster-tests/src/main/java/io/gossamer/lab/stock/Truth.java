@@ -44,12 +44,14 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
      *
      * @param guilty the acceptable names of the guilty component
      * @param trigger the acceptable words for the trigger; empty if the data shows none
+     * @param alike hosts that fail in the same way, so that a page must not single one out
+     * @param never words that a right page does not contain
      * @param onMs when it took effect
      * @param offMs when it was healed; 0 until then
      * @param endMs when the recovery ended; 0 until then
      */
     public record Scenario(
-            String name, Outage outage, List<String> guilty, List<String> trigger, long onMs, long offMs, long endMs) {
+            String name, Outage outage, List<String> guilty, List<String> trigger, List<String> alike, List<String> never, long onMs, long offMs, long endMs) {
         public boolean isComplete() {
             return endMs > 0;
         }
@@ -75,6 +77,8 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
             each.addProperty("outage", scenario.outage().word());
             each.add("guilty", array(scenario.guilty()));
             each.add("trigger", array(scenario.trigger()));
+            each.add("alike", array(scenario.alike()));
+            each.add("never", array(scenario.never()));
             each.addProperty("on_ms", scenario.onMs());
             each.addProperty("off_ms", scenario.offMs());
             each.addProperty("end_ms", scenario.endMs());
@@ -100,6 +104,8 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
                     Outage.parse(member(each, "outage").getAsString()),
                     strings(member(each, "guilty")),
                     strings(member(each, "trigger")),
+ each.has("alike") ? strings(each.get("alike")) : List.of(),
+ each.has("never") ? strings(each.get("never")) : List.of(),
                     member(each, "on_ms").getAsLong(),
                     member(each, "off_ms").getAsLong(),
                     member(each, "end_ms").getAsLong()));
