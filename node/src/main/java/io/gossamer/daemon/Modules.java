@@ -248,6 +248,7 @@ final class Modules implements AutoCloseable {
                 traceQuery.queries(),
                 kubernetes,
                 metrics.stored(),
+                hosts.samples(),
                 changes.log()));
         DiagnosisModule diagnosis = add(new DiagnosisModule(
                 context,

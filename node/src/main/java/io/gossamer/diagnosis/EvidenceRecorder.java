@@ -6,6 +6,7 @@ import io.gossamer.core.events.Topic;
 import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.proto.EvidenceFrame;
+import io.gossamer.proto.HostSample;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.telemetry.TelemetryModule;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
@@ -34,7 +35,11 @@ final class EvidenceRecorder {
     }
 
     static void attach(
-            LocalPrograms host, TelemetryModule telemetry, ChangeLog changes, Topic<MeshPicture> evaluations) {
+            LocalPrograms host,
+            TelemetryModule telemetry,
+            ChangeLog changes,
+            Topic<HostSample> samples,
+            Topic<MeshPicture> evaluations) {
         String file = System.getProperty("gossamer.evidence.file");
         if (file == null) {
             return;
@@ -42,6 +47,7 @@ final class EvidenceRecorder {
         EvidenceRecorder recorder = new EvidenceRecorder(Path.of(file));
         host.sockets()
                 .subscribe(sample -> recorder.write(EvidenceFrame.newBuilder().setSockets(sample)));
+        samples.subscribe(sample -> recorder.write(EvidenceFrame.newBuilder().setHost(sample)));
         changes.observed()
                 .subscribe(change -> recorder.write(EvidenceFrame.newBuilder().setChange(change)));
         telemetry.hostLogs().subscribe(recorder::addLogs);
@@ -74,6 +80,13 @@ final class EvidenceRecorder {
                 .filter(alert -> RuleNames.OF_HOSTS.contains(alert.getRule()) && !alert.hasClearSince())
                 .forEach(alert -> leader.addHostAlerts(
                         alert.toBuilder().clearNotifications().clearCause()));
+        picture.control().open().values().stream()
+                .filter(alert -> RuleNames.BUILT_IN.names().contains(alert.getRule()) && !alert.hasClearSince())
+                .forEach(alert -> leader.addNetworkAlerts(
+                        alert.toBuilder().clearNotifications().clearCause()));
+        picture.membership()
+                .members()
+                .forEach(member -> leader.putNodeIds(member.name(), member.id().toString()));
         if (!leader.build().equals(previous)) {
             previous = leader.build();
             write(EvidenceFrame.newBuilder().setLeader(previous));

@@ -23,6 +23,7 @@ import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.Change;
+import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ListChangesReply;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TopologyPart;
@@ -84,6 +85,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
             StoreQueries traces,
             Platform platform,
             SeriesSource series,
+            Topic<HostSample> hostSamples,
             ChangeLog changes) {
         this.platform = platform;
         this.context = context;
@@ -105,7 +107,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
             probes = picture.targets();
             targets = picture.control().targets().values();
         });
-        EvidenceRecorder.attach(host, telemetry, changes, alerting.evaluations());
+        EvidenceRecorder.attach(host, telemetry, changes, hostSamples, alerting.evaluations());
         reader = new WorkerPool(Niceness.threads("gossamer-topology"), 1, context.apiTally());
         query = new HostQuery<>(membership, TopologyShardGrpc.getReadTopologyMethod(), request -> {
             host.watchClosely();

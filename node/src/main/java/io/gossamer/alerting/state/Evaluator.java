@@ -76,12 +76,23 @@ public final class Evaluator {
     /** The same with routed receivers. */
     public Evaluator(
             AlertRules rules, List<Receiver> receivers, Duration repeatAfter, Routing routing, StateTime stateTime) {
+        this(rules, rules.detectors(), receivers, repeatAfter, routing, stateTime);
+    }
+
+    /** The same with other detectors for the built-in rules, as a replay needs. */
+    public Evaluator(
+            AlertRules rules,
+            List<Detector> builtIn,
+            List<Receiver> receivers,
+            Duration repeatAfter,
+            Routing routing,
+            StateTime stateTime) {
         this.rules = rules;
         this.book = new AlertBook(rules, new Outbox(receivers, repeatAfter, routing));
         this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream())
                 .toList();
         this.stateTime = stateTime;
-        this.inOrder = rules.detectors().stream().map(PacedDetector::ifOfLinks).toList();
+        this.inOrder = builtIn.stream().map(PacedDetector::ifOfLinks).toList();
     }
 
     /**
