@@ -23,7 +23,9 @@ add_receiver() {
     echo "alerting: {receivers: [{name: ops, type: webhook, url: '$webhook'}]}" | cli "${hosts[0]}" config apply -
 }
 
-add_target() { [ -z "$target" ] || cli "${hosts[0]}" targets add "$target" --name front-page; }
+# On a busy machine, the command may time out and still take effect.
+has_target() { cli "${hosts[0]}" targets add "$target" --name front-page || [[ $(cli "${hosts[0]}" targets) == *front-page* ]]; }
+add_target() { [ -z "$target" ] || await 120 "the mesh to accept its target" has_target; }
 
 start_mesh() {
     local host join=()

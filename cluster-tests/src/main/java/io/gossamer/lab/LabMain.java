@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             ScoreVerb.class,
             CausesCommand.class,
             OutagesCommand.class,
+            ReplayCommand.class,
             WeeksCommand.class,
             ShopCommand.class
         },

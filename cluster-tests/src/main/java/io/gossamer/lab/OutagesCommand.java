@@ -51,7 +51,8 @@ final class OutagesCommand {
                 names = "--application",
                 split = ",",
                 paramLabel = "NAME",
-                description = "node, python, spring, wordpress, redmine, workers, keycloak or mediawiki (default: all).")
+                description =
+                        "node, python, spring, wordpress, redmine, workers, keycloak or mediawiki (default: all).")
         private List<String> applications = List.of();
 
         @Option(names = "--scenarios", paramLabel = "DIR", description = "Default: cluster-tests/stock/scenarios.")

@@ -3,14 +3,12 @@ package io.gossamer.lab.replay;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.lab.stock.Recording;
-import io.gossamer.lab.stock.Truth;
 import io.gossamer.proto.EvidenceFrame;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -29,19 +27,10 @@ public final class Excerpt {
 
     /** Copies the warm-up and the first scenarios. */
     public static void copy(Recording from, Recording to, int scenarios) throws IOException {
-        Truth truth = from.truth();
-        List<Truth.Scenario> kept = truth.scenarios().stream()
-                .filter(Truth.Scenario::isComplete)
-                .limit(scenarios)
-                .toList();
-        if (kept.isEmpty()) {
-            throw new IllegalArgumentException(from.directory() + " holds no complete scenario");
-        }
-        List<Recording.Frame> frames = new ArrayList<>();
-        from.read(frames::add);
+        RecordedRun run = RecordedRun.read(from).first(scenarios);
         try (Recording.Writer writer = to.create()) {
-            for (Recording.Frame frame : frames) {
-                if (frame.atMs() < kept.get(kept.size() - 1).endMs() && frame.type() != Recording.Type.WEBHOOK) {
+            for (Recording.Frame frame : run.frames()) {
+                if (frame.type() != Recording.Type.WEBHOOK) {
                     writer.write(new Recording.Frame(
                             frame.type(),
                             frame.atMs(),
@@ -52,7 +41,7 @@ public final class Excerpt {
                 }
             }
         }
-        to.write(new Truth(truth.application(), truth.hosts(), truth.startMs(), kept));
+        to.write(run.truth());
     }
 
     private static Message parse(Recording.Frame frame) throws IOException {

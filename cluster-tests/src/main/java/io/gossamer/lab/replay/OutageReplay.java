@@ -15,7 +15,6 @@ import io.gossamer.proto.StateMoment;
 import io.gossamer.storage.database.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +27,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Feeds a recording's telemetry to this version's detection, grouping and explanation, a second at a time, and returns what a receiver
- * would be sent. Hosts are unreachable for as long as the recorded mesh said so. Alerts about links and about the latency of targets are not
- * replayed.
+ * would be sent. Hosts are unreachable, and links are faulty, for as long as the recorded mesh said so.
  */
 public final class OutageReplay {
     private static final long TICK_MILLIS = 1_000;
@@ -45,14 +43,10 @@ public final class OutageReplay {
      * @param directory for the nodes' stores
      * @param onAnalysis is given the time and the result of each analysis
      */
-    public static List<Notification> run(Recording recording, Path directory, BiConsumer<Long, Explanation> onAnalysis)
+    public static List<Notification> run(RecordedRun run, Path directory, BiConsumer<Long, Explanation> onAnalysis)
             throws IOException {
-        Truth truth = recording.truth();
-        List<Recording.Frame> frames = new ArrayList<>();
-        recording.read(frames::add);
-        if (frames.isEmpty()) {
-            throw new IOException(recording.directory() + " holds no telemetry");
-        }
+        Truth truth = run.truth();
+        List<Recording.Frame> frames = run.frames();
         VirtualClock clock = new VirtualClock(frames.get(0).atMs());
         Map<String, ReplayedNode> nodes = new TreeMap<>();
         try {
@@ -67,9 +61,11 @@ public final class OutageReplay {
                                 directory.resolve("node" + nodes.size()),
                                 defaults,
                                 clock,
-                                new RecordedProcesses(frames, host.getKey(), clock),
+                                new RecordedProcesses(run, host.getKey(), clock),
                                 change -> changes.putIfAbsent(change.getId(), change)));
             }
+            boolean traced = frames.stream().anyMatch(frame -> frame.type() == Recording.Type.TRACES);
+            nodes.values().forEach(node -> node.storesHostLogs = traced);
             ReplayedLeader leader = new ReplayedLeader(List.copyOf(nodes.values()), changes.values(), defaults, clock);
             Queue<Reachability> outages = outages(frames);
             long tickMillis = clock.unixMillis;
@@ -89,7 +85,14 @@ public final class OutageReplay {
                         : EvidenceFrame.getDefaultInstance();
                 if (evidence.hasLeader()) {
                     leader.receive(evidence.getLeader());
-                } else if (evidence.getChange().getSource().equals("host")) {
+                    if (evidence.getLeader().getNodeIdsCount() > 0) {
+                        outages.clear();
+                        nodes.values()
+                                .forEach(
+                                        node -> node.follow(evidence.getLeader().getNetworkAlertsList()));
+                    }
+                } else if (evidence.hasChange()
+                        && !evidence.getChange().getSource().equals("telemetry")) {
                     changes.putIfAbsent(evidence.getChange().getId(), evidence.getChange());
                 } else if (frame.type() != Recording.Type.WEBHOOK) {
                     node(nodes, frame.node()).receive(frame);
@@ -97,7 +100,7 @@ public final class OutageReplay {
             }
             return leader.sent;
         } catch (StorageException | ConfigException failed) {
-            throw new IOException("Failed to replay " + recording.directory() + ": " + failed.getMessage(), failed);
+            throw new IOException("Failed to replay " + truth.application() + ": " + failed.getMessage(), failed);
         } finally {
             nodes.values().forEach(ReplayedNode::close);
         }
@@ -111,6 +114,7 @@ public final class OutageReplay {
         return node;
     }
 
+    /** Recordings without network alerts show lost hosts only in their webhooks. */
     private static Queue<Reachability> outages(List<Recording.Frame> frames) {
         Queue<Reachability> outages = new PriorityQueue<>(Comparator.comparingLong(Reachability::atMs));
         for (Recording.Frame frame : frames) {

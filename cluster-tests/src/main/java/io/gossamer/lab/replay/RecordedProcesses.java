@@ -26,18 +26,21 @@ final class RecordedProcesses implements Processes {
 
     private final Map<String, NavigableSet<Long>> exports = new HashMap<>();
     private final Clock clock;
+    private final Pauses pauses;
     private final long endMillis;
 
-    RecordedProcesses(List<Recording.Frame> frames, String node, Clock clock) throws InvalidProtocolBufferException {
+    RecordedProcesses(RecordedRun run, String node, Clock clock) throws InvalidProtocolBufferException {
         this.clock = clock;
-        endMillis = frames.get(frames.size() - 1).atMs();
+        pauses = run.pauses();
+        List<Recording.Frame> frames = run.frames();
+        endMillis = pauses.toRecorded(frames.get(frames.size() - 1).atMs());
         for (Recording.Frame frame : frames) {
             if (frame.type() == Recording.Type.METRICS && frame.node().equals(node)) {
                 for (ResourceMetrics each :
                         ExportMetricsServiceRequest.parseFrom(frame.body()).getResourceMetricsList()) {
                     Origin sender = new Origin(each.getResource(), "", InstrumentationScope.getDefaultInstance(), "");
                     exports.computeIfAbsent(key(sender), first -> new TreeSet<>())
-                            .add(frame.atMs());
+                            .add(pauses.toRecorded(frame.atMs()));
                 }
             }
         }
@@ -54,7 +57,7 @@ final class RecordedProcesses implements Processes {
         }
         NavigableSet<Long> times = exports.getOrDefault(key(sender), new TreeSet<>());
         return () -> {
-            long now = clock.wallMillis();
+            long now = pauses.toRecorded(clock.wallMillis());
             // Processes that their resource does not tell apart share these times.
             boolean running = times.floor(now) == null
                     ? !times.isEmpty()

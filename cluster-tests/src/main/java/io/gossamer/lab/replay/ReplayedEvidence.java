@@ -9,18 +9,23 @@ import io.gossamer.diagnosis.spans.Baseline;
 import io.gossamer.diagnosis.spans.Explainer;
 import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.diagnosis.spans.Sample;
+import io.gossamer.history.hosts.HostFindings;
 import io.gossamer.lab.fabric.Component;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
 import io.gossamer.proto.Change;
+import io.gossamer.proto.HostFinding;
 import io.gossamer.storage.database.StorageException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
-/** The evidence of a replay: the nodes' stores, the changes derived from them, and lost hosts. A recording holds no probes or host samples. */
+/** The evidence of a replay: the nodes' stores, the changes derived from them, host samples and lost hosts. */
 final class ReplayedEvidence implements Evidence, Sampler.Nodes {
     private final List<ReplayedNode> nodes;
     private final Collection<Change> changes;
@@ -37,7 +42,7 @@ final class ReplayedEvidence implements Evidence, Sampler.Nodes {
 
     @Override
     public Explanation explain(Sample sample, Baseline baseline, Evidence.Scope scope) {
-        Infrastructure lostHosts = new Infrastructure() {
+        Infrastructure hosts = new Infrastructure() {
             @Override
             public Optional<Component> explain(Calls calls) {
                 return calls.calleeNodes().stream()
@@ -46,11 +51,26 @@ final class ReplayedEvidence implements Evidence, Sampler.Nodes {
                                 HostOutages.outage(scope.firing(), node, calls.onsetNanos() / 1_000_000, true).stream())
                         .findFirst();
             }
+
+            @Override
+            public List<HostFinding> shortages(Set<String> names) {
+                Stream<HostFinding> measured = nodes.stream()
+                        .filter(node -> node.reachable && (names.isEmpty() || names.contains(node.name)))
+                        .flatMap(node -> HostFindings.of(
+                                node.name,
+                                node.hostSamples(List.of(scope.range())),
+                                node.hostSamples(scope.baseline().ranges()))
+                                .stream())
+                        .sorted(Comparator.comparingDouble(HostFinding::getSeverity)
+                                .reversed());
+                return Stream.concat(measured, HostOutages.overloads(scope.firing(), names).stream())
+                        .toList();
+            }
         };
         return Explainer.explain(
                 sample,
                 baseline,
-                new Explainer.Context(lostHosts, scope.absent(), List.copyOf(changes), scope.failing()),
+                new Explainer.Context(hosts, scope.absent(), List.copyOf(changes), scope.failing()),
                 scope.service());
     }
 

@@ -2,6 +2,7 @@ package io.gossamer.lab.replay;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.state.Evaluator;
@@ -104,10 +105,15 @@ final class ReplayedLeader {
         registry.annotateWith(monitor.hostedServices());
         // Every evaluation runs as if a reload had come in its middle, which must change nothing.
         registry.explainWith(new CauseDetector(incidents, config, Duration.ZERO)::explain);
+        AlertRules rules = AlertRules.shipped(Duration.ofMinutes(5)).with(registry);
         evaluator = new Evaluator(
-                AlertRules.shipped(Duration.ofMinutes(5)).with(registry),
+                rules,
+                rules.detectors().stream()
+                        .map(builtIn -> RecordedDetector.whereNeeded(builtIn, mesh))
+                        .toList(),
                 List.of(new Receiver(RECEIVER, true)),
                 grouping.repeatInterval(),
+                Routing.NONE,
                 stateTime);
     }
 
@@ -208,13 +214,13 @@ final class ReplayedLeader {
                 Optional.empty(),
                 Capability.all());
         List<NodeId> accusers = nodes.stream()
-                .filter(other -> !node.reachable && other.reachable)
+                .filter(other -> (node.suspected || !node.reachable) && other.reachable && !other.id.equals(node.id))
                 .map(other -> other.id)
                 .toList();
         return new Member(
                 node.id,
                 profile,
-                node.reachable ? MemberState.ALIVE : MemberState.UNREACHABLE,
+                !node.reachable ? MemberState.UNREACHABLE : node.suspected ? MemberState.SUSPECT : MemberState.ALIVE,
                 1,
                 0,
                 accusers,

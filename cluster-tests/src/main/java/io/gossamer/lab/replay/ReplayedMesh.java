@@ -13,6 +13,7 @@ import io.gossamer.diagnosis.Neighbourhood;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.TopologyPart;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The hosts and targets of a replay, as the recorded leader knew them. */
 final class ReplayedMesh implements Neighbourhood {
@@ -95,6 +97,18 @@ final class ReplayedMesh implements Neighbourhood {
                                         0))
                                 .toList()));
         return probes;
+    }
+
+    /** A recorded alert's key, with the ids that its nodes have in the replay. */
+    String keyOf(AlertRecord alert) {
+        String key = alert.getKey();
+        for (Map.Entry<String, String> node : recorded.getNodeIdsMap().entrySet()) {
+            key = key.replace(node.getValue(), idOf(node.getKey()).toString());
+        }
+        // The key of a pair begins with the lower id.
+        return key.matches("\\p{XDigit}+\\|\\p{XDigit}+")
+                ? Stream.of(key.split("\\|", -1)).sorted().collect(Collectors.joining("|"))
+                : key;
     }
 
     /** Detects what the recorded leader did. */

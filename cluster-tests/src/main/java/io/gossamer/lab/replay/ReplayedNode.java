@@ -1,6 +1,9 @@
 package io.gossamer.lab.replay;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.core.time.TimeRange;
+import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.LocalSources;
 import io.gossamer.diagnosis.source.LogSource;
 import io.gossamer.diagnosis.source.RequestSource;
@@ -11,8 +14,10 @@ import io.gossamer.metrics.otlp.OtlpStore;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.EvidenceFrame;
+import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.services.Processes;
 import io.gossamer.services.RequestCounter;
@@ -37,7 +42,9 @@ import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One node of a replay: real stores, and the daemon's own cleaning, counting and watching for changes. */
@@ -58,6 +65,10 @@ final class ReplayedNode implements AutoCloseable {
     final OtlpStore metrics;
     final LocalSources sources;
     boolean reachable = true;
+    boolean suspected;
+
+    /** Only the analysis of spans reads stored logs, and it skips access logs. */
+    boolean storesHostLogs;
 
     private final Clock clock;
     private final LocalSeries series;
@@ -69,6 +80,7 @@ final class ReplayedNode implements AutoCloseable {
     private final SocketSource sockets;
     private final LogSource logs;
     private final RequestSource requests;
+    private final List<HostSample> hostSamples = new ArrayList<>();
     private long reportDueMillis;
 
     ReplayedNode(
@@ -104,10 +116,17 @@ final class ReplayedNode implements AutoCloseable {
     private void observe(EvidenceFrame frame) throws IOException, StorageException {
         if (frame.hasSockets()) {
             sockets.add(frame.getSockets());
+        } else if (frame.hasHost()) {
+            hostSamples.add(frame.getHost());
         } else if (frame.hasLogs()) {
             List<LogEntry> lines = Otlp.logs(
                     ExportLogsServiceRequest.parseFrom(frame.getLogs()).getResourceLogsList());
-            addLogs(lines);
+            if (storesHostLogs) {
+                store.appendLogs(lines.stream()
+                        .filter(line -> !AccessLogs.isRequest(line))
+                        .toList());
+            }
+            logs.add(lines);
             List<LoggedRequest> logged = access.requests(lines);
             counter.addLogged(logged);
             requests.add(logged);
@@ -148,6 +167,28 @@ final class ReplayedNode implements AutoCloseable {
             case EVIDENCE -> observe(EvidenceFrame.parseFrom(frame.body()));
             case WEBHOOK -> throw new IllegalArgumentException("a webhook is sent by a node, not to one");
         }
+    }
+
+    /** Takes the state that the recorded leader's alerts give this node. */
+    void follow(List<AlertRecord> alerts) {
+        Optional<AlertRecord> lost = alerts.stream()
+                .filter(alert -> alert.getRule().equals(Rules.NODE_UNREACHABLE)
+                        && alert.getSubject().equals(name))
+                .findFirst();
+        suspected = lost.isPresent();
+        reachable = lost.filter(AlertRecord::hasFiringAt).isEmpty();
+    }
+
+    /** The samples that overlap any of these ranges. */
+    List<HostSample> hostSamples(List<TimeRange> ranges) {
+        return hostSamples.stream()
+                .filter(sample -> {
+                    long startMs = Timestamps.toMillis(sample.getStart());
+                    return ranges.stream()
+                            .anyMatch(range ->
+                                    range.overlapMillis(startMs, startMs + (long) (1000 * sample.getSeconds())) > 0);
+                })
+                .toList();
     }
 
     /** Counts, and reports when a daemon would. */

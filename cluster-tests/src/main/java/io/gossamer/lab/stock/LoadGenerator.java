@@ -1,9 +1,5 @@
 package io.gossamer.lab.stock;
 
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,6 +10,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +23,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Sends requests with Poisson arrivals and no instrumentation, whether or not earlier ones were answered, and logs each outcome.
@@ -99,7 +99,8 @@ final class LoadGenerator implements Closeable {
             for (double atMs = gapMs(rate); atMs < PERIOD_MS; atMs += gapMs(rate)) {
                 String[] chosen = requests.get(random.nextInt(requests.size()));
                 HttpRequest request = request(chosen[0], chosen[1], headers);
-                var unused = timer.schedule(() -> send(client, name, request), (long) (atMs * 1000), TimeUnit.MICROSECONDS);
+                var unused =
+                        timer.schedule(() -> send(client, name, request), (long) (atMs * 1000), TimeUnit.MICROSECONDS);
             }
         } catch (IOException | RuntimeException invalid) {
             if (!timer.isShutdown()) {

@@ -121,12 +121,14 @@ public final class OutageJudge {
                 cause.getSubject(),
                 cause.getSummary(),
                 String.join(" ", cause.getAttributesMap().values()));
-        long hostsNamed = scenario.alike().stream().filter(host -> mentions(aboutCause, host)).count();
+        long hostsNamed = scenario.alike().stream()
+                .filter(host -> mentions(aboutCause, host))
+                .count();
         return new Answer(
                 notification,
                 !isSymptom(alert)
- && (hostsNamed == 0 || hostsNamed == scenario.alike().size())
- && scenario.never().stream().noneMatch(word -> mentions(everything, word))
+                        && (hostsNamed == 0 || hostsNamed == scenario.alike().size())
+                        && scenario.never().stream().noneMatch(word -> mentions(everything, word))
                         && scenario.guilty().stream()
                                 .anyMatch(name -> mentions(name.equals(LOAD) ? aboutCause : blamed, name)),
                 scenario.trigger().stream().anyMatch(word -> mentions(everything, word)),
@@ -166,7 +168,8 @@ public final class OutageJudge {
         return VICTIMS.split(summary.replaceAll("\"[^\"]*\"", ""), 2)[0];
     }
 
-    private static boolean mentions(String text, String name) {
+    /** Whether the text has the name as a whole word, in any case. */
+    public static boolean mentions(String text, String name) {
         return (name.equals(LOAD) ? LOAD_WORDS : word(name)).matcher(text).find();
     }
 

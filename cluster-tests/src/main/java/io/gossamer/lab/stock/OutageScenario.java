@@ -29,7 +29,9 @@ public record OutageScenario(
         String title,
         Truth.Outage outage,
         List<String> guilty,
-        List<String> trigger, List<String> alike, List<String> never,
+        List<String> trigger,
+        List<String> alike,
+        List<String> never,
         String inject,
         String verify,
         String heal,
@@ -38,7 +40,18 @@ public record OutageScenario(
             List.of("node", "python", "spring", "wordpress", "redmine", "workers", "keycloak", "mediawiki");
 
     private static final List<String> KEYS = List.of(
-            "application", "title", "like", "outage", "guilty", "trigger", "alike", "never", "seconds", "inject", "verify", "heal");
+            "application",
+            "title",
+            "like",
+            "outage",
+            "guilty",
+            "trigger",
+            "alike",
+            "never",
+            "seconds",
+            "inject",
+            "verify",
+            "heal");
     private static final String SUFFIX = ".yaml";
     private static final int SECONDS_DEFAULT = 70;
     private static final int SECONDS_MAX = 3_600;
@@ -108,7 +121,9 @@ public record OutageScenario(
                 required(fields, "title"),
                 outage,
                 guilty,
-                words(fields, "trigger"), words(fields, "alike"), words(fields, "never"),
+                words(fields, "trigger"),
+                words(fields, "alike"),
+                words(fields, "never"),
                 required(fields, "inject"),
                 text(fields, "verify"),
                 outage == Truth.Outage.NONE ? text(fields, "heal") : required(fields, "heal"),

@@ -15,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -83,6 +84,23 @@ public record Recording(Path directory) {
         @Override
         public synchronized void close() throws IOException {
             out.close();
+        }
+    }
+
+    /** The recording in a directory, or else those directly below it. Throws IllegalArgumentException if there is none. */
+    public static List<Recording> findAll(Path directory) throws IOException {
+        if (new Recording(directory).exists()) {
+            return List.of(new Recording(directory));
+        }
+        try (Stream<Path> children = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            List<Recording> found = children.sorted()
+                    .map(Recording::new)
+                    .filter(Recording::exists)
+                    .toList();
+            if (found.isEmpty()) {
+                throw new IllegalArgumentException(directory + " holds no recording");
+            }
+            return found;
         }
     }
 

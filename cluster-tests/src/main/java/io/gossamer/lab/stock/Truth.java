@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * What the lab did to one application. Times are wall-clock milliseconds.
@@ -51,7 +52,32 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
      * @param endMs when the recovery ended; 0 until then
      */
     public record Scenario(
-            String name, Outage outage, List<String> guilty, List<String> trigger, List<String> alike, List<String> never, long onMs, long offMs, long endMs) {
+            String name,
+            Outage outage,
+            List<String> guilty,
+            List<String> trigger,
+            List<String> alike,
+            List<String> never,
+            long onMs,
+            long offMs,
+            long endMs) {
+        public Scenario withAnswer(List<String> guilty, List<String> trigger, List<String> alike, List<String> never) {
+            return new Scenario(name, outage, guilty, trigger, alike, never, onMs, offMs, endMs);
+        }
+
+        public Scenario withTimes(LongUnaryOperator toMs) {
+            return new Scenario(
+                    name,
+                    outage,
+                    guilty,
+                    trigger,
+                    alike,
+                    never,
+                    toMs.applyAsLong(onMs),
+                    toMs.applyAsLong(offMs),
+                    toMs.applyAsLong(endMs));
+        }
+
         public boolean isComplete() {
             return endMs > 0;
         }
@@ -104,8 +130,8 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
                     Outage.parse(member(each, "outage").getAsString()),
                     strings(member(each, "guilty")),
                     strings(member(each, "trigger")),
- each.has("alike") ? strings(each.get("alike")) : List.of(),
- each.has("never") ? strings(each.get("never")) : List.of(),
+                    each.has("alike") ? strings(each.get("alike")) : List.of(),
+                    each.has("never") ? strings(each.get("never")) : List.of(),
                     member(each, "on_ms").getAsLong(),
                     member(each, "off_ms").getAsLong(),
                     member(each, "end_ms").getAsLong()));

@@ -24,7 +24,7 @@ class OutageReplayTest {
     @ValueSource(strings = {"node", "python", "spring", "wordpress", "redmine", "keycloak", "mediawiki"})
     void eachFaultIsOnePageThatNamesItsCauseInTime(String application, @TempDir Path directory) throws Exception {
         Recording recording = new Recording(Path.of("src/test/recordings", application));
-        List<Notification> sent = OutageReplay.run(recording, directory, (atMs, found) -> {});
+        List<Notification> sent = OutageReplay.run(RecordedRun.read(recording), directory, (atMs, found) -> {});
 
         Truth truth = recording.truth();
         assertThat(OutageJudge.strayPages(truth, sent)).isEmpty();

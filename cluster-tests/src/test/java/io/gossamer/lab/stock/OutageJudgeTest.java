@@ -15,7 +15,16 @@ class OutageJudgeTest {
     private static final long ON_MS = 100_000;
 
     private static Truth.Scenario fault(String guilty, String... trigger) {
-        return new Truth.Scenario("fault", Outage.PARTIAL, List.of(guilty), List.of(trigger), List.of(), List.of(), ON_MS, 170_000, 250_000);
+        return new Truth.Scenario(
+                "fault",
+                Outage.PARTIAL,
+                List.of(guilty),
+                List.of(trigger),
+                List.of(),
+                List.of(),
+                ON_MS,
+                170_000,
+                250_000);
     }
 
     private static AlertRecord.Builder alert(String id, String rule, String subject, String summary) {
@@ -48,10 +57,21 @@ class OutageJudgeTest {
 
     @Test
     void aPageMayNeitherSingleOutAReplicaNorQuoteAVisitor() {
-        Truth.Scenario fault = new Truth.Scenario("fault", Outage.PARTIAL, List.of("puma"), List.of(), List.of("h1", "h2"), List.of("555-0100"), ON_MS, 170_000, 250_000);
+        Truth.Scenario fault = new Truth.Scenario(
+                "fault",
+                Outage.PARTIAL,
+                List.of("puma"),
+                List.of(),
+                List.of("h1", "h2"),
+                List.of("555-0100"),
+                ON_MS,
+                170_000,
+                250_000);
 
         assertThat(List.of("puma fails", "puma on h1 and h2 fails", "puma on h1 fails", "puma logs \"call 555-0100\""))
-                .filteredOn(summary -> OutageJudge.judge(fault, List.of(after(20, cause("program", "nginx", "puma", summary)))).isRightAtFirst())
+                .filteredOn(summary -> OutageJudge.judge(
+                                fault, List.of(after(20, cause("program", "nginx", "puma", summary))))
+                        .isRightAtFirst())
                 .containsExactly("puma fails", "puma on h1 and h2 fails");
     }
 
@@ -145,8 +165,8 @@ class OutageJudgeTest {
     void anUpdateOfAnEarlierAlertIsNoPage() {
         AlertRecord.Builder earlier = cause("service", "catalog", "catalog", "");
         List<Notification> notifications = List.of(after(-30, earlier), after(20, earlier));
-        Truth.Scenario harmless =
-                new Truth.Scenario("calm", Outage.NONE, List.of(), List.of(), List.of(), List.of(), ON_MS, 170_000, 250_000);
+        Truth.Scenario harmless = new Truth.Scenario(
+                "calm", Outage.NONE, List.of(), List.of(), List.of(), List.of(), ON_MS, 170_000, 250_000);
 
         assertThat(OutageJudge.judge(fault("catalog"), notifications).isRightAtLast())
                 .isFalse();

@@ -30,7 +30,15 @@ class RecordingTest {
             Map.of("shop-1", "10.77.1.11"),
             500,
             List.of(new Truth.Scenario(
-                    "frozen", Outage.TOTAL, List.of("redis"), List.of("1.10"), List.of("shop-1"), List.of("disk"), 2_000, 70_000, 90_000)));
+                    "frozen",
+                    Outage.TOTAL,
+                    List.of("redis"),
+                    List.of("1.10"),
+                    List.of("shop-1"),
+                    List.of("disk"),
+                    2_000,
+                    70_000,
+                    90_000)));
 
     @TempDir
     Path directory;
