@@ -3,6 +3,7 @@ package io.gossamer.bench.release;
 import io.gossamer.bench.release.ResultStore.Stored;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Renders the stored results of one commit as Markdown. */
+/** Renders the stored results that hold for one commit as Markdown. */
 final class FiguresPage {
     static final String FILE = "figures.md";
 
@@ -30,10 +31,16 @@ final class FiguresPage {
             blocks.add("**This is a trial. The machine may have been busy and the work tree changed, so do not publish"
                     + " these figures.**");
         }
-        blocks.add("`cluster-tests/bench release` generates this page. Every figure was measured on commit `"
-                + store.shortCommit() + "`"
+        blocks.add("`cluster-tests/bench release` generates this page. Every figure was measured on "
+                + commits(measured.values())
                 + (machines.size() == 1 ? ", on " + machines.get(0) : "") + ".\n"
                 + "[Benchmarks](../benchmarks.md) describes the methods and what limits the results.");
+        if (measured.values().stream()
+                .anyMatch(stored -> !stored.result().commit().equals(store.commit()))) {
+            blocks.add("This page was written for commit `" + store.shortCommit()
+                    + "`. A part that ran on an earlier commit was not repeated,"
+                    + " because [its sources](../benchmarks.md#when-a-result-is-kept) are the same.");
+        }
         blocks.add(totals(parts, measured));
         for (Part part : parts) {
             blocks.add("## " + part.title());
@@ -46,6 +53,14 @@ final class FiguresPage {
             }
         }
         return String.join("\n\n", blocks) + "\n";
+    }
+
+    /** Such as "commit `24c5f824` or `9e638155`". */
+    static String commits(Collection<Stored> results) {
+        return results.stream()
+                .map(Stored::shortCommit)
+                .distinct()
+                .collect(Collectors.joining("` or `", "commit `", "`"));
     }
 
     static String table(Part part, PartResult result) {
@@ -101,11 +116,12 @@ final class FiguresPage {
         blocks.add("```\n" + result.command() + "\n```");
         blocks.add(String.format(
                 Locale.ROOT,
-                "This ran on %s%s, and the hypervisor withheld %.1f%% of the CPU time.%s See [the method](../benchmarks.md#%s).",
+                "This ran at commit `%s` on %s%s, and the hypervisor withheld %.1f%% of the CPU time.%s See [the method](../benchmarks.md#%s).",
+                stored.shortCommit(),
                 result.date(),
                 namesMachine ? " on " + result.machine() : "",
                 100 * result.load().stolenShare(),
-                stored.runs() > 1 ? " It is the last of " + stored.runs() + " runs on this commit." : "",
+                stored.runs() > 1 ? " It is the last of " + stored.runs() + " runs of these sources." : "",
                 anchor(part)));
         result.disturbance().ifPresent(why -> blocks.add("**This run was disturbed:** " + why + "."));
         blocks.add(table(part, result));

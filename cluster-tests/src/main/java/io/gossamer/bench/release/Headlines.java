@@ -2,6 +2,7 @@ package io.gossamer.bench.release;
 
 import io.gossamer.bench.release.ResultStore.Stored;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,16 +22,21 @@ final class Headlines {
             throw new Refusal(FILE + " lacks the lines that enclose its figures. Restore them, and use --publish:\n"
                     + BEGIN + END);
         }
-        StringBuilder block = new StringBuilder("\nThese figures were measured on commit `" + store.shortCommit()
-                + "`. **Bold** ones miss their target.\n\n| Measure | Result | Target |\n|---|---|---|\n");
+        StringBuilder rows = new StringBuilder();
+        List<Stored> shown = new ArrayList<>();
         for (Part part : parts) {
             Optional<Stored> stored = store.latest(part);
             for (Figure figure : part.figures()) {
                 if (stored.isPresent() && figure.headline().isPresent()) {
-                    block.append(row(part, figure, stored.get().result()));
+                    shown.add(stored.get());
+                    rows.append(row(part, figure, stored.get().result()));
                 }
             }
         }
+        String block = shown.isEmpty()
+                ? "\nNo headline figure was measured.\n"
+                : "\nThese figures were measured on " + FiguresPage.commits(shown)
+                        + ". **Bold** ones miss their target.\n\n| Measure | Result | Target |\n|---|---|---|\n" + rows;
         return readme.substring(0, begin) + BEGIN + block + "\n" + readme.substring(end);
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param usual how long it takes on two cores
  * @param needs programs on {@code PATH}, and {@link #ROOT}
  * @param page a file that it writes to its output directory, and that is published beside the figures
+ * @param sources its result holds for later commits that leave these unchanged; without them, it holds for one commit
  */
 record Part(
         String name,
@@ -25,6 +26,7 @@ record Part(
         Duration usual,
         List<String> needs,
         Optional<String> page,
+        Optional<Sources> sources,
         List<Figure> figures) {
     static final String OUTPUT_DIR = "OUTPUT_DIR";
     static final String FAULTS_DIR = "FAULTS_DIR";
@@ -32,15 +34,26 @@ record Part(
 
     static Part of(String name, String title, String command, int usualMinutes, Figure... figures) {
         return new Part(
-                name, title, command, Duration.ofMinutes(usualMinutes), List.of(), Optional.empty(), List.of(figures));
+                name,
+                title,
+                command,
+                Duration.ofMinutes(usualMinutes),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(figures));
     }
 
     Part needing(String... what) {
-        return new Part(name, title, command, usual, List.of(what), page, figures);
+        return new Part(name, title, command, usual, List.of(what), page, sources, figures);
     }
 
     Part publishing(String file) {
-        return new Part(name, title, command, usual, needs, Optional.of(file), figures);
+        return new Part(name, title, command, usual, needs, Optional.of(file), sources, figures);
+    }
+
+    Part dependingOn(Sources files) {
+        return new Part(name, title, command, usual, needs, page, Optional.of(files), figures);
     }
 
     boolean needsFaults() {

@@ -35,19 +35,19 @@ final class Parts {
                         "Outages of unmodified applications",
                         "wordpress,redmine,keycloak",
                         Figure::inReadme),
-                labelledFaults(),
-                scoreboard(),
-                failover(),
-                accuracy(),
-                traces(),
-                metrics(),
-                rules(),
-                footprint(),
-                hostWatch(),
-                hostLogs(),
-                programCrash(),
-                largeMesh(),
-                webUi(),
+                labelledFaults().dependingOn(Sources.FEATURES),
+                scoreboard().dependingOn(Sources.NETWORK_LAB),
+                failover().dependingOn(Sources.PRODUCT),
+                accuracy().dependingOn(Sources.FEATURES),
+                traces().dependingOn(Sources.FEATURES),
+                metrics().dependingOn(Sources.FEATURES),
+                rules().dependingOn(Sources.PRODUCT),
+                footprint().dependingOn(Sources.PRODUCT),
+                hostWatch().dependingOn(Sources.PRODUCT),
+                hostLogs().dependingOn(Sources.FEATURES),
+                programCrash().dependingOn(Sources.PRODUCT),
+                largeMesh().dependingOn(Sources.PRODUCT),
+                webUi().dependingOn(Sources.PRODUCT),
                 verify());
     }
 
@@ -104,7 +104,8 @@ final class Parts {
                                 .atMost(45),
                         figure("Problems of the lab itself, such as a step that failed", "lab_problems", COUNT)
                                 .none())
-                .needing(Part.ROOT);
+                .needing(Part.ROOT)
+                .dependingOn(Sources.OUTAGE_LAB);
     }
 
     private static Part labelledFaults() {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "cluster-tests/bench release",
         description = {
             "Run the headline benchmarks on this commit, and write docs/reference/figures.md and the README's figures.",
-            "Run it again to continue with the parts that have no result yet. Paths are relative to the top of the checkout."
+            "Run it again to continue with the parts that have no result for their sources yet. Paths are relative to the top of the checkout."
         },
         sortOptions = false,
         footer = {
@@ -101,7 +101,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         List<Part> chosen = only.isEmpty()
                 ? parts
                 : only.stream().distinct().map(name -> find(parts, name)).toList();
-        ResultStore store = new ResultStore(results, tree.commit(commit == null ? "HEAD" : commit), trial);
+        ResultStore store = new ResultStore(tree, results, tree.commit(commit == null ? "HEAD" : commit), trial);
         ReleaseRun run = new ReleaseRun(parts, tree, store, Machine.local(), data, System.out);
         if (list) {
             run.list();

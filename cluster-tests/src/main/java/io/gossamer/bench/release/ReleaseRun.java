@@ -109,6 +109,12 @@ final class ReleaseRun {
                 Path page = tree.page(part.page().get());
                 Files.copy(
                         stored.get().directory().resolve(part.page().get()), page, StandardCopyOption.REPLACE_EXISTING);
+                if (part.sources().isPresent()) {
+                    Files.writeString(
+                            page,
+                            "\nThis ran at commit `" + stored.get().shortCommit() + "`.\n",
+                            StandardOpenOption.APPEND);
+                }
                 out.println("Wrote " + page);
             }
         }
@@ -227,7 +233,7 @@ final class ReleaseRun {
     }
 
     private String state(Part part) throws IOException {
-        Optional<PartResult> stored = store.latest(part).map(Stored::result);
+        Optional<Stored> stored = store.latest(part);
         if (stored.isEmpty()) {
             List<String> needs = new ArrayList<>(part.missing());
             if (part.needsFaults() && faults.isEmpty()) {
@@ -235,9 +241,10 @@ final class ReleaseRun {
             }
             return "not measured" + (needs.isEmpty() ? "" : "; needs " + String.join(" and ", needs));
         }
-        PartResult result = stored.get();
+        PartResult result = stored.get().result();
         int misses = Math.max(result.misses(part).size(), result.exitCode());
-        return "measured on " + result.date() + " in " + result.seconds() + " s; "
+        return "measured on " + result.date() + " at commit " + stored.get().shortCommit() + " in " + result.seconds()
+                + " s; "
                 + (misses == 0 ? "no target missed" : "targets missed: " + misses)
                 + result.disturbance().map(why -> "; disturbed: " + why).orElse("");
     }

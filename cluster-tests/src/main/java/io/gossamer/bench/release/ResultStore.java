@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +18,21 @@ import java.util.stream.Stream;
 /**
  * The results of one commit, in {@code STATE/COMMIT/PART/N}. Every attempt at a part gets the next number N and keeps its raw output.
  * Only one that produced figures has a {@code result.json}, and the last of those counts. Trials are in {@code STATE/COMMIT-trial}.
+ *
+ * <p>A part without a result takes that of the nearest ancestor with the same {@link Sources} and command.
  */
-record ResultStore(Path state, String commit, boolean isTrial) {
+record ResultStore(WorkTree tree, Path state, String commit, boolean isTrial) {
     private static final String RESULT = "result.json";
     private static final int COMMIT_DIGITS = 8;
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
-    /** {@code runs} counts the attempts that produced figures, of which this is the last. */
-    record Stored(PartResult result, Path directory, int runs) {}
+    /** {@code runs} counts the attempts that produced figures from the same sources, of which this is the last. */
+    record Stored(PartResult result, Path directory, int runs) {
+        String shortCommit() {
+            return result.commit().substring(0, COMMIT_DIGITS);
+        }
+    }
 
     String shortCommit() {
         return commit.substring(0, COMMIT_DIGITS);
@@ -46,6 +53,24 @@ record ResultStore(Path state, String commit, boolean isTrial) {
     }
 
     Optional<Stored> latest(Part part) throws IOException {
+        List<Stored> valid = new ArrayList<>();
+        latestOfCommit(part).ifPresent(valid::add);
+        if (!isTrial && part.sources().isPresent()) {
+            for (String ancestor : tree.ancestors(commit)) {
+                ResultStore earlier = new ResultStore(tree, state, ancestor, false);
+                if (!earlier.attempts(part).isEmpty()
+                        && tree.areEqual(part.sources().get(), ancestor, commit)) {
+                    earlier.latestOfCommit(part)
+                            .filter(stored -> stored.result().command().equals(part.command()))
+                            .ifPresent(valid::add);
+                }
+            }
+        }
+        int runs = valid.stream().mapToInt(Stored::runs).sum();
+        return valid.stream().findFirst().map(last -> new Stored(last.result(), last.directory(), runs));
+    }
+
+    private Optional<Stored> latestOfCommit(Part part) throws IOException {
         List<Path> complete = attempts(part).stream()
                 .filter(attempt -> Files.exists(attempt.resolve(RESULT)))
                 .toList();

@@ -19,6 +19,19 @@ record WorkTree(Path top) {
                 .strip();
     }
 
+    /** The full ids of a commit's ancestors, children before their parents. */
+    List<String> ancestors(String commit) throws IOException {
+        return git(List.of("rev-list", "--date-order", "--skip=1", commit, "--"))
+                .lines()
+                .toList();
+    }
+
+    boolean areEqual(Sources sources, String commit, String other) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("diff-tree", "-r", "--name-only", commit, other, "--", "."));
+        sources.unrelated().forEach(pattern -> arguments.add(":(exclude,glob)" + pattern));
+        return git(arguments).isEmpty();
+    }
+
     Path page(String file) {
         return top.resolve(PAGES + file);
     }

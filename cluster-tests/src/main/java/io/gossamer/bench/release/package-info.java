@@ -1,4 +1,4 @@
-/** {@code cluster-tests/bench release}: runs the headline benchmarks on one commit, and writes their figures to the manual. */
+/** {@code cluster-tests/bench release}: runs the headline benchmarks, and writes their figures to the manual. */
 @NullMarked
 package io.gossamer.bench.release;
 

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleaseRunTest {
     private static final String COMMIT =
             "git -c user.name=t -c user.email=t@example.org -c commit.gpgsign=false commit -q";
+
+    private static final String RAFT = "node/src/main/java/io/gossamer/control/raft/";
 
     @TempDir
     Path directory;
@@ -160,6 +163,94 @@ class ReleaseRunTest {
         assertThatThrownBy(() -> earlier.measure(parts, false)).hasMessageContaining("no longer at commit");
         Files.move(earlierResults.resolve("one"), results().resolve("one"));
         assertThatThrownBy(() -> run(false).publish()).hasMessageContaining("was measured on commit");
+    }
+
+    @Test
+    void aFixInRaftRepeatsOnlyThePartsThatDependOnItAndThePagesNameEachCommit() throws Exception {
+        parts = List.of(
+                part("one", "echo new > \"$1/scoreboard.md\"; echo '{\"seconds\":3}'")
+                        .publishing("scoreboard.md")
+                        .dependingOn(Sources.NETWORK_LAB),
+                parts.get(1).dependingOn(Sources.PRODUCT));
+        run(false).measure(parts, false);
+        String first = store(false).shortCommit();
+        commitFile(RAFT + "voter/Fix.java");
+        String second = store(false).shortCommit();
+
+        run(false).measure(parts, false);
+
+        assertThat(results().resolve("one")).doesNotExist();
+        assertThat(page())
+                .content()
+                .containsSubsequence(
+                        "written for commit `" + second,
+                        "## one",
+                        "ran at commit `" + first,
+                        "## two",
+                        "ran at commit `" + second);
+        assertThat(readme()).content().contains("measured on commit `" + first + "` or `" + second + "`.");
+        assertThat(tree.page("scoreboard.md")).hasContent("new\n\nThis ran at commit `" + first + "`.");
+
+        run(false).measure(parts.subList(0, 1), true);
+        commitFile("docs/manual.md");
+        commitFile("node/src/test/java/NewTest.java");
+        run(false).publish();
+
+        assertThat(page()).content().containsOnlyOnce("the last of 2 runs").doesNotContain(first, "not measured");
+        assertThat(readme()).content().contains("measured on commit `" + second + "`.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "source",
+                "pom.xml",
+                "node/src/main/resources/help.md",
+                "node/src/main/java/io/gossamer/unlisted/New.java",
+                RAFT + "unlisted/New.java"
+            })
+    void aFileThatIsNotListedAsUnrelatedInvalidatesAResult(String file) throws Exception {
+        Part lab = parts.get(0).dependingOn(Sources.NETWORK_LAB);
+        run(false).measure(List.of(lab), false);
+
+        commitFile(file);
+
+        assertThat(store(false).latest(lab)).isEmpty();
+    }
+
+    @Test
+    void aResultIsNotKeptFromATrialOrForOneOrForAnotherCommandOrAfterItsSourceMoved() throws Exception {
+        Part lab = parts.get(0).dependingOn(Sources.NETWORK_LAB);
+        run(true).measure(List.of(lab), false);
+        commitFile("docs/first.md");
+        assertThat(store(false).latest(lab)).isEmpty();
+
+        run(false).measure(List.of(lab), false);
+        commitFile("docs/second.md");
+        assertThat(store(false).latest(lab)).isPresent();
+        assertThat(store(true).latest(lab)).isEmpty();
+        assertThat(store(false).latest(Part.of("one", "one", "sh ../two.sh", 1).dependingOn(Sources.NETWORK_LAB)))
+                .isEmpty();
+
+        shell("git mv source docs/source && " + COMMIT + " -m move");
+        assertThat(store(false).latest(lab)).isEmpty();
+    }
+
+    @Test
+    void ofTheRealPartsAFixInRaftKeepsTheLabsAndRepeatsFailover() throws Exception {
+        String before = tree.commit("HEAD");
+        commitFile(RAFT + "Fix.java");
+
+        List<String> kept = new ArrayList<>();
+        for (Part part : Parts.all()) {
+            if (part.sources().isPresent() && tree.areEqual(part.sources().get(), before, "HEAD")) {
+                kept.add(part.name());
+            }
+        }
+
+        assertThat(kept)
+                .contains("outages", "unmodified", "scoreboard")
+                .doesNotContain("failover", "footprint", "large-mesh", "verify-time");
     }
 
     @ParameterizedTest
@@ -320,7 +411,7 @@ class ReleaseRunTest {
     }
 
     private ResultStore store(boolean trial) throws IOException {
-        return new ResultStore(directory.resolve("state"), tree.commit("HEAD"), trial);
+        return new ResultStore(tree, directory.resolve("state"), tree.commit("HEAD"), trial);
     }
 
     private Path results() throws IOException {
@@ -333,6 +424,13 @@ class ReleaseRunTest {
 
     private Path page() {
         return tree.page("figures.md");
+    }
+
+    private void commitFile(String file) throws Exception {
+        Path path = tree.top().resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, "changed");
+        shell("git add . && " + COMMIT + " -m change");
     }
 
     private void shell(String script) throws Exception {
