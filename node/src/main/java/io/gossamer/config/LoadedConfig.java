@@ -1,6 +1,5 @@
 package io.gossamer.config;
 
-import io.gossamer.config.value.RawValue.Origin;
 import io.gossamer.config.value.RawValue.Place;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.Load;
@@ -33,10 +32,6 @@ public record LoadedConfig(GossamerConfig config, List<String> warnings, List<Se
             case ENVIRONMENT -> "env";
             case FLAG -> "flag";
         };
-    }
-
-    static boolean isDefault(Place place) {
-        return place.origin() == Origin.DEFAULT;
     }
 
     /** The whole as YAML that can be loaded again (but for masked secrets), each line with its origin. */

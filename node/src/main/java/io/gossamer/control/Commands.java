@@ -24,7 +24,6 @@ import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.Tick;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Makes the commands of {@link ControlState}: one method a kind. Every one may be proposed again when the answer was lost.
@@ -86,19 +85,7 @@ public final class Commands {
         return stamped(stamp).setAddNote(note).build();
     }
 
-    /** {@code id} must be new: made by the caller, so that asking twice adds one silence. */
-    public static Command addSilence(
-            StateStamp stamp, String id, Map<String, String> matchers, long forNanos, String by, String comment) {
-        return stamped(stamp)
-                .setAddSilence(SilenceRecord.newBuilder()
-                        .setId(id)
-                        .putAllMatchers(matchers)
-                        .setForNanos(forNanos)
-                        .setBy(by)
-                        .setComment(comment))
-                .build();
-    }
-
+    /** Its id must be new: made by the caller, so that asking twice adds one silence. */
     public static Command addSilence(StateStamp stamp, SilenceRecord silence) {
         return stamped(stamp).setAddSilence(silence).build();
     }

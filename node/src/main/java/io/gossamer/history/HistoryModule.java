@@ -123,10 +123,6 @@ public final class HistoryModule implements NodeModule {
         return () -> archiver.ifPresent(Archiver::maintainSoon);
     }
 
-    public HistoryService service() {
-        return service;
-    }
-
     /** The archived alert with this id, and those that share its cause. */
     public CompletableFuture<PastIncidentsReply> relatedAlerts(String alertId) {
         return archiveService.relatedAlerts(alertId);

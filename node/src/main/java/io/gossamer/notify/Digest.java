@@ -1,9 +1,6 @@
 package io.gossamer.notify;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.gossamer.core.tls.Sha256;
 import java.util.HexFormat;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,10 +11,6 @@ public final class Digest {
 
     /** The first 16 hexadecimal digits of the SHA-256 hash. */
     public static String of(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 8);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        return HexFormat.of().formatHex(Sha256.of(text), 0, 8);
     }
 }

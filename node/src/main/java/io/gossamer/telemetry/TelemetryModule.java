@@ -274,11 +274,6 @@ public final class TelemetryModule implements NodeModule {
         sampler.select(traces, reason);
     }
 
-    /** Returns the names of the nodes that hold a trace, or nothing if all nodes must be asked. Blocks for up to a second. */
-    public Optional<Set<String>> holders(TraceId trace) {
-        return directory.holders(trace);
-    }
-
     /** The holders of those of the traces that the directory knows. Blocks for up to a second. */
     public Map<TraceId, Set<String>> holders(List<TraceId> traces) {
         return directory.holders(traces);

@@ -31,7 +31,7 @@ public final class Times {
 
     /** Parses a time; a plain duration means that long ago. {@code zone} applies to text without an offset. */
     public static Instant parse(String text, Instant now, ZoneId zone) {
-        return read(text.strip(), now, zone, false);
+        return read(text.strip(), now, zone);
     }
 
     /** Parses the start of a range, which may also be {@code all}: ten years ago, the longest retention of any store. */
@@ -39,12 +39,7 @@ public final class Times {
         return text.strip().equalsIgnoreCase("all") ? now.minus(Duration.ofDays(3650)) : parse(text, now, zone);
     }
 
-    /** Parses a time; a plain duration means that long from now. */
-    public static Instant parseFuture(String text, Instant now, ZoneId zone) {
-        return read(text.strip(), now, zone, true);
-    }
-
-    private static Instant read(String text, Instant now, ZoneId zone, boolean future) {
+    private static Instant read(String text, Instant now, ZoneId zone) {
         LocalDate today = LocalDate.ofInstant(now, zone);
         int day = List.of("yesterday", "today", "tomorrow").indexOf(text.toLowerCase(Locale.ROOT));
         if (day >= 0) {
@@ -75,8 +70,7 @@ public final class Times {
         if (!relative.matches() || relative.group(2).matches(".*[-:/].*")) {
             throw invalid(text, "is not a time such as " + EXAMPLES);
         }
-        boolean forward = relative.group(3) == null
-                && (relative.group(1) == null ? future : relative.group(1).equals("+"));
+        boolean forward = relative.group(3) == null && "+".equals(relative.group(1));
         return now.plus(Durations.parseOrSeconds(relative.group(2)).multipliedBy(forward ? 1 : -1));
     }
 

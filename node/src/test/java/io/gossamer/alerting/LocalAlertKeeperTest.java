@@ -2,6 +2,7 @@ package io.gossamer.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.state.FallbackBook;
 import io.gossamer.alerting.state.Receiver;
@@ -39,7 +40,10 @@ class LocalAlertKeeperTest {
 
     private static FallbackBook book() {
         return new FallbackBook(
-                AlertRules.shipped(Duration.ofMinutes(5)), List.of(new Receiver("ops", true)), new StateTime());
+                AlertRules.shipped(Duration.ofMinutes(5)),
+                List.of(new Receiver("ops", true)),
+                Routing.NONE,
+                new StateTime());
     }
 
     private LocalAlertKeeper keeper() {

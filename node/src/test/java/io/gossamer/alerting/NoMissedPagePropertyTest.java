@@ -3,6 +3,7 @@ package io.gossamer.alerting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.control.Commands;
+import io.gossamer.control.TestCommands;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
 import java.util.ArrayList;
@@ -149,7 +150,8 @@ class NoMissedPagePropertyTest {
             world.failOver();
         } else if (event == 1) {
             String id = "s" + random.nextLong();
-            world.commit(stamp -> Commands.addSilence(stamp, id, Map.of("kind", kind), 3_600_000_000_000L, "me", ""));
+            world.commit(
+                    stamp -> TestCommands.addSilence(stamp, id, Map.of("kind", kind), 3_600_000_000_000L, "me", ""));
         } else if (event == 2) {
             world.state
                     .view()

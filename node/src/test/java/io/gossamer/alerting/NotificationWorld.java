@@ -5,6 +5,7 @@ import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.alerting.dispatch.DeliveryHealth;
 import io.gossamer.alerting.dispatch.Dispatcher;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.state.Evaluator;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +76,8 @@ final class NotificationWorld implements Detector {
     private ReceiverSet receivers;
     private DeliveryHealth health;
     private final StateTime time = new StateTime();
-    private final FallbackBook fallback = new FallbackBook(AlertRules.shipped(Duration.ZERO), List.of(), time);
+    private final FallbackBook fallback =
+            new FallbackBook(AlertRules.shipped(Duration.ZERO), List.of(), Routing.NONE, time);
     private Evaluator evaluator;
     private Dispatcher dispatcher;
     private int second = -20;
@@ -111,6 +114,7 @@ final class NotificationWorld implements Detector {
                 outcomes -> commit(stamp -> Commands.notified(
                         stamp, outcomes.stream().filter(commits).toList())),
                 health::record,
+                receiver -> {},
                 () -> {},
                 new Random(1)));
         configure();
@@ -165,7 +169,7 @@ final class NotificationWorld implements Detector {
                         state.view(),
                         fallback,
                         OptionalLong.of(1),
-                        true,
+                        new Dispatcher.Voters(true, true, Set.of(), Set.of()),
                         time.now(now.nowNanos()),
                         now.nowNanos(),
                         now.wallUnixMillis()));

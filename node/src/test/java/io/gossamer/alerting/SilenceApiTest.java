@@ -4,7 +4,7 @@ import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossamer.control.Commands;
+import io.gossamer.control.TestCommands;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.proto.AddSilenceRequest;
@@ -50,7 +50,7 @@ class SilenceApiTest {
             // Stamped as if the node had been down for an hour since.
             node.module(ReplicationModule.class)
                     .decisions()
-                    .decide(stamp -> Commands.addSilence(
+                    .decide(stamp -> TestCommands.addSilence(
                             stamp.toBuilder()
                                     .setWallUnixMillis(stamp.getWallUnixMillis() - 3_600_000)
                                     .build(),

@@ -216,8 +216,8 @@ final class ControlStateTest {
     void whatOperatorsSayIsBoundedInBytes() {
         String endless = "x".repeat(100_000);
         NodeId node = new NodeId(0, 5);
-        apply(Commands.addSilence(at(10), "s1", Map.of("node", endless), 100, "me", "x"));
-        apply(Commands.addSilence(at(10), "s2", Map.of("node", "n"), 100, endless, "x"));
+        apply(TestCommands.addSilence(at(10), "s1", Map.of("node", endless), 100, "me", "x"));
+        apply(TestCommands.addSilence(at(10), "s2", Map.of("node", "n"), 100, endless, "x"));
         apply(Commands.drain(at(10), node, 100, endless));
         apply(Commands.forget(at(10), node, 7, endless));
         assertThat(state.view().silences()).isEmpty();
@@ -231,14 +231,14 @@ final class ControlStateTest {
 
     @Test
     void silencesEndByStateTimeAndExpiredOnesMakeRoom() {
-        apply(Commands.addSilence(at(10), "s1", Map.of("node", "n1"), 100, "me", "x"));
-        apply(Commands.addSilence(at(10), "s1", Map.of("node", "n1"), 999, "me", "again"));
-        apply(Commands.addSilence(at(10), "s2", Map.of("node", "n2"), 1_000, "me", "x"));
-        apply(Commands.addSilence(at(20), "s3", Map.of("node", "n3"), 1_000, "me", "refused: full"));
+        apply(TestCommands.addSilence(at(10), "s1", Map.of("node", "n1"), 100, "me", "x"));
+        apply(TestCommands.addSilence(at(10), "s1", Map.of("node", "n1"), 999, "me", "again"));
+        apply(TestCommands.addSilence(at(10), "s2", Map.of("node", "n2"), 1_000, "me", "x"));
+        apply(TestCommands.addSilence(at(20), "s3", Map.of("node", "n3"), 1_000, "me", "refused: full"));
         assertThat(state.view().silences().get("s1").getEndsAt().getStateNanos())
                 .isEqualTo(110);
         assertThat(state.view().counts()).containsEntry("silences_full", 1L).containsEntry("silence_repeated", 1L);
-        apply(Commands.addSilence(at(200), "s4", Map.of("node", "n3"), 1_000, "me", "s1 is over"));
+        apply(TestCommands.addSilence(at(200), "s4", Map.of("node", "n3"), 1_000, "me", "s1 is over"));
         assertThat(state.view().silences().keySet()).containsExactly("s2", "s4");
         apply(Commands.expireSilence(at(300), "s2"));
         assertThat(state.view().silences().get("s2").getEndsAt().getStateNanos())

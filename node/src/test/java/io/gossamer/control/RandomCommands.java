@@ -32,7 +32,7 @@ final class RandomCommands {
             case 5 ->
                 Commands.acknowledge(stamp, "a" + random.nextInt(8), "me", "").toByteArray();
             case 6 ->
-                Commands.addSilence(
+                TestCommands.addSilence(
                                 stamp,
                                 "s" + random.nextInt(9),
                                 Map.of("node", "n", "rule", "r"),

@@ -41,7 +41,7 @@ class DistributedQueryTest {
                                         5 * total,
                                         0,
                                         0,
-                                        Buckets.dense(i % 3, total, 2 * total),
+                                        SeriesNotation.denseBuckets(i % 3, total, 2 * total),
                                         Buckets.NONE,
                                         List.of(),
                                         Histogram.Hint.UNKNOWN));

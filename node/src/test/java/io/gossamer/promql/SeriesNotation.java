@@ -94,8 +94,8 @@ record SeriesNotation(Labels labels, List<Value> values) {
                 number.applyAsDouble("sum"),
                 number.applyAsDouble("z_bucket_w"),
                 number.applyAsDouble("z_bucket"),
-                Buckets.dense((int) number.applyAsDouble("offset"), list.apply("buckets")),
-                Buckets.dense((int) number.applyAsDouble("n_offset"), list.apply("n_buckets")),
+                denseBuckets((int) number.applyAsDouble("offset"), list.apply("buckets")),
+                denseBuckets((int) number.applyAsDouble("n_offset"), list.apply("n_buckets")),
                 Arrays.stream(list.apply("custom_values")).boxed().toList(),
                 Histogram.Hint.valueOf(
                         fields.getOrDefault("counter_reset_hint", "unknown").toUpperCase(Locale.ROOT)));
@@ -174,10 +174,19 @@ record SeriesNotation(Labels labels, List<Value> values) {
                         sum,
                         0,
                         0,
-                        Buckets.dense(0, buckets),
+                        denseBuckets(0, buckets),
                         Buckets.NONE,
                         bounds,
                         Histogram.Hint.UNKNOWN),
                 false);
+    }
+
+    /** Consecutive buckets, of which the first has the index {@code offset}. */
+    static Buckets denseBuckets(int offset, double... counts) {
+        Buckets.Builder builder = new Buckets.Builder();
+        for (int i = 0; i < counts.length; i++) {
+            builder.add(offset + i, counts[i]);
+        }
+        return builder.build();
     }
 }

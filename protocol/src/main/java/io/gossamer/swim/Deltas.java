@@ -25,10 +25,6 @@ final class Deltas {
         return updates;
     }
 
-    boolean isEmpty() {
-        return updates.isEmpty();
-    }
-
     /** Everything about a member. False: no room; nothing added. */
     boolean addAll(MemberEntry entry) {
         return add(about(entry, true, true, true));

@@ -121,11 +121,6 @@ public final class LinkMatrix {
         return row == null ? new Cell.Unknown() : row.cell(link.to(), nowNanos);
     }
 
-    /** Every known link with its cell, ordered by link; the consumer must be quick and must not call back. */
-    public synchronized void forEach(long nowNanos, BiConsumer<LinkId, Cell> consumer) {
-        origins.values().forEach(row -> row.forEach(nowNanos, consumer));
-    }
-
     /** Who measured the links that are known, ordered. */
     public synchronized List<NodeId> origins() {
         return List.copyOf(origins.keySet());

@@ -74,10 +74,6 @@ final class LinkTrack {
         this.link = link;
     }
 
-    LinkId link() {
-        return link;
-    }
-
     /** False when this window is held already, or is older than all that are held. */
     boolean accept(LinkSummary summary, boolean replay, long nowNanos) {
         long start = summary.window().startUnixMillis();

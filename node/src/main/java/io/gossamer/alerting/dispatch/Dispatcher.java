@@ -67,17 +67,7 @@ public final class Dispatcher {
             BiConsumer<String, Delivery> results,
             Consumer<String> partlySent,
             Runnable wakeUp,
-            RandomGenerator random) {
-
-        public Environment(
-                NotifyDriver.Sender sender,
-                Consumer<List<NotificationOutcome>> propose,
-                BiConsumer<String, Delivery> results,
-                Runnable wakeUp,
-                RandomGenerator random) {
-            this(sender, propose, results, receiver -> {}, wakeUp, random);
-        }
-    }
+            RandomGenerator random) {}
 
     /**
      * A receiver and its limit.
@@ -118,25 +108,6 @@ public final class Dispatcher {
             long stateNanos,
             long localNanos,
             long unixMillis) {
-
-        /** Among voters that all run this version and have the same receivers, or all run one without routing. */
-        public Moment(
-                ControlView view,
-                FallbackBook fallback,
-                OptionalLong leaderTerm,
-                boolean upToDate,
-                long stateNanos,
-                long localNanos,
-                long unixMillis) {
-            this(
-                    view,
-                    fallback,
-                    leaderTerm,
-                    new Voters(upToDate, upToDate, Set.of(), Set.of()),
-                    stateNanos,
-                    localNanos,
-                    unixMillis);
-        }
 
         long nanosFor(AlertRecord alert) {
             return alert.getLocal() ? localNanos : stateNanos;

@@ -75,11 +75,6 @@ public final class FallbackBook {
     private Optional<Long> wokeNanos = Optional.empty();
 
     /** {@code stateTime} is shared, and told here at each tick. */
-    public FallbackBook(AlertRules rules, List<Receiver> receivers, StateTime stateTime) {
-        this(rules, receivers, Routing.NONE, stateTime);
-    }
-
-    /** The same with routed receivers. */
     public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing, StateTime stateTime) {
         this.stateTime = stateTime;
         this.detectors = rules.fallbackDetectors();

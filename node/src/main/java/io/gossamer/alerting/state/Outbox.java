@@ -46,12 +46,7 @@ final class Outbox {
         this.tellsFiring = tellsFiring;
     }
 
-    /** {@code repeatAfter} zero: never. */
-    Outbox(List<Receiver> receivers, Duration repeatAfter) {
-        this(receivers, repeatAfter, Routing.NONE);
-    }
-
-    /** {@code receivers} get every alert at once; those of {@code routing} get what their routes select. */
+    /** {@code receivers} get every alert at once; those of {@code routing} get what their routes select. {@code repeatAfter} zero: never. */
     Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing) {
         this(receivers, repeatAfter, routing, true);
     }

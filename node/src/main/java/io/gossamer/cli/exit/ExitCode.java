@@ -1,6 +1,6 @@
 package io.gossamer.cli.exit;
 
-/** Every exit code of the command line, once; the help footer is made from it. */
+/** Every exit code of the command line. */
 public enum ExitCode {
     OK(0, "success"),
     NO(1, "negative result: unhealthy, check failed or not found"),
@@ -25,18 +25,5 @@ public enum ExitCode {
 
     public String meaning() {
         return meaning;
-    }
-
-    /** One line for the foot of each help page. */
-    public static String footer() {
-        StringBuilder text = new StringBuilder("%nExit codes:%n");
-        for (ExitCode each : values()) {
-            text.append("  ")
-                    .append(each.code)
-                    .append("  ")
-                    .append(each.meaning)
-                    .append("%n");
-        }
-        return text.toString();
     }
 }

@@ -39,39 +39,4 @@ public record ConsensusSetup(
         Supplier<MembershipView> membership,
         Function<NodeId, Optional<Channel>> channels,
         MeshHooks hooks,
-        RaftSecurity security) {
-
-    /** Without TLS or access control on the Raft port. */
-    public ConsensusSetup(
-            NodeId self,
-            String name,
-            String cluster,
-            Path dataDir,
-            String bindHost,
-            int raftPort,
-            Supplier<Endpoint> advertisedRaft,
-            GossamerConfig.Raft config,
-            boolean hasJoin,
-            Clock clock,
-            CommandLog.ReplicatedState state,
-            Supplier<MembershipView> membership,
-            Function<NodeId, Optional<Channel>> channels,
-            MeshHooks hooks) {
-        this(
-                self,
-                name,
-                cluster,
-                dataDir,
-                bindHost,
-                raftPort,
-                advertisedRaft,
-                config,
-                hasJoin,
-                clock,
-                state,
-                membership,
-                channels,
-                hooks,
-                RaftSecurity.OPEN);
-    }
-}
+        RaftSecurity security) {}

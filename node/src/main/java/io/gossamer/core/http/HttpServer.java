@@ -65,12 +65,7 @@ public final class HttpServer implements AutoCloseable {
             int connectionsMax,
 
             Duration requestTimeout,
-            Duration replyTimeout) {
-        public static Settings of(Optional<String> bind, int port, List<String> ownNames, List<String> allowedOrigins) {
-            return new Settings(
-                    bind, port, ownNames, allowedOrigins, 256, Duration.ofSeconds(20), Duration.ofSeconds(60));
-        }
-    }
+            Duration replyTimeout) {}
 
     /**
      * @param loops the daemon's; not closed here

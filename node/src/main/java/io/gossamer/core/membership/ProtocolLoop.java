@@ -99,10 +99,6 @@ public final class ProtocolLoop {
         }
     }
 
-    public boolean inLoop() {
-        return eventLoop.inEventLoop();
-    }
-
     public EventLoop eventLoop() {
         return eventLoop;
     }

@@ -26,10 +26,6 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
         this.tally = tally;
     }
 
-    public int open() {
-        return open.get();
-    }
-
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;

@@ -30,10 +30,6 @@ public final class LinkRttDetector implements Detector {
     private final Predicate<LinkId> shared;
     private final ToLongFunction<LinkId> provenAloneNanos;
 
-    public LinkRttDetector(double factor, long floorNanos, int windows) {
-        this(factor, floorNanos, windows, link -> false, link -> 0);
-    }
-
     /**
      * @param shared links with a shared cause, which may be thousands: in a large mesh they get no finding unless they have an alert
      * @param provenAloneNanos for how long a link is known to be delayed by a cause of its own, so that it need not wait for a shared one

@@ -1,6 +1,5 @@
 package io.gossamer.detect.locate;
 
-import io.gossamer.detect.PathComponent;
 import io.gossamer.detect.locate.Tomography.Candidate;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,11 +31,6 @@ public final class Shortlist {
 
         public float[] features() {
             return features.clone();
-        }
-
-        /** The components that it stands for, which cannot be told apart. */
-        public List<PathComponent> components() {
-            return List.copyOf(fit.candidate().components);
         }
     }
 

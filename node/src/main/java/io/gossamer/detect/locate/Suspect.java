@@ -1,12 +1,9 @@
 package io.gossamer.detect.locate;
 
-import io.gossamer.detect.Pair;
 import io.gossamer.detect.PathComponent;
 import io.gossamer.model.LinkId;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -53,11 +50,6 @@ public record Suspect(
 
     private static List<Object> route(Observation path) {
         return List.of(path.way(), path.hops());
-    }
-
-    /** The keys of the node pairs whose traffic passes it. */
-    public SortedSet<String> pairs() {
-        return links().stream().map(link -> Pair.of(link).key()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** For example "8 of 8 paths affected". */

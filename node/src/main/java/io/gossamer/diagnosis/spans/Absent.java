@@ -9,8 +9,4 @@ import io.gossamer.topology.ServiceId;
  * @param gone whether its processes are known to have exited or frozen
  */
 public record Absent(
-        ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry, boolean partly) {
-    public Absent(ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry) {
-        this(service, condition, onsetNanos, gone, entry, false);
-    }
-}
+        ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry, boolean partly) {}

@@ -78,7 +78,6 @@ final class Discovery {
     private List<Family> families = List.of();
     private List<Family> onHost = List.of();
     private Map<ProcessEntry, Family> byMember = Map.of();
-    private List<Listening> listening = List.of();
     private int scans;
     private int fullScans;
 
@@ -118,7 +117,6 @@ final class Discovery {
         List<Listening> found = new ArrayList<>();
         collect(host, false, found);
         containers.values().forEach(container -> collect(container.network, true, found));
-        listening = found;
         return found;
     }
 
@@ -229,10 +227,6 @@ final class Discovery {
 
     Optional<Family> familyOf(ProcessEntry process) {
         return Optional.ofNullable(byMember.get(process));
-    }
-
-    List<Listening> listening() {
-        return listening;
     }
 
     List<Network> networks() {

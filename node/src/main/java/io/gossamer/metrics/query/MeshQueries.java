@@ -151,12 +151,7 @@ public final class MeshQueries implements AutoCloseable {
                 membership, remainingNanos, Long.BYTES * series.config().querySamplesMax());
     }
 
-    /** Evaluates over the series of all nodes, on the caller's thread. Blocks, and throws {@link QueryException}. */
-    public QueryResult query(String text, Steps steps, Duration timeout) {
-        return query(text, steps, countDown(timeout.toMillis()));
-    }
-
-    /** The same over this node and those of the others that have such a name. */
+    /** Evaluates over this node and the others that have such a name, on the caller's thread. Blocks, and throws {@link QueryException}. */
     public QueryResult query(String text, Steps steps, Duration timeout, Predicate<String> names) {
         return query(text, steps, countDown(timeout.toMillis()), names);
     }

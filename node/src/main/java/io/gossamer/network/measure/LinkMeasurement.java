@@ -113,10 +113,6 @@ public final class LinkMeasurement {
         this.lossRecorder = new LossRecorder(nowNanos);
     }
 
-    public LinkId link() {
-        return link;
-    }
-
     /** A probe goes out now; returns its sequence number. */
     public int send(long nowNanos) {
         learnLate();

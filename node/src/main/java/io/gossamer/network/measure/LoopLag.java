@@ -25,10 +25,6 @@ public final class LoopLag {
     private long ticks;
     private long windowStart;
 
-    public void tick(long nowNanos, long latenessNanos) {
-        tick(nowNanos, latenessNanos, 0);
-    }
-
     /** {@code excusedNanos} of the lateness show in {@link #p99Nanos}, but impair no window. */
     public void tick(long nowNanos, long latenessNanos, long excusedNanos) {
         int slot = (int) (ticks++ % TICKS_MAX);

@@ -58,10 +58,6 @@ public final class PathsModule implements NodeModule {
         context.scheduler().every(TICK, "peer checks", checks::beat);
     }
 
-    public PathTracker paths() {
-        return paths;
-    }
-
     @Override
     public void close() {
         checks.close();

@@ -67,11 +67,6 @@ public final class TargetsModule implements NodeModule {
         return catalog.historyId(name);
     }
 
-    /** All targets, with the results that this node knows. */
-    public TargetsReply localTargets() {
-        return catalog.targets(TargetsRequest.getDefaultInstance());
-    }
-
     /** All targets, with the results that a voter knows. */
     public CompletableFuture<TargetsReply> targets() {
         return service.targets(TargetsRequest.getDefaultInstance());

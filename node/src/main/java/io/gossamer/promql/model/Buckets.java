@@ -17,15 +17,6 @@ public final class Buckets {
         this.counts = counts;
     }
 
-    /** Consecutive buckets, of which the first has the index {@code offset}. */
-    public static Buckets dense(int offset, double... counts) {
-        Builder builder = new Builder();
-        for (int i = 0; i < counts.length; i++) {
-            builder.add(offset + i, counts[i]);
-        }
-        return builder.build();
-    }
-
     public int size() {
         return indexes.length;
     }

@@ -111,12 +111,7 @@ public final class DirectoryService {
                 }));
     }
 
-    /** Returns the names of the nodes to ask for a trace, or nothing if all must be asked. Blocks for up to a second. */
-    public Optional<Set<String>> holders(TraceId trace) {
-        return Optional.ofNullable(holders(List.of(trace)).get(trace));
-    }
-
-    /** Looks up several traces at once, and leaves out those for which all nodes must be asked. */
+    /** The nodes to ask for each trace, except those for which all must be asked. Blocks for up to a second. */
     public Map<TraceId, Set<String>> holders(List<TraceId> traces) {
         refresh();
         Map<TraceId, List<CompletableFuture<List<String>>>> answers = new HashMap<>();

@@ -64,12 +64,7 @@ public record RemoteCall(
      * @param via what the client connected to, if that is not evidently the server's host: a member, a name or an address
      */
     public record Details(
-            String caller, String callee, boolean unanswered, long payloadBytes, boolean upload, String via) {
-        /** Of a call whose payload, if any, is in the response. */
-        public Details(String caller, String callee, boolean unanswered, long payloadBytes, String via) {
-            this(caller, callee, unanswered, payloadBytes, false, via);
-        }
-    }
+            String caller, String callee, boolean unanswered, long payloadBytes, boolean upload, String via) {}
 
     /** The {@link #hops} of each span that makes a cross-host call. */
     public static Map<SpanNode, List<RemoteCall>> hopsBySpan(List<SpanNode> spans, Placement placement) {

@@ -48,10 +48,6 @@ public final class LocalShard {
     /** Large reads for several coordinators take turns, which bounds their memory. */
     private final Semaphore scans = new Semaphore(1, true);
 
-    public LocalShard(Supplier<Optional<TraceStore>> store, LinkWindows links) {
-        this(store, links, () -> "");
-    }
-
     public LocalShard(Supplier<Optional<TraceStore>> store, LinkWindows links, Supplier<String> name) {
         this(store, since -> Optional.empty(), links, name);
     }

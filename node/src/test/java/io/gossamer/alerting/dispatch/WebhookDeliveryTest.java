@@ -2,6 +2,7 @@ package io.gossamer.alerting.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.state.FallbackBook;
 import io.gossamer.control.Commands;
@@ -77,7 +78,7 @@ final class WebhookDeliveryTest {
                     var unused = log.propose(command);
                 },
                 StateStamp::getDefaultInstance,
-                new FallbackBook(AlertRules.shipped(Duration.ofMinutes(5)), List.of(), new StateTime()),
+                new FallbackBook(AlertRules.shipped(Duration.ofMinutes(5)), List.of(), Routing.NONE, new StateTime()),
                 notifier,
                 clock::monotonicNanos,
                 "n1");

@@ -11,6 +11,7 @@ import io.gossamer.proto.StateStamp;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -41,6 +42,7 @@ public final class WebhookDispatcher {
                 outcomes -> Commands.notifiedInParts(stamp.get(), outcomes)
                         .forEach(command -> propose.accept(command.toByteArray())),
                 (receiver, delivery) -> results.accept(receiver, delivery),
+                receiver -> {},
                 () -> {},
                 new Random(1)));
         dispatcher.configure(Routing.NONE, List.of(Dispatcher.Channel.unrouted(notifier)));
@@ -56,7 +58,7 @@ public final class WebhookDispatcher {
                 state.get(),
                 fallback,
                 leader ? OptionalLong.of(term) : OptionalLong.empty(),
-                true,
+                new Dispatcher.Voters(true, true, Set.of(), Set.of()),
                 state.get().stateNanos(),
                 nanos.getAsLong(),
                 0));

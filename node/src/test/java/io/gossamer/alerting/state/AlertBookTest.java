@@ -2,6 +2,7 @@ package io.gossamer.alerting.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
@@ -31,7 +32,8 @@ class AlertBookTest {
             AlertRules.shipped(Duration.ofMinutes(5)),
             new Outbox(
                     List.of(new Receiver("log", true), new Receiver("pager", true), new Receiver("chat", true)),
-                    Duration.ofHours(4)));
+                    Duration.ofHours(4),
+                    Routing.NONE));
     private long index;
 
     private static Detection detection(String rule, String key) {

@@ -1,12 +1,14 @@
 package io.gossamer.alerting.state;
 
 import io.gossamer.alerting.dispatch.WebhookDispatcher;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
+import io.gossamer.control.TestCommands;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -55,7 +57,7 @@ final class AlertWorld {
             AlertRules rules = AlertRules.shipped(Duration.ofMinutes(5));
             List<Receiver> receivers = List.of(new Receiver("webhook", true));
             evaluator = new Evaluator(rules, receivers, Duration.ofHours(4), stateTime);
-            fallback = new FallbackBook(rules, receivers, stateTime);
+            fallback = new FallbackBook(rules, receivers, Routing.NONE, stateTime);
             driver = new WebhookDispatcher(
                     () -> state.view(),
                     bytes -> {
@@ -158,7 +160,7 @@ final class AlertWorld {
             case "left" -> operator(stamp -> Commands.left(stamp, mesh.id(word[1]), mesh.incarnationOf(word[1])));
             case "ack" -> operator(stamp -> Commands.acknowledge(stamp, idOf(word[1]), "ops", "seen"));
             case "silence" ->
-                operator(stamp -> Commands.addSilence(
+                operator(stamp -> TestCommands.addSilence(
                         stamp,
                         "s" + log.size(),
                         Map.of(word[1].split("=", 2)[0], word[1].split("=", 2)[1]),

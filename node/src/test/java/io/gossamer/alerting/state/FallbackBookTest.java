@@ -2,6 +2,7 @@ package io.gossamer.alerting.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
@@ -22,7 +23,10 @@ final class FallbackBookTest {
 
     private static FallbackBook newBook() {
         return new FallbackBook(
-                AlertRules.shipped(Duration.ofMinutes(5)), List.of(new Receiver("w", true)), new StateTime());
+                AlertRules.shipped(Duration.ofMinutes(5)),
+                List.of(new Receiver("w", true)),
+                Routing.NONE,
+                new StateTime());
     }
 
     private void run(FallbackBook at, int seconds) {

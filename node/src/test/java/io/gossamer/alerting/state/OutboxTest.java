@@ -2,6 +2,7 @@ package io.gossamer.alerting.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.StateMoment;
@@ -14,7 +15,7 @@ class OutboxTest {
             StateMoment.newBuilder().setStateNanos(9).build();
 
     private static List<String> resolvedTo(AlertRecord.Builder alert, Receiver... configured) {
-        new Outbox(List.of(configured), Duration.ZERO).oweResolved(alert, NOW);
+        new Outbox(List.of(configured), Duration.ZERO, Routing.NONE).oweResolved(alert, NOW);
         return alert.getNotificationsList().stream()
                 .filter(record -> record.getTransition().equals("resolved"))
                 .map(NotificationRecord::getReceiver)
@@ -23,7 +24,7 @@ class OutboxTest {
 
     private static AlertRecord.Builder toldTo(String receiver) {
         AlertRecord.Builder alert = AlertRecord.newBuilder();
-        new Outbox(List.of(new Receiver(receiver, true)), Duration.ZERO).oweFiring(alert, NOW);
+        new Outbox(List.of(new Receiver(receiver, true)), Duration.ZERO, Routing.NONE).oweFiring(alert, NOW);
         return alert;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetReports;
 import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.threshold.Threshold;
 import io.gossamer.control.Commands;
@@ -219,7 +220,10 @@ class TargetAlertTest {
     @Test
     void thePageAboutALostQuorumIsUpdatedOnceForEachNewFailure() {
         FallbackBook book = new FallbackBook(
-                AlertRules.shipped(Duration.ofMinutes(5)), List.of(new Receiver("pager", true)), new StateTime());
+                AlertRules.shipped(Duration.ofMinutes(5)),
+                List.of(new Receiver("pager", true)),
+                Routing.NONE,
+                new StateTime());
         mesh.quorum = false;
         mesh.state("n2", MemberState.STOPPED);
         assertThat(pages(book, 50, TargetReach.REACH_ANSWERS))
@@ -240,7 +244,10 @@ class TargetAlertTest {
     @Test
     void aLateVerdictAboutAHostThatWasLostWithTheQuorumSendsNoUpdate() {
         FallbackBook book = new FallbackBook(
-                AlertRules.shipped(Duration.ofMinutes(5)), List.of(new Receiver("pager", true)), new StateTime());
+                AlertRules.shipped(Duration.ofMinutes(5)),
+                List.of(new Receiver("pager", true)),
+                Routing.NONE,
+                new StateTime());
         mesh.quorum = false;
         mesh.state("n3", MemberState.SUSPECT, "n1");
         assertThat(pages(book, 20, TargetReach.REACH_ANSWERS)).hasSize(1);

@@ -21,6 +21,7 @@ import io.gossamer.wire.Ed25519;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,7 +102,14 @@ public final class TestNode implements AutoCloseable {
     }
 
     public static HttpServer.Settings loopback(int port) {
-        return HttpServer.Settings.of(Optional.of("127.0.0.1"), port, List.of("n1"), List.of());
+        return new HttpServer.Settings(
+                Optional.of("127.0.0.1"),
+                port,
+                List.of("n1"),
+                List.of(),
+                256,
+                Duration.ofSeconds(20),
+                Duration.ofSeconds(60));
     }
 
     public NodeId id() {

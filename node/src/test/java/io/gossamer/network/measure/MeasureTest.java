@@ -132,19 +132,19 @@ class MeasureTest {
     void oneStallOrAPersistentLagImpairsTheWindowAndOnlyThatOne() {
         LoopLag lag = new LoopLag();
         for (int tick = 0; tick < 200; tick++) {
-            lag.tick(0, MILLI);
+            lag.tick(0, MILLI, 0);
         }
         assertThat(lag.isWindowImpaired()).isFalse();
         assertThat(lag.p99Nanos(0)).isEqualTo(MILLI);
 
-        lag.tick(0, 500 * MILLI);
+        lag.tick(0, 500 * MILLI, 0);
         assertThat(lag.isWindowImpaired()).isTrue();
         lag.startWindow();
-        lag.tick(0, MILLI);
+        lag.tick(0, MILLI, 0);
         assertThat(lag.isWindowImpaired()).isFalse();
 
         for (int tick = 0; tick < 200; tick++) {
-            lag.tick(0, tick % 50 == 0 ? 110 * MILLI : MILLI);
+            lag.tick(0, tick % 50 == 0 ? 110 * MILLI : MILLI, 0);
         }
         assertThat(lag.isWindowImpaired()).isTrue();
     }
@@ -154,26 +154,26 @@ class MeasureTest {
     void oneGarbageCollectionInAWindowIsNoIllnessAndTwoAre() {
         LoopLag lag = new LoopLag();
         for (int tick = 0; tick < 80; tick++) {
-            lag.tick(0, tick == 40 ? 200 * MILLI : MILLI);
+            lag.tick(0, tick == 40 ? 200 * MILLI : MILLI, 0);
         }
         assertThat(lag.isWindowImpaired()).isFalse();
-        lag.tick(0, 100 * MILLI);
+        lag.tick(0, 100 * MILLI, 0);
         assertThat(lag.isWindowImpaired()).isTrue();
 
         lag.startWindow();
         assertThat(lag.isWindowImpaired()).as("a window without ticks").isFalse();
-        lag.tick(0, 200 * MILLI);
+        lag.tick(0, 200 * MILLI, 0);
         assertThat(lag.isWindowImpaired()).as("a window of one tick").isFalse();
-        lag.tick(0, 200 * MILLI);
+        lag.tick(0, 200 * MILLI, 0);
         assertThat(lag.isWindowImpaired()).isTrue();
     }
 
     @Test
     void latenessIsForgottenAfterAMinuteHoweverFewTicksCame() {
         LoopLag lag = new LoopLag();
-        lag.tick(0, 700 * MILLI);
+        lag.tick(0, 700 * MILLI, 0);
         for (long second = 1; second < 90; second++) {
-            lag.tick(second * 1_000L * MILLI, MILLI);
+            lag.tick(second * 1_000L * MILLI, MILLI, 0);
         }
         assertThat(lag.p99Nanos(59_000 * MILLI)).isEqualTo(700 * MILLI);
         assertThat(lag.p99Nanos(89_000 * MILLI)).isEqualTo(MILLI);

@@ -16,6 +16,7 @@ import io.gossamer.network.probe.loop.ProbeLoop;
 import io.gossamer.network.probe.packet.ProbePackets;
 import io.gossamer.network.probe.packet.StampReply;
 import io.gossamer.network.probe.reflector.InboundPeers;
+import io.gossamer.network.probe.reflector.ReflectorConfig;
 import io.gossamer.network.probe.reflector.StampReflector;
 import io.gossamer.waiting.Needs;
 import io.gossamer.wire.stamp.ClassOfService;
@@ -92,7 +93,7 @@ class KernelLinkMeterTest extends LinkMeterContract {
     void aReaderThatIsLateMeasuresARoundTripWithoutItsOwnLateness() throws Exception {
         LinkMeter peer = start(B, "127.0.0.1", new Recording());
         Tally tally = new Tally("probe");
-        StampReflector reflector = new StampReflector(clock, new InboundPeers(A), tally);
+        StampReflector reflector = new StampReflector(clock, new InboundPeers(A), tally, () -> ReflectorConfig.DEFAULT);
         try (ProbeLoop loop = new KernelLoop(
                 clock, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, reflector, tally)) {
             loop.bind();

@@ -53,7 +53,7 @@ final class AttributionTest {
                         AT,
                         serverMillis * MILLI,
                         serverMillis > 0,
-                        new RemoteCall.Details("front", "back", serverMillis == 0, 0, "")),
+                        new RemoteCall.Details("front", "back", serverMillis == 0, 0, false, "")),
                 (from, to, at) -> from.equals(measuredBy) ? built() : List.of());
         assertThat(call.getServerSeconds() + call.getNetworkSeconds() + call.getOtherSeconds())
                 .isCloseTo(clientMillis / 1e3, within(1e-9));
@@ -126,7 +126,7 @@ final class AttributionTest {
     void retransmissionsAloneDoNotTurnASlowQueryIntoLoss() {
         windows.get(2).setTcpSegments(100).setTcpRetransmits(10);
         RemoteCall query = new RemoteCall(
-                "a", "b", AT, 420 * MILLI, AT, 0, false, new RemoteCall.Details("front", "db", false, 0, ""));
+                "a", "b", AT, 420 * MILLI, AT, 0, false, new RemoteCall.Details("front", "db", false, 0, false, ""));
         assertThat(Attribution.judge(query, (from, to, at) -> built()).getVerdict())
                 .isEqualTo("unknown");
     }
@@ -218,7 +218,7 @@ final class AttributionTest {
                 AT,
                 serverMillis * MILLI,
                 true,
-                new RemoteCall.Details("front", "back", false, 1_000_000, ""));
+                new RemoteCall.Details("front", "back", false, 1_000_000, false, ""));
         CallAttribution result =
                 Attribution.judge(call, (from, to, at) -> from.equals(measuredBy) ? built() : List.of());
         assertThat(result.getOtherSeconds()).isNotNegative();

@@ -59,7 +59,7 @@ class LargeRecordsTest {
     }
 
     private ShardReply read(ShardRequest.Builder request) {
-        LocalShard shard = new LocalShard(() -> Optional.of(store), minute -> List.of());
+        LocalShard shard = new LocalShard(() -> Optional.of(store), minute -> List.of(), () -> "");
         shard.readLogsWith(new LogShard(() -> "n1", new SkewedLogs(), () -> 0));
         return shard.read(request.setLimit(100).setMaxBytes(2 << 20).build());
     }

@@ -45,7 +45,7 @@ final class SummaryMesh implements Shards, AutoCloseable {
     void open(String node, Path directory) throws StorageException {
         TraceStore store = TraceStore.open(directory, StoreLimits.DEFAULT, () -> storeMillis);
         stores.put(node, store);
-        shards.put(node, new LocalShard(() -> Optional.of(store), minute -> List.of()));
+        shards.put(node, new LocalShard(() -> Optional.of(store), minute -> List.of(), () -> ""));
     }
 
     ServiceStatsReply stats(ServiceStatsRequest.Builder request, int pairedSpansMax) {

@@ -336,11 +336,6 @@ public final class ConsensusNode implements CommandLog {
         return service;
     }
 
-    /** What this node publishes in its own profile; present only while it is a voter. */
-    public Optional<RaftSeat> seat() {
-        return seat.published();
-    }
-
     /** Told at each change of {@link #seat}, on a thread of consensus. */
     public void onSeatChanged(Consumer<Optional<RaftSeat>> listener) {
         seatListeners.add(listener);

@@ -31,18 +31,6 @@ public record RatisSettings(
         RaftSecurity security,
         boolean dialTls) {
 
-    /** Without TLS or access control. */
-    public RatisSettings(
-            String peerId,
-            String bindHost,
-            int port,
-            Path logDir,
-            Duration electionTimeoutMin,
-            Duration electionTimeoutMax,
-            LogLimits limits) {
-        this(peerId, bindHost, port, logDir, electionTimeoutMin, electionTimeoutMax, limits, RaftSecurity.OPEN, false);
-    }
-
     /** Of one log entry; commands are smaller. */
     static final int ENTRY_BYTES_MAX = 512 << 10;
 

@@ -44,19 +44,6 @@ public interface SummaryIntake {
             Optional<Arrivals> arrivals,
             Optional<StorageHealth> storage,
             Optional<HealthyLinks> healthy) {
-        /** With all links in full. */
-        public Delivery(
-                NodeId origin,
-                long epoch,
-                long sequence,
-                List<LinkSummary> summaries,
-                List<FindingRecord> findings,
-                List<TargetSummaryRecord> targets,
-                List<PeerCheckRecord> checks,
-                Optional<Arrivals> arrivals,
-                Optional<StorageHealth> storage) {
-            this(origin, epoch, sequence, summaries, findings, targets, checks, arrivals, storage, Optional.empty());
-        }
 
         public Delivery {
             summaries = List.copyOf(summaries);

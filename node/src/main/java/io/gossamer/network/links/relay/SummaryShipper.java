@@ -149,25 +149,10 @@ public final class SummaryShipper implements AutoCloseable {
         this.tally = tally;
     }
 
-    /** One closed window of all own links, with what the own detectors found in it. */
-    public void ship(List<LinkSummary> window, List<FindingRecord> findings) {
-        ship(window, findings, List.of(), Optional.empty(), Optional.empty());
-    }
-
     /**
-     * The same, with what was found out about the members that are suspected, what came in of others' probes in that window, and how
-     * this node's data directory is.
+     * One closed window of all own links, with what the own detectors found in it, what was found out about the members that are suspected,
+     * what came in of others' probes in that window, and how this node's data directory is. Healthy links may be in a table instead.
      */
-    public void ship(
-            List<LinkSummary> window,
-            List<FindingRecord> findings,
-            List<PeerCheckRecord> checks,
-            Optional<Arrivals> arrivals,
-            Optional<StorageHealth> storage) {
-        ship(window, Optional.empty(), findings, checks, arrivals, storage);
-    }
-
-    /** The same, where the window's other links are in a table of healthy ones. */
     public void ship(
             List<LinkSummary> window,
             Optional<HealthyLinksRecord> healthy,

@@ -62,11 +62,7 @@ public final class PathBook {
      * @param sinceNanos how long it has been in that state
      * @param rerouted its packets pass more or fewer routers than they did
      */
-    public record LinkFacts(LinkState state, long sinceNanos, boolean rerouted) {
-        public LinkFacts(LinkState state, long sinceNanos) {
-            this(state, sinceNanos, false);
-        }
-    }
+    public record LinkFacts(LinkState state, long sinceNanos, boolean rerouted) {}
 
     /** A trace to begin now. */
     public record Order(NodeId to, int probes) {}

@@ -126,10 +126,6 @@ public final class StampReflector {
      */
     public record Receipt(long monotonicNanos, long wallNanos, int ttl, OptionalInt trafficClass) {}
 
-    public StampReflector(Clock clock, InboundPeers peers, Tally tally) {
-        this(clock, peers, tally, () -> ReflectorConfig.DEFAULT);
-    }
-
     public StampReflector(Clock clock, InboundPeers peers, Tally tally, Supplier<ReflectorConfig> config) {
         this.config = config;
         this.clock = clock;
@@ -274,9 +270,5 @@ public final class StampReflector {
             return true;
         }
         return port == ownPort && ownPort < EPHEMERAL_PORT_MIN;
-    }
-
-    int sessionCount() {
-        return sessions.size();
     }
 }

@@ -5,6 +5,7 @@ import io.gossamer.control.raft.ConsensusSetup;
 import io.gossamer.control.raft.MeshHooks;
 import io.gossamer.control.raft.RecordingState;
 import io.gossamer.control.raft.ratis.LogLimits;
+import io.gossamer.core.tls.RaftSecurity;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
@@ -247,7 +248,8 @@ final class LoopbackMesh implements AutoCloseable {
                     state,
                     this::view,
                     this::channel,
-                    this);
+                    this,
+                    RaftSecurity.OPEN);
         }
 
         MembershipView view() {

@@ -4,6 +4,7 @@ import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.control.raft.ratis.RatisDivision.Peer;
+import io.gossamer.core.tls.RaftSecurity;
 import io.gossamer.waiting.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,7 +74,9 @@ class AddresseeTest {
                 root.resolve(self.id()),
                 Duration.ofMillis(300),
                 Duration.ofMillis(600),
-                LogLimits.SHIPPED);
+                LogLimits.SHIPPED,
+                RaftSecurity.OPEN,
+                false);
         RatisDivision started = RatisDivision.start(settings, GROUP, voters, List.of(), true, new CountingSink());
         divisions.add(started);
         return started;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.gossamer.core.tls.RaftSecurity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,15 @@ class SnapshotFilesTest {
     private RatisDivision start(boolean fresh) throws IOException {
         int port = RatisDivision.freePort();
         RatisSettings settings = new RatisSettings(
-                "n1", "127.0.0.1", port, logDir, Duration.ofSeconds(1), Duration.ofSeconds(2), LogLimits.SHIPPED);
+                "n1",
+                "127.0.0.1",
+                port,
+                logDir,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(2),
+                LogLimits.SHIPPED,
+                RaftSecurity.OPEN,
+                false);
         List<RatisDivision.Peer> voters = List.of(new RatisDivision.Peer("n1", "127.0.0.1:" + port));
         return RatisDivision.start(settings, GROUP, voters, voters, fresh, new ConstantState());
     }

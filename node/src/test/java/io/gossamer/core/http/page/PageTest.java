@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -189,7 +190,15 @@ final class PageTest {
     /** With the page as Maven packed it beside these classes. */
     private static TestNode node() throws Exception {
         return new TestNode(
-                HttpServer.Settings.of(Optional.of("127.0.0.1"), 0, List.of("n1"), List.of()), new PageFiles());
+                new HttpServer.Settings(
+                        Optional.of("127.0.0.1"),
+                        0,
+                        List.of("n1"),
+                        List.of(),
+                        256,
+                        Duration.ofSeconds(20),
+                        Duration.ofSeconds(60)),
+                new PageFiles());
     }
 
     @Test

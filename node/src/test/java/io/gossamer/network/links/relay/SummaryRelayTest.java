@@ -12,6 +12,7 @@ import io.gossamer.model.LinkSummary;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.StorageHealth;
 import io.gossamer.model.Tally;
+import io.gossamer.proto.FindingRecord;
 import io.gossamer.proto.PeerGrpc;
 import io.gossamer.proto.SummaryAck;
 import io.gossamer.proto.SummaryBatch;
@@ -103,7 +104,7 @@ final class SummaryRelayTest {
     @Test
     void everyVoterGetsTheWindowThisNodeIncluded() {
         voters.addAll(List.of(n1.id(), n2.id(), n3.id()));
-        shipper.ship(window(0), List.of());
+        ship(shipper, window(0), List.of());
         await().untilAsserted(() -> {
             assertThat(own).hasSize(1);
             assertThat(n2.taken).containsExactlyElementsOf(own);
@@ -117,7 +118,7 @@ final class SummaryRelayTest {
     void whatTheNodeSaysOfItsDataDirectoryGoesWithTheWindow() {
         StorageHealth full = new StorageHealth(1, 5, true, true);
         voters.addAll(List.of(n1.id(), n2.id()));
-        shipper.ship(window(0), List.of(), List.of(), Optional.empty(), Optional.of(full));
+        shipper.ship(window(0), Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.of(full));
         await().untilAsserted(() -> {
             assertThat(own).hasSize(1);
             assertThat(n2.taken).containsExactlyElementsOf(own);
@@ -129,7 +130,7 @@ final class SummaryRelayTest {
     void whereTheDirectPathFailsAnotherMemberCarriesIt() {
         voters.add(n2.id());
         routes.put(n2.id(), NOWHERE);
-        shipper.ship(window(0), List.of());
+        ship(shipper, window(0), List.of());
         await().untilAsserted(() -> assertThat(n2.taken).hasSize(1));
         assertThat(n2.taken.get(0).origin()).isEqualTo(n1.id());
         await().untilAsserted(() -> assertThat(tally.value("pushed", "carried")).isEqualTo(1));
@@ -144,15 +145,15 @@ final class SummaryRelayTest {
         routes.put(lateForAll, NOWHERE);
         for (int i = 1; i <= SummaryPush.IN_VAIN_MAX; i++) {
             int tries = i;
-            shipper.ship(window(i), List.of());
+            ship(shipper, window(i), List.of());
             await().untilAsserted(() ->
                     assertThat(tally.value("push_failed", "carried")).isEqualTo(tries));
         }
-        shipper.ship(window(7), List.of());
+        ship(shipper, window(7), List.of());
         await().untilAsserted(
                         () -> assertThat(tally.value("push_failed", "direct")).isEqualTo(1));
         n1.clock.advance(SummaryPush.IN_VAIN_NANOS);
-        shipper.ship(window(8), List.of());
+        ship(shipper, window(8), List.of());
         await().untilAsserted(
                         () -> assertThat(tally.value("push_failed", "carried")).isEqualTo(SummaryPush.IN_VAIN_MAX + 1));
         assertThat(tally.value("push_failed", "direct")).isEqualTo(1);
@@ -160,14 +161,14 @@ final class SummaryRelayTest {
 
     @Test
     void whatNoVoterTookIsSentAgainNewestFirstAfterTheFreshOnes() {
-        shipper.ship(window(0), List.of());
+        ship(shipper, window(0), List.of());
         await().until(() -> spool.keys().size() == 1);
         voters.add(n2.id());
         routes.put(n2.id(), NOWHERE);
         world.computeIfPresent(n2.id(), (id, e) -> NOWHERE);
         for (int i = 1; i <= 3; i++) {
             int expected = i + 1;
-            shipper.ship(window(i), List.of());
+            ship(shipper, window(i), List.of());
             await().until(() -> spool.keys().size() == expected);
         }
         shipper.tick();
@@ -177,11 +178,11 @@ final class SummaryRelayTest {
 
         // the leader changed: n3 is the voter now
         voters.set(0, n3.id());
-        shipper.ship(window(4), List.of());
+        ship(shipper, window(4), List.of());
         await().until(() -> shipper.isTaking(n3.id()));
         n1.clock.advance(SummaryShipper.REPLAY_AFTER_NANOS - 1);
         shipper.tick();
-        shipper.ship(window(5), List.of());
+        ship(shipper, window(5), List.of());
         await().until(() -> n3.taken.size() == 2);
         assertThat(tally.value("replayed", ""))
                 .as("all that is new comes first when a voter is back")
@@ -229,7 +230,7 @@ final class SummaryRelayTest {
                 return spool.keys();
             }
         });
-        shipper.ship(window(10), List.of());
+        ship(shipper, window(10), List.of());
         await().until(() -> shipper.isTaking(n3.id()));
         n1.clock.advance(SummaryShipper.REPLAY_AFTER_NANOS);
         shipper.tick();
@@ -250,7 +251,7 @@ final class SummaryRelayTest {
             spool.put(batch(i));
         }
         voters.add(n3.id());
-        shipper.ship(window(10), List.of());
+        ship(shipper, window(10), List.of());
         await().until(() -> shipper.isTaking(n3.id()));
         n1.clock.advance(SummaryShipper.REPLAY_AFTER_NANOS);
         shipper.tick();
@@ -268,7 +269,7 @@ final class SummaryRelayTest {
             voters.addAll(List.of(n2.id(), n3.id()));
             for (int number = 0; number < batches; number++) {
                 int sent = number + 1;
-                shipper.ship(window(number), List.of());
+                ship(shipper, window(number), List.of());
                 await().until(() -> n3.taken.size() == sent);
             }
             assertThat(n2.taken).isEmpty();
@@ -346,8 +347,8 @@ final class SummaryRelayTest {
         voters.add(n2.id());
         shipper.useRelays(voter -> List.of(dead, n3.id()));
 
-        shipper.ship(window(0), List.of());
-        shipper.ship(window(1), List.of());
+        ship(shipper, window(0), List.of());
+        ship(shipper, window(1), List.of());
 
         await().untilAsserted(() -> assertThat(tally.value("pushed", "relayed")).isEqualTo(2));
         assertThat(starts(n2)).containsExactlyInAnyOrder(0L, 1L);
@@ -361,9 +362,13 @@ final class SummaryRelayTest {
         routes.put(n2.id(), world.put(n2.id(), NOWHERE));
         shipper.useRelays(voter -> List.of(n3.id()));
 
-        shipper.ship(window(0), List.of());
+        ship(shipper, window(0), List.of());
 
         await().untilAsserted(() -> assertThat(spool.keys()).hasSize(1));
         assertThat(n2.taken).isEmpty();
+    }
+
+    private static void ship(SummaryShipper from, List<LinkSummary> window, List<FindingRecord> findings) {
+        from.ship(window, Optional.empty(), findings, List.of(), Optional.empty(), Optional.empty());
     }
 }

@@ -32,8 +32,8 @@ class PathBookTest {
 
     @Test
     void goodLinksAreTracedOneAfterTheOtherAndAgainAfterAnHour() {
-        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND));
-        links.put(N2, new LinkFacts(LinkState.UP, 60 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND, false));
+        links.put(N2, new LinkFacts(LinkState.UP, 60 * SECOND, false));
         assertThat(book.next(10 * SECOND, 3, links)).map(PathBook.Order::to).hasValue(N1);
         book.add(11 * SECOND, path(N1, 10));
         assertThat(book.next(19 * SECOND, 3, links)).as("one in ten seconds").isEmpty();
@@ -47,7 +47,7 @@ class PathBookTest {
 
     @Test
     void aWayThatBecameLongerIsTracedThoughItsLastTraceIsYoung() {
-        links.put(N1, new LinkFacts(LinkState.UP, 600 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.UP, 600 * SECOND, false));
         book.next(10 * SECOND, 3, links);
         book.add(11 * SECOND, path(N1, 10));
         assertThat(book.next(60 * SECOND, 3, links)).isEmpty();
@@ -58,23 +58,23 @@ class PathBookTest {
 
     @Test
     void aLinkThatTurnedBadGoesFirstAndIsLookedAtAgainAfterFiveMinutes() {
-        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND));
-        links.put(N3, new LinkFacts(LinkState.DEGRADED, 6 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND, false));
+        links.put(N3, new LinkFacts(LinkState.DEGRADED, 6 * SECOND, false));
         PathBook.Order order = book.next(10 * SECOND, 3, links).orElseThrow();
         assertThat(order.to()).isEqualTo(N3);
         assertThat(order.probes()).as("enough to see a lesser loss").isEqualTo(10);
         book.add(11 * SECOND, path(N3, 4));
-        links.put(N3, new LinkFacts(LinkState.DEGRADED, 20 * SECOND));
+        links.put(N3, new LinkFacts(LinkState.DEGRADED, 20 * SECOND, false));
         assertThat(book.next(24 * SECOND, 3, links)).map(PathBook.Order::to).hasValue(N1);
         book.add(25 * SECOND, path(N1, 10));
-        links.put(N3, new LinkFacts(LinkState.DEGRADED, 400 * SECOND));
+        links.put(N3, new LinkFacts(LinkState.DEGRADED, 400 * SECOND, false));
         assertThat(book.next(312 * SECOND, 3, links)).map(PathBook.Order::to).hasValue(N3);
     }
 
     @Test
     void whereMoreLinksAreBadThanCanBeTracedEachHasItsTurn() {
         for (int node = 1; node <= 60; node++) {
-            links.put(new NodeId(0, node), new LinkFacts(LinkState.DEGRADED, 3_600 * SECOND));
+            links.put(new NodeId(0, node), new LinkFacts(LinkState.DEGRADED, 3_600 * SECOND, false));
         }
         Set<NodeId> traced = new TreeSet<>();
         for (long turn = 1; turn <= 60; turn++) {
@@ -89,23 +89,23 @@ class PathBookTest {
 
     @Test
     void whatWasTracedWhileItWasWellIsTracedAnewOnceItIsBad() {
-        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND, false));
         book.next(10 * SECOND, 3, links);
         book.add(11 * SECOND, path(N1, 10));
-        links.put(N1, new LinkFacts(LinkState.DOWN, 6 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.DOWN, 6 * SECOND, false));
         assertThat(book.next(30 * SECOND, 3, links)).map(PathBook.Order::to).hasValue(N1);
     }
 
     @Test
     void aBadLinkOfAMomentIsLeftAlone() {
-        links.put(N1, new LinkFacts(LinkState.DOWN, SECOND));
+        links.put(N1, new LinkFacts(LinkState.DOWN, SECOND, false));
         assertThat(book.next(10 * SECOND, 3, links)).isEmpty();
     }
 
     @Test
     void aLargerMeshTracesNoMoreOftenThanASmallOne() {
-        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND));
-        links.put(N2, new LinkFacts(LinkState.UP, 60 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND, false));
+        links.put(N2, new LinkFacts(LinkState.UP, 60 * SECOND, false));
         assertThat(book.next(10 * SECOND, 500, links)).isPresent();
         book.add(11 * SECOND, path(N1, 10));
         assertThat(book.next(109 * SECOND, 500, links)).isEmpty();
@@ -114,7 +114,7 @@ class PathBookTest {
 
     @Test
     void theLastGoodWayOutlivesABadOne() {
-        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND));
+        links.put(N1, new LinkFacts(LinkState.UP, 60 * SECOND, false));
         book.add(SECOND, path(N1, 10));
         book.add(2 * SECOND, path(N1, 4));
         assertThat(book.of(N1).good().orElseThrow().atNanos()).isEqualTo(SECOND);
