@@ -6,6 +6,7 @@ import io.gossamer.core.outbound.Response;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.metrics.client.AuthenticatedClient;
 import io.gossamer.notify.HttpDelivery;
+import io.gossamer.promql.model.Formats;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.LogFollowers;
 import io.gossamer.text.CredentialMasker;
@@ -94,7 +95,7 @@ final class RemoteWriter {
                 rejectedLately().stream()
                         .map(last -> String.format(
                                 Locale.ROOT,
-                                "Remote write to %s: %,d samples were rejected and are not sent again (%s); %s",
+                                "%s: %,d samples were rejected and are not sent again (%s); %s",
                                 last.destination(),
                                 last.samples(),
                                 last.reason(),
@@ -232,8 +233,8 @@ final class RemoteWriter {
         Optional<BatchSender.Failure> failure = sender.send(batch, done, saver, problem.isPresent(), meanwhile);
         if (!rejected.equals(before)) {
             LOG.warn(
-                    "{} rejected samples with {}",
-                    destination,
+                    "{}: the store rejected samples with {}",
+                    describe(destination),
                     rejected.orElseThrow().reason());
         }
         if (done.size() > doneBefore) {
@@ -269,14 +270,14 @@ final class RemoteWriter {
             counts.rejected().addAndGet(samples);
             rejected = Optional.of(new Rejected(
                     samples + rejectedLately().map(Rejected::samples).orElse(0L),
-                    destination.toString(),
+                    describe(destination),
                     "HTTP status " + response.status() + ": " + Escape.line(CredentialMasker.mask(body)),
                     clock.monotonicNanos()));
         }
     }
 
     private void backOff(RemoteWriteConfig.Destination destination, String reason, Duration requested) {
-        String text = "Remote write to " + destination + " failed: " + reason
+        String text = describe(destination) + " failed: " + reason
                 + "; samples wait on disk, check that store and metrics.remote_write";
         if (problem.isEmpty()) {
             LOG.warn("{}", text);
@@ -285,5 +286,9 @@ final class RemoteWriter {
         backoffSeconds = Math.min(BACKOFF_SECONDS_MAX, Math.max(1, 2 * backoffSeconds));
         dueNanos = clock.monotonicNanos()
                 + TimeUnit.SECONDS.toNanos(Math.max(backoffSeconds, Math.min(300, requested.toSeconds())));
+    }
+
+    private String describe(RemoteWriteConfig.Destination destination) {
+        return "Remote write " + Formats.quote(name) + " to " + destination;
     }
 }

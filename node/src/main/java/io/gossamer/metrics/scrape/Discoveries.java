@@ -12,7 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The open discoveries of this node's jobs. Thread-safe. */
 final class Discoveries {
     /** One entry under a key such as {@code file_sd_configs}. */
-    record Entry(String key, ConfigValues values) {}
+    record Entry(String key, ConfigValues values) {
+        /** A prefix that tells it from a job's other entries under this key, if any. A URL's path would too, but may be a secret. */
+        String positionIn(List<Entry> entries) {
+            List<Entry> sameKey =
+                    entries.stream().filter(other -> other.key.equals(key)).toList();
+            return sameKey.size() == 1 ? "" : "entry " + (sameKey.indexOf(this) + 1) + " of " + key + ": ";
+        }
+    }
 
     private final Map<String, Discovery.Factory> factories = new ConcurrentHashMap<>();
     private final Map<Entry, Discovery> open = new ConcurrentHashMap<>();

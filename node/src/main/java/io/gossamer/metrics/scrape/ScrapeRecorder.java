@@ -121,7 +121,8 @@ final class ScrapeRecorder {
                 }
             } catch (IllegalArgumentException malformed) {
                 throw new IOException(
-                        "line " + lines.number() + " is not in Prometheus' text format: " + malformed.getMessage(),
+                        "line " + lines.number() + " is not in Prometheus' text format: "
+                                + TextFormat.foreignContent(line).orElse(malformed.getMessage()),
                         malformed);
             }
             if (page.scraped > SAMPLES_MAX || (limit > 0 && page.readings.size() > limit)) {

@@ -345,7 +345,8 @@ public final class Scraper implements AutoCloseable {
         List<TargetGroup> ofLeader = new ArrayList<>();
         for (Discoveries.Entry entry : entries) {
             Discovery discovery = discoveries.get(entry);
-            for (TargetGroup group : discovery.groups(report)) {
+            String position = entry.positionIn(entries);
+            for (TargetGroup group : discovery.groups(problem -> report.accept(position + problem))) {
                 (!discovery.isPerNode() ? shared : discovery.followsLeader(group) ? ofLeader : own).add(group);
             }
         }

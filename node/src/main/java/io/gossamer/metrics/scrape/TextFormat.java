@@ -56,6 +56,16 @@ final class TextFormat {
                 line.substring(0, end), value, OptionalLong.of(Math.round(number(time) * (openMetrics ? 1000 : 1))));
     }
 
+    /** Explains a malformed line whose start shows the cause. */
+    static Optional<String> foreignContent(String line) {
+        if (line.replace("\uFEFF", "").stripLeading().startsWith("<")) {
+            return Optional.of("it looks like HTML or XML; check the port and metrics_path");
+        }
+        return line.startsWith("\uFEFF")
+                ? Optional.of("it starts with a byte-order mark; serve UTF-8 without one")
+                : Optional.empty();
+    }
+
     /** Empty if the name is quoted. */
     static String metric(String series) {
         return new TextFormat(series).name();

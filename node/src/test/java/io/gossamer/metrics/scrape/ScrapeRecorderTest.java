@@ -250,4 +250,12 @@ class ScrapeRecorderTest {
                 target("db:9187", "metric_relabel_configs: [{target_label: __name__, replacement: a}, " + keep + "]");
         assertThat(scrape(new ScrapeRecorder(renaming), 1, "b 2\n")).contains("a{} 2 @1");
     }
+
+    @Test
+    void htmlAndAByteOrderMarkAreNamed() throws Exception {
+        ScrapeRecorder recorder = new ScrapeRecorder(target("db:9187", "sample_limit: 3"));
+        assertThatThrownBy(() -> scrape(recorder, 1, "\n <!DOCTYPE html>\n")).hasMessageContaining("looks like HTML");
+        assertThatThrownBy(() -> scrape(recorder, 1, "\uFEFFa 1\n")).hasMessageContaining("byte-order mark");
+        assertThatThrownBy(() -> scrape(recorder, 1, "a 1,5\n")).hasMessageContaining("expected a number");
+    }
 }

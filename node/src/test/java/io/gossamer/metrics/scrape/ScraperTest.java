@@ -88,9 +88,13 @@ class ScraperTest {
     }
 
     private String config(String... words) {
+        return run("config", words);
+    }
+
+    private String run(String command, String... words) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
-        List<String> all = new ArrayList<>(List.of("config"));
+        List<String> all = new ArrayList<>(List.of(command));
         all.addAll(List.of(words));
         all.addAll(List.of(
                 "--timeout",
@@ -368,5 +372,30 @@ class ScraperTest {
         nodes.remove("n1").close();
         await().untilAsserted(() -> assertThat(api("n2").get("targets").body()).contains("may be cut off"));
         assertThat(api("n2").values("up{job='j'}").values()).containsOnly(1.0);
+    }
+
+    @Test
+    void statusTellsEntriesOnOneServerApartWithoutTheirPaths() throws Exception {
+        exporter.createContext("/hunter2", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(500, -1);
+            exchange.close();
+        });
+        nodes.put("n1", EmbeddedNode.start(directory, "n1", Map.of()));
+        apply("""
+                metrics:
+                  remote_write: [{name: archive, url: 'http://127.0.0.1:PORT/hunter2'}]
+                  scrape_configs:
+                    - job_name: j
+                      scrape_interval: 2s
+                      static_configs: [{targets: ['127.0.0.1:PORT']}]
+                      http_sd_configs: [{url: 'http://127.0.0.1:PORT/hunter2/a'}, {url: 'http://127.0.0.1:PORT/hunter2/b'}]
+                """);
+        await().untilAsserted(() -> assertThat(run("status"))
+                .contains(
+                        "entry 1 of http_sd_configs",
+                        "entry 2 of http_sd_configs",
+                        "Remote write \"archive\" to http://")
+                .doesNotContain("hunter2"));
     }
 }
