@@ -97,6 +97,14 @@ public final class InitCommand extends Verb {
         out.println("Wrote " + file);
         address.ifPresent(own -> out.println("This node's address is " + own.address() + ", " + own.reason()
                 + ". If other hosts cannot reach it, set network.advertise."));
+        for (Endpoint seed : config.network().join()) {
+            if (OwnAddress.lacksRouteTo(seed.host())) {
+                terminal()
+                        .err()
+                        .println("gossamer: this host has no route to the seed " + seed
+                                + "; add a route, or set network.join to an address that it can reach");
+            }
+        }
         out.println();
         if (service && SystemService.start()) {
             out.println("Started the service. `gossamer status --wait` shows when it is ready.");

@@ -83,7 +83,9 @@ public final class Words {
         String role = raft.getRole().equals("none") ? "not a voter" : raft.getRole();
         return role + ", term " + raft.getTerm() + ", "
                 + (raft.hasLeader() ? "leader " + name(raft.getLeader()) : "no leader") + ", "
-                + raft.getVotersAlive() + " of " + raft.getVoters() + " voters alive"
+                + (raft.getVoters() == 0
+                        ? "no voters known"
+                        : raft.getVotersAlive() + " of " + raft.getVoters() + " voters alive")
                 + (raft.getQuorum() ? "" : ", NO QUORUM");
     }
 

@@ -9,6 +9,7 @@ import java.net.NetworkInterface;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Chooses the address that this node advertises. It looks up names, so it must not run on the protocol thread. */
@@ -94,6 +95,20 @@ public final class OwnAddress {
     /** Whether a host that leads to loopback here does so everywhere. Debian maps a host's own name to 127.0.1.1, but only on that host. */
     private static boolean meansLoopback(String host) {
         return isLiteral(host) || host.matches("(?i)(.*\\.|ip6-)?localhost[46]?(\\..*)?");
+    }
+
+    /** Whether this host has no route to any address of another. False if the name does not resolve. Sends nothing to that host. */
+    public static boolean lacksRouteTo(String host) {
+        return lacksRouteTo(host, address -> HostNetwork.sourceTowards(address).isPresent());
+    }
+
+    static boolean lacksRouteTo(String host, Predicate<String> hasRoute) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host))
+                    .noneMatch(address -> address.isLinkLocalAddress() || hasRoute.test(literal(address)));
+        } catch (IOException unresolved) {
+            return false;
+        }
     }
 
     /** Whether the text is an IP address rather than a name. */

@@ -143,10 +143,19 @@ public final class StatusFormatter {
         setBack(facts.namesAheadMillis()).ifPresent(problems::add);
         facts.storage().trouble("this node").ifPresent(problems::add);
         if (facts.view().localHealth() > 2) {
-            problems.add("this node is responding slowly (local health "
-                    + facts.view().localHealth() + " of 7): its host may be overloaded");
+            problems.add(poorLocalHealth(
+                    facts.view().localHealth(), facts.links().counts().getDown()));
         }
         return problems;
+    }
+
+    /** Unanswered probes raise the score, whether the network loses them or this node is slow. */
+    static String poorLocalHealth(int score, long linksDown) {
+        String health = "(local health " + score + " of 7)";
+        return linksDown > 0
+                ? "this node is missing replies " + health
+                        + ": check the links that are down (`gossamer links`), then its host's load"
+                : "this node is responding slowly " + health + ": its host may be overloaded";
     }
 
     /** An alert about one of them would not say which; clones of one machine often share their host name. */

@@ -3,6 +3,7 @@ package io.gossamer.daemon.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.alerting.AlertCounts;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,5 +19,13 @@ class StatusFormatterTest {
     void whatIsSilencedIsNotFiringAndIsSaidAllTheSame(int firing, int silenced, String words) {
         assertThat(StatusFormatter.alertWords(new AlertCounts(firing, 0, silenced)))
                 .isEqualTo(words);
+    }
+
+    @Test
+    void poorLocalHealthPointsToLinksThatAreDownBeforeLoad() {
+        assertThat(StatusFormatter.poorLocalHealth(3, 1))
+                .contains("gossamer links")
+                .doesNotContain("overloaded");
+        assertThat(StatusFormatter.poorLocalHealth(3, 0)).contains("overloaded");
     }
 }

@@ -13,6 +13,7 @@ import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.NodeProfile;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.RaftView.Role;
 import io.gossamer.model.RaftView.Voter;
@@ -27,6 +28,9 @@ final class ConsensusView {
     private static final long UNFOUNDED_SAID_NANOS = 25_000_000_000L;
     /** Longer than any election: who is awake because of it wants to know what to do. */
     private static final long LEADERLESS_SAID_NANOS = 15_000_000_000L;
+
+    private static final String NO_LEADER =
+            "no Raft leader for more than " + LEADERLESS_SAID_NANOS / 1_000_000_000L + " s";
 
     /** The others have a leader: who reads it on this node must not look for a mesh without one. */
     private static final String LEFT_OUT = "the other voters have a Raft leader that this node cannot reach: check this"
@@ -174,6 +178,12 @@ final class ConsensusView {
         if (now.quorum()) {
             return LEFT_OUT;
         }
+        if (now.voters().isEmpty()) {
+            return noVoterAnswered(setup.membership().get().members().stream()
+                    .filter(member -> !member.id().equals(setup.self()))
+                    .map(Member::profile)
+                    .toList());
+        }
         List<String> silent = now.voters().stream()
                 .filter(voter -> !isAlive(voter.node()))
                 .map(voter -> name(voter.node()))
@@ -185,15 +195,28 @@ final class ConsensusView {
         return leaderless(silent, now.voters().size());
     }
 
+    /** Until a voter answers, only gossip says which peers are voters. */
+    static String noVoterAnswered(List<NodeProfile> peers) {
+        List<String> voters = peers.stream()
+                .filter(peer -> peer.raftSeat().isPresent())
+                .map(peer -> peer.name() + " at " + peer.grpc())
+                .sorted()
+                .toList();
+        return NO_LEADER + ": no voter has answered this node. "
+                + (voters.isEmpty()
+                        ? "Check that the voters are running and reachable"
+                        : "Check that it can reach " + String.join(", ", voters)
+                                + ", or change network.advertise there");
+    }
+
     /** Giving voters up is refused while the others are a quorum, so it is not advised then. */
     static String leaderless(List<String> silent, int voters) {
-        String leaderless = "no Raft leader for more than " + LEADERLESS_SAID_NANOS / 1_000_000_000L + " s";
         if (silent.isEmpty()) {
-            return leaderless
+            return NO_LEADER
                     + " although every voter responds: check connectivity between their Raft ports (`gossamer raft`)";
         }
         boolean one = silent.size() == 1;
-        String who = leaderless + ": " + String.join(", ", silent) + (one ? " does" : " do") + " not answer";
+        String who = NO_LEADER + ": " + String.join(", ", silent) + (one ? " does" : " do") + " not answer";
         if (2 * (voters - silent.size()) > voters) {
             return who
                     + ", but the other voters form a quorum: check connectivity between their Raft ports (`gossamer raft`)";

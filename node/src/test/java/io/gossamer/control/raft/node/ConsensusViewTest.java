@@ -2,7 +2,13 @@ package io.gossamer.control.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.model.NodeId;
+import io.gossamer.model.NodePorts;
+import io.gossamer.model.NodeProfile;
+import io.gossamer.model.Zone;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ConsensusViewTest {
@@ -22,5 +28,20 @@ class ConsensusViewTest {
                 .contains("the other voters form a quorum")
                 .doesNotContain("recover");
         assertThat(ConsensusView.leaderless(List.of(), 3)).contains("every voter responds");
+    }
+
+    @Test
+    void aVoterThatNeverAnsweredIsNamedWithItsAddress() {
+        NodeProfile voter = new NodeProfile(
+                "a",
+                Zone.NONE,
+                "198.51.100.1",
+                new NodePorts(1, 2, 3, 4, 5),
+                Map.of(),
+                "t",
+                0,
+                Optional.of(new NodeProfile.RaftSeat(new NodeId(1, 1), 1, "a")));
+        assertThat(ConsensusView.noVoterAnswered(List.of(voter))).contains("a at 198.51.100.1:4", "network.advertise");
+        assertThat(ConsensusView.noVoterAnswered(List.of())).endsWith("running and reachable");
     }
 }
