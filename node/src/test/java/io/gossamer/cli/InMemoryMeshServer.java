@@ -1,9 +1,11 @@
 package io.gossamer.cli;
 
 import com.google.protobuf.Message;
+import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.InstrumentsGrpc;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.MeshGrpc;
+import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.WorkloadWatchGrpc;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -35,6 +37,8 @@ final class InMemoryMeshServer implements AutoCloseable {
                     .addService(service(InstrumentsGrpc.getServiceDescriptor()))
                     .addService(service(JobWatchGrpc.getServiceDescriptor()))
                     .addService(service(WorkloadWatchGrpc.getServiceDescriptor()))
+                    .addService(service(HostWatchGrpc.getServiceDescriptor()))
+                    .addService(service(TraceQueryGrpc.getServiceDescriptor()))
                     .maxInboundMessageSize(1 << 20)
                     .build()
                     .start();

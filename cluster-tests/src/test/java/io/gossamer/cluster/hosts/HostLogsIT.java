@@ -64,11 +64,16 @@ class HostLogsIT {
                     """);
             host.start(0, "/lib/systemd/systemd-journald");
             String daemon = host.startDaemon("web-1", 7401, CONFIG);
-            Await.until("the missing permissions", 30, () -> host.get("status")
-                    .toString()
-                    .contains("Cannot read the journal. Add the daemon's user to the group systemd-journal."));
+            Await.until(
+                    "the missing permissions",
+                    30,
+                    () -> host.get("status")
+                            .toString()
+                            .contains(
+                                    "Cannot read the journal. Add the daemon's user to the group systemd-journal, and restart the daemon."));
             assertThat(host.get("status").toString())
-                    .contains("Cannot read the logs in /mnt/private. Add the daemon's user to the group adm.");
+                    .contains(
+                            "Cannot read the logs in /mnt/private. Add the daemon's user to the group adm, and restart the daemon.");
             host.run("chmod -R o+rX /run/log/journal");
 
             // The three parts are rotated while the daemon runs, is stopped, and was killed.

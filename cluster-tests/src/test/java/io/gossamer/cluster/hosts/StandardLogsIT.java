@@ -47,7 +47,7 @@ class StandardLogsIT {
         host.run(
                 "curl -s 127.0.0.1:8080/history; sed -i 's/discover: false/discover: true/' /mnt/web-1.yaml; kill -HUP "
                         + daemon);
-        awaitInPrograms("to the group adm.");
+        awaitInPrograms("to the group adm, and restart the daemon.");
         host.run("chmod -R o+rX /var/log/nginx");
         awaitInPrograms("/var/log/nginx/access.log");
         host.run("curl -s '127.0.0.1:8080/test[1-3]'");

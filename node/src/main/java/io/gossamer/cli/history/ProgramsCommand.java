@@ -16,6 +16,7 @@ import io.gossamer.model.Endpoint;
 import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
+import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramCall;
@@ -140,9 +141,18 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
         if (connections) {
             printConnections(reply, page);
         }
-        reply.getHostsList()
-                .forEach(host -> host.getNotesList().forEach(note -> page.line(host.getNode() + ": " + note)));
+        printNotes(reply, page);
         Words.unreached(reply.getUnreachedList(), page);
+    }
+
+    private static void printNotes(ProgramsReply reply, Page page) {
+        Map<String, Set<String>> hostsByNote = new LinkedHashMap<>();
+        for (HostPrograms host : reply.getHostsList()) {
+            for (String note : host.getNotesList()) {
+                hostsByNote.computeIfAbsent(note, key -> new TreeSet<>()).add(host.getNode());
+            }
+        }
+        hostsByNote.forEach((note, nodes) -> page.line(String.join(", ", nodes) + ": " + note));
     }
 
     /** Hosts that are set up alike share a line. */

@@ -62,7 +62,7 @@ abstract class QueryCommand<R extends Message> extends ReadVerb<R> {
                 + " Nothing matches on the other nodes.";
     }
 
-    private void warn(String text) {
+    final void warn(String text) {
         terminal().err().println("gossamer: " + Escape.line(text));
     }
 

@@ -12,8 +12,12 @@ import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Style.Tone;
 import io.gossamer.cli.output.Table;
 import io.gossamer.proto.CallSample;
+import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.LinkImpactReply;
 import io.gossamer.proto.LinkImpactRequest;
+import io.gossamer.proto.Program;
+import io.gossamer.proto.ProgramsReply;
+import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;
@@ -23,11 +27,13 @@ import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.text.Escape;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,6 +49,8 @@ import picocli.CommandLine.Parameters;
             "Example: gossamer services checkout --since 15m"
         })
 public final class ServicesCommand extends QueryCommand<Message> {
+    private static final Duration HINT_TIMEOUT = Duration.ofSeconds(2);
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", description = "Show this service's operations.")
     String service = "";
 
@@ -70,6 +78,9 @@ public final class ServicesCommand extends QueryCommand<Message> {
 
     @Option(names = "--zone", paramLabel = "NAME", description = "Only this availability zone.")
     String zone = "";
+
+    /** The check asks every node, so {@code --watch} does not repeat it. */
+    private boolean logsChecked;
 
     private boolean isFiltered() {
         return !(environment + namespace + version + zone).isEmpty();
@@ -111,7 +122,33 @@ public final class ServicesCommand extends QueryCommand<Message> {
         ServiceStatsReply reply =
                 query(mesh, TraceQueryGrpc.getServiceStatsMethod(), request.build(), ServiceStatsReply::getCoverage);
         checkFiltered(rows(reply).size(), reply.hasFilterValues());
+        if (service.isEmpty() && printsTable() && !logsChecked) {
+            logsChecked = true;
+            noteUnreadableLogs(mesh);
+        }
         return reply;
+    }
+
+    private void noteUnreadableLogs(MeshClient mesh) {
+        ProgramsReply programs;
+        try {
+            programs = mesh.call(HostWatchGrpc.getProgramsMethod(), ProgramsRequest.getDefaultInstance(), HINT_TIMEOUT);
+        } catch (CommandException slowOrOlderDaemon) {
+            return;
+        }
+        String names = programs.getHostsList().stream()
+                .flatMap(host -> host.getProgramsList().stream())
+                .filter(program ->
+                        program.getService().isEmpty() && !program.getType().matches("database|cache|queue"))
+                .filter(program -> program.getBlindSpotsList().stream()
+                        .anyMatch(spot -> spot.getKind().equals("unreadable")))
+                .map(Program::getName)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!names.isEmpty()) {
+            warn("sites may be unwatched, because logs of " + Escape.truncate(names, 100)
+                    + " cannot be read; see `gossamer programs`");
+        }
     }
 
     /** A daemon of release 0.2.0 ignores the filters, and its reply has no filter values. */

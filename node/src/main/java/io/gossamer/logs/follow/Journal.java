@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the systemd journal through {@code journalctl}, which knows every version of its format. For one thread. */
 final class Journal implements Closeable {
-    static final String DENIED = "Cannot read the journal. Add the daemon's user to the group systemd-journal.";
+    static final String DENIED =
+            "Cannot read the journal. Add the daemon's user to the group systemd-journal, and restart the daemon.";
 
     private static final int LINE_BYTES_MAX = 1 << 20;
     private static final int BATCH_ENTRIES = 2_000;

@@ -47,7 +47,7 @@ record LogAccess(String user) {
             PosixFileAttributes found = Files.readAttributes(real, PosixFileAttributes.class);
             String group = found.group().getName();
             if (found.permissions().contains(PosixFilePermission.GROUP_READ) && !group.equals("root")) {
-                return "Add the daemon's user to the group " + group + ".";
+                return "Add the daemon's user to the group " + group + ", and restart the daemon.";
             }
             if (CONTAINER_FILES.matcher(pattern + "/" + real).find()) {
                 return NO_COMMAND;

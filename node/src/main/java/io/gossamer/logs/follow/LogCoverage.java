@@ -12,6 +12,7 @@ import io.opentelemetry.proto.common.v1.KeyValue;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 /** Says for each server which of its logs are read, what is missing, and the one step that would fix it. Thread-safe. */
 final class LogCoverage {
     private static final int LISTED_MAX = 16;
+    private static final int UNREADABLE_LISTED_MAX = 4;
     private static final int FILES_MAX = 512;
     private static final int PROGRAMS_MAX = 1_024;
 
@@ -122,8 +124,14 @@ final class LogCoverage {
         List<BlindSpot> spots = new ArrayList<>();
         failures.stream()
                 .filter(failure -> failure.source().service().equals(name))
-                .findFirst()
-                .ifPresent(failure -> spots.add(failure.description()));
+                .map(LogFiles.Failure::description)
+                .distinct()
+                // Access logs come first, because their sites are unwatched.
+                .sorted(Comparator.comparing(
+                                (BlindSpot spot) -> !spot.getProblem().contains("access"))
+                        .thenComparing(BlindSpot::getProblem))
+                .limit(UNREADABLE_LISTED_MAX)
+                .forEach(spots::add);
         Map<String, Seen> channels = traced ? Map.of() : seen.getOrDefault(name, Map.of());
         List<String> unknown = new ArrayList<>();
         List<String> untimed = new ArrayList<>();
@@ -168,7 +176,7 @@ final class LogCoverage {
                             ? spot(
                                     "unreadable",
                                     "Cannot read its entries in the journal.",
-                                    "Add the daemon's user to the group systemd-journal.")
+                                    "Add the daemon's user to the group systemd-journal, and restart the daemon.")
                             : spot(
                                     "no_log",
                                     "No log was found.",

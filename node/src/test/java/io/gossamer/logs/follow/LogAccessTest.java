@@ -55,4 +55,14 @@ class LogAccessTest {
     void dockersFilesGetNoCommand() throws IOException {
         assertThat(remedy("/data/", "/data/containers/*/*-json.log")).doesNotContain("setfacl");
     }
+
+    @Test
+    void joiningAGroupNeedsARestart() throws IOException {
+        Path log = Files.createFile(root.resolve("access.log"));
+        Files.setPosixFilePermissions(log, PosixFilePermissions.fromString("rw-r-----"));
+        if (Files.getAttribute(log, "unix:gid").equals(0)) {
+            Files.setAttribute(log, "unix:gid", 4);
+        }
+        assertThat(new LogAccess("mon").remedy(log, log.toString())).endsWith("and restart the daemon.");
+    }
 }

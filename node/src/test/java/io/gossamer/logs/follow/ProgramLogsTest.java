@@ -10,6 +10,7 @@ import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.time.ManualClock;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -169,5 +170,22 @@ class ProgramLogsTest {
         assertThat(coverage.addTo(HostPrograms.getDefaultInstance(), true).getNotesList())
                 .as("a server whose port has no known owner")
                 .anyMatch(note -> note.startsWith("nginx: No request"));
+    }
+
+    @Test
+    void anUnreadableAccessLogIsNamedBeforeTheErrorLog() throws IOException {
+        List<LogFiles.Failure> failures = new ArrayList<>();
+        for (String name : List.of("error.log", "shop-access.log", "error.log")) {
+            failures.add(new LogFiles.Failure(
+                    FileSource.ofProgram(name, "nginx"),
+                    LogCoverage.cannotRead(root.resolve(name), name, new AccessDeniedException(name))));
+        }
+        coverage.setSources(Map.of(), failures, false);
+        HostPrograms host =
+                HostPrograms.newBuilder().addPrograms(server(1, "nginx", 0)).build();
+        assertThat(coverage.addTo(host, true).getPrograms(0).getBlindSpotsList())
+                .satisfiesExactly(
+                        first -> assertThat(first.getProblem()).contains("shop-access.log"),
+                        second -> assertThat(second.getProblem()).contains("error.log"));
     }
 }
