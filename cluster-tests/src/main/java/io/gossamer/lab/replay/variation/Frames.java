@@ -17,6 +17,7 @@ import io.gossamer.storage.trace.Telemetry;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -75,8 +76,23 @@ final class Frames {
                 : ((LogEntry) record).log().getTraceId();
     }
 
+    /** An access log may date a request by its end, which matters for one that hung. */
     static long startNanos(Telemetry record) {
-        return record instanceof SpanRecord span ? span.span().getStartTimeUnixNano() : ((LogEntry) record).timeNanos();
+        if (!(record instanceof LogEntry line)) {
+            return ((SpanRecord) record).span().getStartTimeUnixNano();
+        }
+        long observedNanos = Math.max(line.timeNanos(), line.log().getObservedTimeUnixNano());
+        return Math.min(line.timeNanos(), observedNanos - durationNanos(line));
+    }
+
+    /** Zero for a log record that states none. */
+    static long durationNanos(Telemetry record) {
+        if (record instanceof SpanRecord span) {
+            return span.span().getEndTimeUnixNano() - span.span().getStartTimeUnixNano();
+        }
+        AnyValue seconds =
+                Attributes.find(((LogEntry) record).log().getAttributesList(), "http.server.request.duration");
+        return seconds == null ? 0 : (long) (1e9 * seconds.getDoubleValue());
     }
 
     static Frame withLeader(Frame frame, UnaryOperator<EvidenceFrame.Leader.Builder> change) {

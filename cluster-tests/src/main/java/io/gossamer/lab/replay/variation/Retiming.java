@@ -16,15 +16,20 @@ import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Lengthens a recording. Traffic moves in whole seconds and whole traces, so that a request keeps its duration and its log lines. Everything
@@ -33,7 +38,8 @@ import java.util.function.Predicate;
 final class Retiming {
     private static final int QUIET_FACTOR = 20;
     private static final int RAMP_SECONDS = 600;
-    private static final int HEALTHY_SECONDS = 90;
+    private static final int HEALTHY_SECONDS = 60;
+    private static final long DRAIN_MILLIS = 20_000;
 
     /** A fault takes this long to set in. Routine log lines of this time, as about a reload, stay at the start of a ramp. */
     private static final int ONSET_SECONDS = 5;
@@ -63,30 +69,79 @@ final class Retiming {
             }
         }
         long startMs = run.truth().startMs();
-        // Going by the end of its second, no failure comes before its fault.
-        return Trial.of(retime(
-                run,
-                new Pauses(pauses),
-                (second, record) ->
-                        List.of(second + (QUIET_FACTOR - 1) * Math.max(0, (second + 1) * 1000 - startMs) / 1000)));
+        Set<Long> transitions = transitionSeconds(run.truth());
+        Map<Long, List<Long>> standIns =
+                transitions.stream().collect(Collectors.groupingBy(healthySeconds(run)::applyAsLong));
+        Schedule stretched = (second, record) -> Stream.concat(
+                        Stream.of(second).filter(own -> !transitions.contains(own)),
+                        standIns.getOrDefault(second, List.of()).stream())
+                // Going by the end of its second, no failure comes before its fault.
+                .map(each -> each + (QUIET_FACTOR - 1) * Math.max(0, (each + 1) * 1000 - startMs) / 1000)
+                .toList();
+        Pauses added = new Pauses(pauses);
+        // The probes of a target keep their pace, and so do the first messages that they and the fault cause.
+        Schedule schedule = (second, record) -> isMessage(record) && isOnset(run.truth(), second)
+                ? List.of(added.toReplayed(second * 1000) / 1000)
+                : stretched.of(second, record);
+        return Trial.of(retime(run, added, schedule));
+    }
+
+    private static boolean isOnset(Truth truth, long second) {
+        return truth.scenarios().stream()
+                .map(scenario -> second - scenario.onMs() / 1000)
+                .anyMatch(age -> age >= 0 && age < ONSET_SECONDS);
+    }
+
+    /** The seconds in which a fault is prepared, or its backlog drains. That takes no longer on a quiet site, so healthy ones replace them. */
+    private static Set<Long> transitionSeconds(Truth truth) {
+        Set<Long> seconds = new TreeSet<>();
+        long previousEndMs = Long.MAX_VALUE;
+        for (Truth.Scenario scenario : truth.scenarios()) {
+            LongStream.range(previousEndMs / 1000, scenario.onMs() / 1000).forEach(seconds::add);
+            LongStream.range(
+                            scenario.offMs() / 1000, Math.min(scenario.offMs() + DRAIN_MILLIS, scenario.endMs()) / 1000)
+                    .forEach(seconds::add);
+            previousEndMs = scenario.endMs();
+        }
+        return seconds;
+    }
+
+    /** Cycles through the late warm-up, without its slowest seconds: a stall of the recording machine must not be repeated. */
+    private static LongUnaryOperator healthySeconds(RecordedRun run) {
+        long end = run.truth().scenarios().get(0).onMs() / 1000 - 2 * ONSET_SECONDS;
+        Map<Long, Long> longestNanos = new HashMap<>();
+        run.frames().stream()
+                .takeWhile(
+                        frame -> frame.atMs() < run.truth().scenarios().get(0).onMs())
+                .flatMap(frame -> Frames.records(frame).stream())
+                .forEach(record -> longestNanos.merge(
+                        Frames.startNanos(record) / 1_000_000_000, Frames.durationNanos(record), Math::max));
+        List<Long> calm = LongStream.range(end - HEALTHY_SECONDS * 3 / 2, end)
+                .boxed()
+                .sorted(Comparator.comparing(second -> longestNanos.getOrDefault(second, 0L)))
+                .limit(HEALTHY_SECONDS)
+                .sorted()
+                .toList();
+        return step -> calm.get(Math.floorMod(step, HEALTHY_SECONDS));
     }
 
     /** Each partial outage begins with ten minutes in which more and more seconds come from the fault, and the others from the warm-up. */
     static Trial gradual(RecordedRun run, Random random) {
-        Predicate<Truth.Scenario> isPartial = scenario -> scenario.outage() == Truth.Outage.PARTIAL;
-        long healthy = run.truth().scenarios().get(0).onMs() / 1000 - HEALTHY_SECONDS - 2 * ONSET_SECONDS;
+        List<Truth.Scenario> growing = run.truth().scenarios().stream()
+                .filter(scenario -> canGrow(run, scenario))
+                .toList();
         SortedMap<Long, Long> pauses = new TreeMap<>();
+        LongUnaryOperator healthy = healthySeconds(run);
         NavigableSet<Long> onsets = new TreeSet<>();
         Map<Long, List<Long>> copies = new HashMap<>();
-        for (Truth.Scenario fault :
-                run.truth().scenarios().stream().filter(isPartial).toList()) {
+        for (Truth.Scenario fault : growing) {
             long onset = fault.onMs() / 1000;
             long settledMs = settledMs(fault.onMs(), fault.offMs());
             long faultySeconds = Math.max(1, settledMs / 1000 - onset - ONSET_SECONDS);
             for (int step = 0; step < RAMP_SECONDS; step++) {
                 long source = random.nextInt(RAMP_SECONDS) < step
                         ? onset + ONSET_SECONDS + step % faultySeconds
-                        : healthy + step % HEALTHY_SECONDS;
+                        : healthy.applyAsLong(step);
                 copies.computeIfAbsent(source, first -> new ArrayList<>())
                         .add(onset + (long) RAMP_SECONDS * onsets.size() + step);
             }
@@ -100,13 +155,29 @@ final class Retiming {
             seconds.add(second + RAMP_SECONDS * ramps);
             return seconds;
         };
-        return new Trial("", retime(run, new Pauses(pauses), schedule), isPartial);
+        return new Trial("", retime(run, new Pauses(pauses), schedule), scenario -> growing.stream()
+                .anyMatch(each -> each.name().equals(scenario.name())));
+    }
+
+    /** A frozen program, a lossy link or a target that is down would contradict requests that nearly all succeed. */
+    private static boolean canGrow(RecordedRun run, Truth.Scenario scenario) {
+        return scenario.outage() == Truth.Outage.PARTIAL
+                && run.frames().stream()
+                        .filter(frame -> frame.atMs() >= scenario.onMs() && frame.atMs() < scenario.offMs())
+                        .map(frame -> Frames.evidence(frame).getLeader())
+                        .flatMap(leader -> Stream.concat(
+                                leader.getHostAlertsList().stream(), leader.getNetworkAlertsList().stream()))
+                        .noneMatch(alert -> alert.getFiringAt().getWallUnixMillis() >= scenario.onMs()
+                                && alert.getRule().matches("program_.*|link_.*|target_down"));
+    }
+
+    private static boolean isMessage(Telemetry record) {
+        return record instanceof LogEntry line && Frames.traceOf(line).isEmpty() && !AccessLogs.isRequest(line);
     }
 
     private static boolean isRoutine(Telemetry record) {
         return record instanceof LogEntry line
-                && Frames.traceOf(line).isEmpty()
-                && !AccessLogs.isRequest(line)
+                && isMessage(line)
                 && line.severity() > 0
                 && line.severity() < SeverityNumber.SEVERITY_NUMBER_WARN_VALUE;
     }

@@ -35,7 +35,7 @@ public final class VariationScore {
         String prefix = variation.word() + " " + truth.application() + " ";
         String detail = trial.detail().isEmpty() ? "" : "(" + trial.detail() + ") ";
         for (Truth.Scenario scenario : trial.scored()) {
-            Verdict verdict = OutageJudge.judge(scenario, sent);
+            Verdict verdict = judge(scenario, sent);
             verdicts.add(verdict);
             if (!isAcceptable(verdict)) {
                 misses.add(new Miss(prefix + scenario.name(), detail + describe(verdict)));
@@ -45,6 +45,19 @@ public final class VariationScore {
                 .forEach(page -> misses.add(new Miss(
                         prefix + "outside-scenarios",
                         detail + "should not page" + quote("page", page, truth.startMs()))));
+    }
+
+    /** A fault that grows may raise the severity of its alert, which is then no second page. */
+    private Verdict judge(Truth.Scenario scenario, List<Notification> sent) {
+        Verdict verdict = OutageJudge.judge(scenario, sent);
+        List<AlertRecord> pages =
+                verdict.pages().stream().map(Notification::alert).toList();
+        boolean escalated = pages.size() == 2
+                && pages.get(0).getId().equals(pages.get(1).getId())
+                && !pages.get(0).getSeverity().equals(pages.get(1).getSeverity());
+        return variation == Variation.GRADUAL && escalated
+                ? new Verdict(scenario, verdict.pages().subList(0, 1), verdict.first(), verdict.last())
+                : verdict;
     }
 
     /** With evidence missing, a fault may go unexplained or unnoticed, but must not be blamed on something else. */
