@@ -15,6 +15,7 @@ import { OnsetCharts } from "./charts.js";
 import { Examples } from "./examples.js";
 import { useIncident } from "./load.js";
 import { markdownOf } from "./markdown.js";
+import { Reasoning } from "./reasoning.js";
 import { Affected, Severity, lasted, levelOf, readable, reasonOf, titleOf } from "./summary.js";
 import { Timeline, useTimeline } from "./timeline.js";
 
@@ -76,6 +77,7 @@ function Incident({ incident, query, failure, reload }) {
       <div class="stack">
         <${OnsetCharts} incident=${incident} changes=${changes} range=${chartRange(incident, changes, range, query)} time=${time} />
         <${Evidence} incident=${incident} time=${time} />
+        <${Reasoning} reasoning=${incident.cause?.reasoning} />
         <${Examples} incident=${incident} time=${time} />
       </div>
       <div class="stack">

@@ -14,7 +14,10 @@ public interface Neighbourhood {
     /** The node that has this address or name. */
     Optional<String> nodeAt(String address);
 
-    String nameOf(NodeId node);
+    /** The DNS name of an address outside the mesh, if it is known in time. */
+default Optional<String> nameAt(String address) { return Optional.empty(); }
+
+String nameOf(NodeId node);
 
     /** The parts of those nodes that answer in time. */
     List<TopologyPart> ask(Set<String> nodes, TopologyRequest request);

@@ -1,5 +1,10 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.explain.rules.CauseRules;
+import io.gossamer.text.HostNames;
+import java.util.stream.IntStream;
+import io.gossamer.topology.Observation;
+import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
@@ -42,7 +47,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gathers the facts around the current symptoms, host by host along the calls, and ranks the causes. Blocking and thread-safe. */
-public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) {
+public final class TopologyAnalysis {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyAnalysis.class);
     private static final int ROUNDS_MAX = 5;
     private static final int NODES_MAX = 48;
@@ -55,15 +60,28 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
     /** No further round begins after this time, so that the page does not wait. */
     private static final long GATHERING_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
-    /** An alert about a target or a stuck program becomes pending about this long after its fault began. */
-    private static final long ALERT_LAG_MILLIS = 12_000;
+    private static final int LOOKUPS_MAX = 4;
+
+private final Clock clock;
+private final Supplier<ControlView> control;
+private final ServiceMonitor monitor;
+private final Neighbourhood mesh;
+private final List<Rule> rules;
+private final OnsetTracker onsets = new OnsetTracker();
+
+public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) { this(clock, control, monitor, mesh, CauseRules.ALL); }
+
+public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh, List<Rule> rules) {
+this.clock = clock; this.control = control; this.monitor = monitor; this.mesh = mesh; this.rules = rules; }
+
+ServiceMonitor monitor() { return monitor; }
 
     /** Extends what the spans explain of these open alerts. */
     Explanation explain(List<AlertRecord> alerts, Explanation charged) {
         Map<String, Symptom> symptoms =
                 monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a));
         List<AlertRecord> recent = alerts.stream()
-                .filter(alert -> clock.wallMillis() - alert.getPendingAt().getWallUnixMillis() < Inquiry.AGE_MILLIS_MAX)
+                .filter(alert -> !alert.hasFiringAt() || clock.wallMillis() - Math.max(alert.getPendingAt().getWallUnixMillis(), alert.getFiringAt().getWallUnixMillis()) < Inquiry.AGE_MILLIS_MAX)
                 .sorted(Comparator.comparing(alert -> !SymptomAlerts.isSymptom(alert)))
                 .limit(ALERTS_MAX)
                 .toList();
@@ -87,7 +105,7 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
                     .map(alert -> complaint(alert, Optional.ofNullable(symptoms.get(SymptomAlerts.id(alert)))))
                     .toList();
             Inquiry inquiry = new Inquiry(
-                    complaints.stream().mapToLong(Complaint::onsetMillis).min().orElseThrow(), clock.wallMillis());
+                    complaints.stream().mapToLong(Complaint::onsetMillis).min().orElseThrow(), clock.wallMillis(), IntStream.range(0, open.size()).mapToLong(i -> OnsetTracker.earliestMillis(open.get(i), complaints.get(i).onsetMillis(), control.get(), clock.wallMillis())).min().orElseThrow());
             Facts facts = gather(inquiry, complaints, symptoms, charged.facts());
             LOG.debug("Observed since {}: {}", inquiry.onsetMillis(), facts.observations());
             Topology topology = new Topology(facts);
@@ -99,14 +117,13 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
                     inquiry,
                     complaints.stream()
                             .filter(each -> !Collections.disjoint(reach, topology.reach(each.entity())))
-                            .toList(),
-                    explanation);
+                            .toList(), explanation, rules);
         }
         return explanation;
     }
 
-    private static Complaint complaint(AlertRecord alert, Optional<Symptom> symptom) {
-        long pending = alert.getPendingAt().getWallUnixMillis();
+    private Complaint complaint(AlertRecord alert, Optional<Symptom> symptom) {
+        
         ServiceId service = SymptomAlerts.service(alert);
         Entity entity = SymptomAlerts.entity(alert);
         boolean slow = alert.getRule().equals(ServiceRule.LATENCY.ruleName)
@@ -120,8 +137,7 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
                 SymptomAlerts.id(alert),
                 service,
                 entity,
-                symptom.map(each -> Math.max(pending - 3 * ALERT_LAG_MILLIS, Math.min(pending, each.onsetUnixMillis())))
-                        .orElse(pending - ALERT_LAG_MILLIS),
+                onsets.onsetMillis(alert, symptom, control.get()),
                 absent ? "absence" : slow ? "latency" : "errors",
                 symptom.filter(each -> each.entry() && service.hasRealUsers())
                         .map(each ->
@@ -167,11 +183,18 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
         if (complaints.stream().anyMatch(complaint -> around.reach(complaint.entity()).stream()
                 .anyMatch(entity -> entity.is(Entity.Kind.INSTANCE)))) {
             new ChangeSource(mesh.changes(
-                            inquiry.onsetMillis() - CauseThresholds.TRIGGER_NANOS / 1_000_000, inquiry.nowMillis() + 1))
+                            inquiry.onsetMillis() - Duration.ofDays(1).toMillis(), inquiry.nowMillis() + 1))
                     .observe(inquiry, facts);
         }
-        return facts;
-    }
+        nameOutsiders(around, inquiry, facts);
+return facts; }
+
+/** Only addresses that sockets show to be in trouble are looked up. One in a log line may be a stranger's. */
+private void nameOutsiders(Topology topology, Inquiry inquiry, Facts facts) {
+topology.observations().filter(each -> each.is(Observation.Kind.WAITS, Observation.Kind.UNANSWERED, Observation.Kind.KEEPS_OPEN)).flatMap(each -> each.pointsAt().stream())
+.filter(other -> HostNames.isAddress(other.name()) && topology.hostOf(other).isEmpty()).distinct().limit(LOOKUPS_MAX)
+.forEach(other -> mesh.nameAt(other.name()).ifPresent(name -> facts.add(Observation.of(other, Observation.Kind.NAMED, 0, inquiry.nowMillis()).quoting(name))));
+}
 
     private void askAlongCalls(Set<String> wanted, Inquiry inquiry, Facts facts) {
         long began = clock.monotonicNanos();
@@ -200,7 +223,7 @@ public record TopologyAnalysis(Clock clock, Supplier<ControlView> control, Servi
             mesh.ask(
                             next,
                             TopologyRequest.newBuilder()
-                                    .setOnsetAgeMillis(now - inquiry.onsetMillis())
+                                    .setOnsetAgeMillis(now - inquiry.earliestMillis())
                                     .build())
                     .forEach(part -> facts.addAll(part, now));
         }

@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis;
 
+import java.util.function.Function;
+import io.gossamer.diagnosis.source.LogPresenceSource;
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.core.events.Topic;
@@ -67,7 +69,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     private final WorkerPool reader;
     private final HostQuery<TopologyRequest, TopologyPart> query;
 
-    /** The addresses of the targets' host names, as they were looked up in {@link #namesMinute}. */
+    /** The addresses of the targets' host names, and the names of outside addresses, as they were looked up in {@link #namesMinute}. */
     private final Map<String, CompletableFuture<List<String>>> names = new HashMap<>();
 
     private long namesMinute;
@@ -100,7 +102,10 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         telemetry.hostLogs().subscribe(logs::add);
         telemetry.sentLogs().subscribe(logs::add);
         sources.add(new ExporterSource(node, series));
-        sources.add(new UnitSource(node, host::failedUnits));
+        LogPresenceSource presence = sources.add(new LogPresenceSource(node));
+telemetry.hostLogs().subscribe(presence::add);
+telemetry.sentLogs().subscribe(presence::add);
+sources.add(new UnitSource(node, host::failedUnits));
         sources.add(platform.source());
 
         alerting.evaluations().subscribe(picture -> {
@@ -128,7 +133,19 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
                 .findFirst());
     }
 
-    private synchronized List<String> lookUp(String name) {
+    /** A target's name is the one that its users know. A reverse lookup often gives only the hosting provider's. */
+@Override
+public Optional<String> nameAt(String address) {
+long deadline = context.clock().monotonicNanos() + 1_000_000 * LOOKUP_MILLIS;
+return targets.stream().flatMap(target -> TargetSource.host(target).stream()).distinct().limit(NAMES_MAX / 2).takeWhile(name -> context.clock().monotonicNanos() < deadline).filter(name -> lookUp(name).contains(address)).findFirst()
+.or(() -> lookUp(address, TopologyModule::namesOf).stream().findFirst());
+}
+
+private List<String> lookUp(String name) {
+return !HostNames.isAddress(name) && targets.stream().anyMatch(target -> TargetSource.host(target).equals(Optional.of(name))) ? lookUp(name, TopologyModule::addressesOf) : List.of();
+}
+
+private synchronized List<String> lookUp(String name, Function<String, List<String>> resolver) {
         long minute = context.clock().wallMillis() / 60_000;
         if (minute != namesMinute) {
             namesMinute = minute;
@@ -136,11 +153,10 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         }
         if (!names.containsKey(name)
                 && names.size() < NAMES_MAX
-                && !HostNames.isAddress(name)
                 && names.values().stream().allMatch(CompletableFuture::isDone)
-                && targets.stream().anyMatch(target -> TargetSource.hasHost(target, name))) {
+                ) {
             CompletableFuture<List<String>> lookup = CompletableFuture.supplyAsync(
-                    () -> addressesOf(name), context.scheduler().lookups());
+                    () -> resolver.apply(name), context.scheduler().lookups());
             names.put(name, lookup);
             return await(lookup, LOOKUP_MILLIS).orElse(List.of());
         }
@@ -149,7 +165,13 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
                 .orElse(List.of());
     }
 
-    private static List<String> addressesOf(String name) {
+    private static List<String> namesOf(String address) {
+try {
+return Stream.of(InetAddress.getByName(address).getCanonicalHostName()).filter(name -> !HostNames.isAddress(name)).toList();
+} catch (UnknownHostException unknown) { return List.of(); }
+}
+
+private static List<String> addressesOf(String name) {
         try {
             return Stream.of(InetAddress.getAllByName(name))
                     .map(InetAddress::getHostAddress)

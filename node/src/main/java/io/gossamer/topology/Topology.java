@@ -154,7 +154,8 @@ public final class Topology {
         return servers.isEmpty() || instances.containsAll(resolve(named)) ? resolve(named) : servers;
     }
 
-    private static boolean isNamed(Entity instance, Entity other) {
+    /** Whether a program has the other's name, or is the same product. */
+public static boolean isNamed(Entity instance, Entity other) {
         return instance.name().replace('_', '-').equalsIgnoreCase(other.name().replace('_', '-'))
                 || (other.product().isPresent() && other.product().equals(instance.product()));
     }
@@ -387,10 +388,10 @@ public final class Topology {
                 .toList();
     }
 
-    /** The observations of one kind that point at an entity. */
-    public List<Observation> pointingAt(Entity entity, Observation.Kind kind) {
-        return observed.values().stream()
-                .flatMap(List::stream)
+    public Stream<Observation> observations() { return observed.values().stream().flatMap(List::stream); }
+
+/** The observations of one kind that point at an entity. */
+public List<Observation> pointingAt(Entity entity, Observation.Kind kind) { return observations()
                 .filter(each -> each.kind() == kind
                         && each.pointsAt()
                                 .filter(other -> resolve(other).contains(entity))

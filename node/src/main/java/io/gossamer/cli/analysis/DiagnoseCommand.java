@@ -80,7 +80,10 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     @Option(names = "--service", paramLabel = "NAME", description = "Only causes within this service's requests.")
     String service = "";
 
-    @Mixin
+    @Option(names = "--why", description = "Show the path to each cause, the runner-up and what could not be seen.")
+boolean why;
+
+@Mixin
     RangeOptions range = new RangeOptions();
 
     @Option(
@@ -173,7 +176,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         boolean withoutTracing =
                 causes.hasStart() && !causes.hasBaselineStart() && causes.getTraces() + causes.getSuspectsCount() == 0;
         if (reply.hasRootCause() && !(withoutTracing && service.isEmpty() && !range.hasSince())) {
-            SuspectPrinter.print(causes, page);
+            SuspectPrinter.print(causes, why, page);
         }
         if (!service.isEmpty()) {
             return;

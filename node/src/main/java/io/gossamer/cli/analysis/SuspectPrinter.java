@@ -17,7 +17,7 @@ public final class SuspectPrinter {
 
     private SuspectPrinter() {}
 
-    public static void print(RootCauseReply reply, Page page) {
+    public static void print(RootCauseReply reply, boolean why, Page page) {
         // Those that only probes show are printed in more detail with the network's findings.
         List<CauseSuspect> suspects = reply.getSuspectsList().stream()
                 .filter(suspect ->
@@ -39,7 +39,7 @@ public final class SuspectPrinter {
                                     ? ""
                                     : ", on " + String.join(", ", suspect.getNodesList())));
             if (i == 0 || (i < DETAILED_MAX && !weak)) {
-                printEvidence(suspect, page);
+                printEvidence(suspect, page); if (why) { ReasoningPrinter.print(suspect, page); }
             }
             page.blank();
         }

@@ -1,7 +1,9 @@
 package io.gossamer.diagnosis.explain;
 
+import io.gossamer.topology.Observation;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +78,13 @@ public record Cause(
         return new Cause(suspect, service, changed, ongoing, alarming, loss, ports, silent, locus);
     }
 
-    public boolean isConfident() {
+    /** What the spans have seen, for the rules. */
+public Observation observation() {
+long onset = Timestamps.toMillis(suspect.getOnset());
+return Observation.of(locus.entity(), Observation.Kind.CHARGED, onset, onset).quoting(suspect.getDescription());
+}
+
+public boolean isConfident() {
         return suspect.getConfidence().equals(HIGH);
     }
 

@@ -109,20 +109,15 @@ public final class CauseThresholds {
     /** A change that hurts no request is mentioned from this score on. A doubled time scores about 0.5. */
     public static final double DRIFT_SCORE_MIN = 0.3;
 
-    /** From this {@link Mechanism} weight on, a fault is named as the cause. A database's own new error just reaches it. */
-    static final int CONFIDENT_WEIGHT = 45;
+    
 
-    /** The score of such a fault lies above that of every charged cause. */
+    /** The score of a convincing fault lies above that of every charged cause. */
     public static final double CONFIDENT_SCORE = 15;
 
-    /** A fault loses this much where nothing but its time ties it to the caller. A proxy only passes on what it gets, so it loses none. */
-    static final int COINCIDENCE_PENALTY = 15;
-
-    /** An observation loses this much if it is only likely to be the program's, or to mean a wait. */
-    static final int DOUBT_PENALTY = 10;
+    
 
     /** A message that has not recurred for this long, and for three of its usual gaps, is over. */
-    static final long QUIET_MILLIS = 12_000;
+    public static final long QUIET_MILLIS = 12_000;
 
     /** Trouble that begins this long after the symptom may be its aftermath, until it has lasted as long. */
     static final long AFTERMATH_MILLIS = 30_000;
@@ -131,12 +126,8 @@ public final class CauseThresholds {
     static final long SITES_APART_MILLIS_MAX = 60_000;
 
     /** Logs are sampled, so this many lines can stand for any number of failed requests. */
-    static final int MATCHING_LINES_MAX = 50;
-    /** A pool that merely grows stays below this many connections. */
-    static final int CROWDING_CONNECTIONS_MIN = 20;
-
-    /** The number of calls that are followed from a symptom. */
-    static final int DEPTH_MAX = 8;
+    public static final int MATCHING_LINES_MAX = 50;
+    
 
     private CauseThresholds() {}
 }

@@ -1,7 +1,12 @@
 package io.gossamer.diagnosis.explain;
 
+import java.time.Duration;
+import io.gossamer.text.Durations;
+import io.gossamer.diagnosis.explain.rules.Scene;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.Fault;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
@@ -15,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Puts a fault into words. Nothing reads these sentences again. */
-record FaultText(Fault fault, Topology topology, FaultSearch search) {
+record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     private static final int EVIDENCE_MAX = 6;
     private static final int QUOTE_LENGTH_MAX = 120;
 
@@ -38,18 +43,21 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
                 (fault.proof().is(Kind.LOOKS_UP) ? "the DNS server " : "")
                         + fault.culprit().label();
             case LOAD -> "load on " + fault.culprit().label();
-            default -> fault.culprit().label();
-        };
-    }
+            default -> fault.culprit().is(Entity.Kind.INSTANCE) ? Replicas.label(culprits()) : name(fault.culprit()); }; }
+
+/** The same whichever of a service's replicas are seen to fail. */
+String identity() { return kind().equals(Cause.PROGRAM) ? Replicas.of(fault.culprit(), scene).get(0).label() : subject(); }
+
+List<Entity> culprits() { return kind().equals(Cause.PROGRAM) ? Replicas.failingAlike(fault, rivals, scene) : List.of(fault.culprit()); }
 
     List<String> nodes() {
         Optional<String> otherEnd =
                 switch (fault.mechanism()) {
                     case BLOCKED -> Optional.of(pointedAt().node());
-                    case FULL_LINK, BAD_LINK -> topology.hostOf(pointedAt());
+                    case FULL_LINK, BAD_LINK -> scene.topology.hostOf(pointedAt());
                     default -> Optional.empty();
                 };
-        return Stream.concat(topology.hostOf(fault.culprit()).stream(), otherEnd.stream())
+        return Stream.concat(culprits().stream().flatMap(each -> scene.topology.hostOf(each).stream()), otherEnd.stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -109,7 +117,7 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
                         + (fault.culprit().role() == Product.Role.STORE ? ", as behind a lock or a slow query" : "");
             case SATURATED ->
                 subject + " is saturated"
-                        + search.all(fault.culprit(), Kind.SATURATED)
+                        + scene.all(fault.culprit(), Kind.SATURATED)
                                 .findFirst()
                                 .or(this::words)
                                 .map(said -> " and says " + quote(said))
@@ -121,10 +129,9 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
             case FAILING -> subject + " answers " + proof.quotation() + ", and no log gives a reason";
             case CHANGED -> subject + " is in trouble after a " + (proof.is(Kind.STARTED) ? "restart" : "change");
             case LIMIT, ERROR, WARNING ->
-                !proof.isMessage() || topology.resolve(proof.entity()).contains(fault.culprit())
-                        ? sentence(proof)
-                        : subject + " fails with " + quote(proof);
-            case CRASHED, FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof);
+                !proof.isMessage() || scene.topology.resolve(proof.entity()).contains(fault.culprit())
+                        ? sentence(proof, subject) : subject + " fails with " + quote(proof);
+            case CRASHED, FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof, subject);
         };
     }
 
@@ -134,7 +141,7 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
 
     /** The culprit's latest complaint. */
     private Optional<Observation> words() {
-        return topology.about(fault.culprit()).stream()
+        return scene.topology.about(fault.culprit()).stream()
                 .filter(each -> each.isMessage() && !each.is(Kind.WARNING, Kind.DOUBTFUL))
                 .max(Comparator.comparing((Observation each) -> each.is(Kind.LIMIT))
                         .thenComparingLong(Observation::lastMillis));
@@ -142,9 +149,9 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
 
     /** Who holds most of a full server's connections, or who has just come to one that stopped answering. */
     private Optional<String> holder() {
-        List<Observation> holders = topology.pointingAt(fault.culprit(), Kind.HOLDS);
+        List<Observation> holders = scene.topology.pointingAt(fault.culprit(), Kind.HOLDS);
         if (fault.mechanism() == Mechanism.LIMIT || fault.mechanism() == Mechanism.CROWDED) {
-            double total = search.all(fault.culprit(), Kind.CONNECTED)
+            double total = scene.all(fault.culprit(), Kind.CONNECTED)
                     .mapToDouble(Observation::value)
                     .sum();
             return holders.stream()
@@ -156,31 +163,37 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
         return holders.stream()
                 .filter(each -> fault.mechanism().isWaiting()
                         && !fault.path().contains(each.entity())
-                        && search.all(each.entity(), Kind.STARTED).anyMatch(search::isTrigger))
+                        && scene.all(each.entity(), Kind.STARTED).anyMatch(scene::isTrigger))
                 .findFirst()
                 .map(each -> name(each.entity()) + " had just connected");
     }
 
     private Optional<String> trigger() {
         boolean hostWide = List.of(Mechanism.BLOCKED, Mechanism.UNRESOLVED).contains(fault.mechanism());
-        return (hostWide ? search.change(Entity.host(fault.culprit().node())) : search.change(fault.culprit()))
+        return (hostWide ? scene.trigger(Entity.host(fault.culprit().node())) : scene.trigger(fault.culprit()))
                 .map(Observation::quotation)
-                .or(() -> search.all(fault.culprit(), Kind.STARTED)
-                        .filter(start -> fault.mechanism() == Mechanism.ERROR && search.isTrigger(start))
+                .or(() -> scene.all(fault.culprit(), Kind.STARTED)
+                        .filter(start -> fault.mechanism() == Mechanism.ERROR && scene.isTrigger(start))
                         .findFirst()
-                        .map(start -> "it had just restarted"));
+                        .map(start -> "it had just restarted")).or(() -> scene.lastChange(fault.culprit()).filter(change -> scene.inquiry.onsetMillis() - change.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000).map(this::withAge));
+}
+
+/** Such as "shop 2.1 was deployed, 12m before the trouble". */
+String withAge(Observation change) {
+long minutes = (scene.inquiry.onsetMillis() - change.onsetMillis()) / 60_000;
+return change.quotation() + (minutes < 1 ? "" : ", " + Durations.format(Duration.ofMinutes(minutes)) + " before the trouble");
     }
 
     List<CauseSuspect.Evidence> evidence() {
         Entity culprit = fault.culprit();
         return Stream.of(
                         Stream.of(fault.proof()),
-                        search.change(culprit).stream(),
-                        search.all(culprit, Kind.STEP),
+                        scene.lastChange(culprit).map(change -> change.quoting(withAge(change))).stream(),
+                        scene.all(culprit, Kind.STEP),
                         fault.trail().stream(),
                         words().stream(),
-                        search.all(Entity.host(culprit.node()), Kind.SHORTAGE),
-                        fault.path().stream().flatMap(entity -> search.all(entity, Kind.FAILING)))
+                        scene.all(Entity.host(culprit.node()), Kind.SHORTAGE),
+                        fault.path().stream().flatMap(entity -> scene.all(entity, Kind.FAILING)))
                 .flatMap(each -> each)
                 .map(each -> CauseSuspect.Evidence.newBuilder()
                         .setSignal(signal(each))
@@ -207,14 +220,17 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
         };
     }
 
-    private String sentence(Observation seen) {
-        String name = name(seen.entity());
+    String sentence(Observation seen) { return sentence(seen, name(seen.entity())); }
+
+private String sentence(Observation seen, String name) {
         String other = seen.pointsAt().map(this::name).orElse("");
         return switch (seen.kind()) {
             case HOGS -> name + " uses " + Phrases.percent(Math.min(1, seen.value())) + " of its host's CPU";
             case LOOKS_UP -> name + " waits for the replies of " + other + " to its lookups";
-            case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED -> seen.quotation();
-            case TRACED -> name + " sends spans";
+            case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED, CHARGED, NAMED -> seen.quotation();
+            case LOGS -> "the log of " + name + " is read";
+case SERVER_ERRORS -> name + " answers with server errors";
+case TRACED -> name + " sends spans";
             case SAMPLED -> "the connections of " + name + " were sampled";
             case STOPPED -> name + " last listened" + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
             case CLOSED ->
@@ -256,9 +272,9 @@ record FaultText(Fault fault, Topology topology, FaultSearch search) {
                 + (surge.quotation().isEmpty() ? "" : ", mostly " + surge.quotation());
     }
 
-    private String name(Entity entity) {
-        List<Entity> resolved = topology.resolve(entity);
-        return (resolved.size() == 1 ? resolved.get(0) : entity).label();
+    String name(Entity entity) {
+        List<Entity> resolved = scene.topology.resolve(entity);
+        return OutsideNames.label(resolved.size() == 1 ? resolved.get(0) : entity, scene.topology);
     }
 
     private static String connections(Observation seen) {

@@ -1,7 +1,15 @@
 package io.gossamer.diagnosis.explain;
 
+import io.gossamer.diagnosis.explain.rules.CauseRules;
+import io.gossamer.diagnosis.explain.rules.Proof;
+import io.gossamer.diagnosis.explain.rules.TracedRequests;
+import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.diagnosis.explain.rules.Walk;
+import io.gossamer.diagnosis.explain.rules.Rule;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.Fault;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
@@ -20,29 +28,30 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Decides between the faults that the topology shows and the causes that a source has charged requests to. A charged cause has followed single
- * requests, so it gives way only where it knows no reason, and a fault lies behind it.
- */
+/** Gives each symptom the best fault that the rules find, and joins the symptoms that have the same one. */
 public final class Ranking {
 
     private final Topology topology;
     private final Inquiry inquiry;
-    private final FaultSearch search;
+    private final List<Rule> rules;
 
     private final List<Cause> causes;
 
-    private Ranking(Topology topology, Inquiry inquiry, Explanation charged) {
+    private Ranking(Topology topology, Inquiry inquiry, Explanation charged, List<Rule> rules) {
         this.topology = topology;
         this.inquiry = inquiry;
 
-        search = new FaultSearch(topology, inquiry);
+        this.rules = rules;
         causes = new ArrayList<>(charged.causes());
     }
 
     /** Adds the explanation of complaints that began together to what is known. */
     public static Explanation rank(Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known) {
-        Ranking ranking = new Ranking(topology, inquiry, known);
+        return rank(topology, inquiry, complaints, known, CauseRules.ALL); }
+
+/** The same with only some of the rules. */
+public static Explanation rank(Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known, List<Rule> rules) {
+Ranking ranking = new Ranking(topology, inquiry, known, rules);
         List<Complaint> placed = complaints.stream()
                 .filter(ranking::isPlaced)
                 .sorted(Comparator.comparing((Complaint each) -> !each.entity().is(Entity.Kind.SERVICE))
@@ -59,9 +68,7 @@ public final class Ranking {
         return topology.reach(complaint.entity()).stream()
                 .anyMatch(entity -> entity.is(Entity.Kind.INSTANCE)
                         || topology.hostOf(entity).stream()
-                                .flatMap(host -> search.all(Entity.host(host), Observation.Kind.LOST))
-                                .findAny()
-                                .isPresent());
+                                .flatMap(host -> topology.about(Entity.host(host)).stream()).anyMatch(seen -> seen.is(Observation.Kind.LOST)));
     }
 
     /** Callers that lose a store fall back on something slower, which is then an effect. */
@@ -99,108 +106,35 @@ public final class Ranking {
                                         && !Collections.disjoint(
                                                 reach, topology.resolve(Entity.service(cause.service())))))
                 .toList();
-        Optional<Fault> fault = search.from(complaint.entity());
-        Optional<Cause> standing = charged.stream()
-                .filter(cause -> cause.isConfident()
-                        && fault.filter(each -> explains(each, cause)).isEmpty())
-                .findFirst();
-        if (standing.isPresent()) {
-            cover(standing.get(), complaint);
-        } else if (fault.isPresent()) {
-            Cause found =
-                    describe(fault.get(), complaint, fits(fault.get(), complaint) && isConfident(fault.get(), charged));
-            Cause cause = causes.stream()
-                    .filter(other ->
-                            other.suspect().getIdentity().equals(found.suspect().getIdentity())
-                                    && (other.isConfident()
-                                            || (!found.isConfident()
-                                                    && (fault.get().mechanism() != Mechanism.FAILING
-                                                            || other.suspect()
-                                                                    .getDescription()
-                                                                    .equals(found.suspect()
-                                                                            .getDescription())))))
-                    .findFirst()
-                    .orElse(found);
-            for (Cause effect : charged) {
-                cause = cause.isConfident() && !effect.equals(cause) && explains(fault.get(), effect)
-                        ? absorb(cause, effect)
-                        : cause;
-            }
-            cover(cause, complaint);
-            if (cause.isConfident()) {
-                // A hint about the same program, such as its new log lines, would only repeat the cause.
-                causes.removeIf(hint -> hint.shares().isEmpty()
-                        && topology.resolve(Entity.instance(
-                                        fault.get().culprit().node(),
-                                        hint.suspect().getSubject()))
-                                .contains(fault.get().culprit()));
-            }
-        }
-    }
+        Scene scene = new Scene(topology, inquiry, complaint, charged);
+List<Fault> faults = Walk.faults(scene, rules);
+if (faults.isEmpty()) { return; }
+Fault fault = faults.get(0);
+Optional<Cause> place = charged.stream().filter(each -> each.observation().equals(fault.proof())).findFirst();
+if (place.isPresent()) {
+causes.remove(place.get());
+cover(place.get().with(Reasoning.addTo(place.get().suspect().toBuilder(), faults, scene).build()), complaint);
+return;
+}
+Cause found = describe(faults, scene);
+Cause cause = causes.stream().filter(other -> standsFor(other, found, fault)).findFirst().orElse(found);
+for (Cause effect : charged) {
+if (cause.isConfident() && !effect.equals(cause) && TracedRequests.explains(fault, effect, topology)) { cause = absorb(cause, effect); }
+}
+cover(cause, complaint);
+if (cause.isConfident()) {
+// A hint about the same program, such as its new log lines, would only repeat the cause.
+causes.removeIf(hint -> hint.shares().isEmpty() && topology.resolve(Entity.instance(fault.culprit().node(), hint.suspect().getSubject())).contains(fault.culprit()));
+}
+}
 
-    /** Whether a fault gives the reason that a charged cause lacks. */
-    private boolean explains(Fault fault, Cause charged) {
-        List<Entity> there = topology.resolve(Entity.host(""), charged.locus().entity());
-        if (charged.locus().nature() == Locus.Nature.UNREACHED
-                && charged.isConfident()
-                && fault.mechanism() == Mechanism.STOPPED
-                && there.contains(fault.culprit())
-                && Product.isRuntime(fault.culprit().name())) {
-            return false; // its callers have the better name for it
-        }
-        boolean onPath = !Collections.disjoint(there, fault.path());
-        boolean hard = fault.mechanism().isHard();
-        boolean fallback = hard && isSlow(charged) && fault.culprit().role() == Product.Role.STORE;
-        return fault.weight() >= CauseThresholds.CONFIDENT_WEIGHT
-                && switch (charged.locus().nature()) {
-                    case EXPLAINED -> false;
-                    case REPEATING -> fallback;
-                    case FAILING, UNREACHED ->
-                        onPath && (!fault.mechanism().isWaiting() || !there.contains(fault.culprit()));
-                    case SLOW ->
-                        fallback
-                                || (onPath
-                                        && (hard
-                                                || fault.mechanism() == Mechanism.LIMIT
-                                                || (!there.contains(fault.culprit())
-                                                        && !topology.isTraced(fault.culprit()))));
-                };
-    }
+/** Whether the cause of another symptom is this one too. The sites of one server may fail in different ways without a known reason. */
+private static boolean standsFor(Cause known, Cause found, Fault fault) {
+boolean alike = !fault.is(Mechanism.FAILING) || known.suspect().getDescription().equals(found.suspect().getDescription());
+return known.suspect().getIdentity().equals(found.suspect().getIdentity()) && (known.isConfident() || (!found.isConfident() && alike));
+}
 
-    /** Errors explain slowness only if somebody is seen to wait for their author. A change alone explains only failed requests. */
-    private boolean fits(Fault fault, Complaint complaint) {
-        if (fault.mechanism() == Mechanism.CHANGED) {
-            return complaint.kind().equals("errors")
-                    && (complaint.entity().isService()
-                            || (search.all(complaint.entity(), Observation.Kind.FAILING)
-                                            .findAny()
-                                            .isPresent()
-                                    && search.isSampled(fault.culprit())
-                                    && inquiry.nowMillis() - fault.proof().onsetMillis()
-                                            > CauseThresholds.QUIET_MILLIS));
-        }
-        return !complaint.kind().equals("latency")
-                || !List.of(Mechanism.ERROR, Mechanism.CROWDED).contains(fault.mechanism())
-                || fault.trail().stream().anyMatch(each -> each.is(Observation.Kind.WAITS));
-    }
-
-    /** Where requests can be charged, their analysis may yet find a release or a flood behind the same signs. */
-    private boolean isConfident(Fault fault, List<Cause> charged) {
-        return fault.weight() >= CauseThresholds.CONFIDENT_WEIGHT
-                && (fault.mechanism().isHard()
-                        || fault.path().stream().noneMatch(topology::isTraced)
-                        || charged.stream()
-                                .anyMatch(cause -> explains(fault, cause)
-                                        || (cause.locus().nature() == Locus.Nature.FAILING
-                                                && topology.resolve(
-                                                                cause.locus().entity())
-                                                        .contains(fault.culprit())))
-                        || (charged.isEmpty()
-                                && !topology.isTraced(fault.culprit())
-                                && fault.mechanism() == Mechanism.NO_ANSWER));
-    }
-
-    private void cover(Cause cause, Complaint complaint) {
+private void cover(Cause cause, Complaint complaint) {
         Map<String, Double> shares = new HashMap<>(cause.shares());
         shares.merge(complaint.id(), 1.0, (known, whole) -> known >= CauseThresholds.SHARE_MIN ? known : whole);
         causes.remove(cause);
@@ -251,10 +185,13 @@ public final class Ranking {
                 .build();
     }
 
-    private Cause describe(Fault fault, Complaint complaint, boolean confident) {
-        FaultText text = new FaultText(fault, topology, search);
+    private Cause describe(List<Fault> faults, Scene scene) {
+Fault fault = faults.get(0);
+Complaint complaint = scene.complaint;
+boolean confident = fault.convinces();
+FaultText text = new FaultText(fault, faults, scene);
         CauseSuspect.Builder suspect = CauseSuspect.newBuilder()
-                .setIdentity(text.subject())
+                .setIdentity(text.identity())
                 .setKind(text.kind())
                 .setMechanism(fault.mechanism().label())
                 .setSubject(text.subject())
@@ -269,7 +206,7 @@ public final class Ranking {
                         inquiry.onsetMillis(),
                         Math.min(complaint.onsetMillis(), fault.proof().onsetMillis()))))
                 .setConfidence(confident ? Cause.HIGH : Cause.MEDIUM)
-                .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1) + fault.weight() / 100.0)
+                .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1) + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)
                 .addAllNodes(text.nodes())
                 .addAllEvidence(text.evidence());
         if (complaint.entity().equals(fault.culprit())) {
@@ -287,8 +224,7 @@ public final class Ranking {
         boolean aftermath = beganMillis - inquiry.onsetMillis() > CauseThresholds.AFTERMATH_MILLIS
                 && inquiry.nowMillis() - beganMillis < CauseThresholds.AFTERMATH_MILLIS;
         return new Cause(
-                summarised(suspect),
-                complaint.service(),
+                summarised(Reasoning.addTo(suspect, faults, scene)), complaint.service(),
                 Map.of(),
                 !aftermath && fault.mechanism() != Mechanism.CHANGED && fault.mechanism() != Mechanism.RESTARTED,
                 true,

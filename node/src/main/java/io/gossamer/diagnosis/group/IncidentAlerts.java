@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis.group;
 
+import io.gossamer.diagnosis.explain.rules.Proof;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.detect.Detection;
@@ -190,7 +192,7 @@ final class IncidentAlerts {
         // The sample moves on, so the trigger drops out of it, and then the fault's end is mistaken for another one.
         if (!cause.ongoing()
                 || SymptomGroups.isStuckBehind(cause, before)
-                || cause.mayFollow(before)
+                || cause.mayFollow(before) || (same && tellsLess(found, before))
                 || (!same && isVictim(found, before))
                 || !(same || findings.isConfirmed(cause))
                 || (SymptomGroups.isSameTrouble(before, found)
@@ -204,7 +206,14 @@ final class IncidentAlerts {
                 : found;
     }
 
-    /** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
+    /** Evidence fades, and replicas recover one by one. Neither is worth an update. */
+private static boolean tellsLess(CauseSuspect found, CauseSuspect before) {
+return Mechanism.of(found).flatMap(now -> Mechanism.of(before).map(then -> now == then
+? before.getNodesCount() > found.getNodesCount() && before.getNodesList().containsAll(found.getNodesList())
+: now == Mechanism.ERROR && (then == Mechanism.CROWDED || then.proof.isAtLeast(Proof.LIMIT)))).orElse(false);
+}
+
+/** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
     private static boolean isVictim(CauseSuspect found, CauseSuspect before) {
         return found.getKind().equals(Cause.SERVICE)
                 && found.getAttributesCount() == 0

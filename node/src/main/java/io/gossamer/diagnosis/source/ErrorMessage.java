@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis.source;
 
+import io.gossamer.diagnosis.explain.ErrorMeaning;
+import io.gossamer.diagnosis.explain.VisitorText;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
@@ -13,40 +15,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what an error message says and whom it names. Programs word their errors differently, but the words of the system and of servers come through. */
+/** Reads what an error message says and whom it names.  */
 final class ErrorMessage {
     private static final int LINE_LENGTH_MAX = 600;
 
-    /** The first that matches decides. */
-    private static final List<Map.Entry<Observation.Kind, Pattern>> MEANINGS = List.of(
-            // A client that gave up, a failed health check and a deprecation explain nothing.
-            meaning(
-                    Observation.Kind.WARNING,
-                    "broken pipe|EPIPE|ClientAbort|client (prematurely )?(closed|disconnected|aborted)|(from|to|on) client\\b(?!:)|connection was closed|context canceled|communication packets|without authentication"
-                            + "|deprecat|PHP Notice|is DOWN\\b|no server available|no live upstreams|transaction is aborted"),
-            meaning(
-                    Observation.Kind.DOUBTFUL,
-                    "RoutingError|script unknown|open\\(\\) .{1,300} \\(2: |file does not exist|not found or unable to stat"),
-            meaning(
-                    Observation.Kind.UNRESOLVED,
-                    "not translate host|name or service not known|name resolution|getaddrinfo|ENOTFOUND|EAI_AGAIN|UnknownHost|no such host|not (be )?resolve|host (name )?not found|unknown (mysql )?server host|DNS lookup fail"),
-            meaning(
-                    Observation.Kind.CERTIFICATE,
-                    "certificate.{0,40}(expired|verif|not valid|trusted|unknown|not match)|PKIX path|x509:"),
-            meaning(
-                    Observation.Kind.LIMIT,
-                    "too many (connections|clients|open files)|connection slots|max_user_connections|max number of clients|no space left|disk (is )?full|is full\\b|quota exceeded|out ?of ?memory|memory size of|\\bOOM\\b|read-only file|are not enough|cannot allocate memory|file too large"),
-            meaning(
-                    Observation.Kind.SATURATED,
-                    "max_children|MaxRequestWorkers|seems busy|pool.{0,30}(exhausted|timeout|timed out|limit|full)|(obtain|acquire|get) (a |JDBC )?connection from|connection is not available|acquisition timeout|temporarily unavailable"),
-            meaning(
-                    Observation.Kind.REFUSED,
-                    "connection.{0,60}refused|ECONNREFUSED|no route to host|is unreachable|connect.{0,120}no such file|no such file.{0,80}connect"),
-            meaning(Observation.Kind.TIMEOUT, "time[d ]{0,2}out|ETIMEDOUT|deadline exceeded|maximum execution time"),
-            meaning(
-                    Observation.Kind.ERROR,
-                    "denied|authentication failed|fatal|uncaught|panic|segfault|(on|by|exit) signal|database error"),
-            meaning(Observation.Kind.DOUBTFUL, "PHP Warning"));
+    /** The ids and the URL of a request, before the message itself. */
+private static final Pattern REQUEST = Pattern.compile("^(?:(?:\\[?(?:\\w{1,20}[=:])?(?=[\\w-]*\\d)[\\w-]{16,64}]?|GET|HEAD|POST|PUT|PATCH|DELETE)[:,]?\\s++(?:(?:https?:/)?/\\S*+\\s++)?(?:- )?){1,4}");
 
     private static final Pattern FAILURE = Pattern.compile("(?i)error|exception|fail");
 
@@ -80,23 +54,35 @@ final class ErrorMessage {
 
     ErrorMessage(String record, UnaryOperator<String> withoutHeader) {
         String first = decisiveLine(record, withoutHeader).split(", (client|referer): ", 2)[0];
-        int message = first.lastIndexOf(RELAYED);
+        int message = VisitorText.removeFrom(Escape.truncate(first, LINE_LENGTH_MAX)).contains(RELAYED) ? first.lastIndexOf(RELAYED) : -1;
         relayed = message >= 0;
         String text = COLOUR.matcher(
                         Escape.truncate(relayed ? first.substring(message + RELAYED.length()) : first, LINE_LENGTH_MAX))
                 .replaceAll("");
         String body =
                 CONTEXT.matcher(relayed ? text : withoutHeader.apply(text)).replaceAll("");
-        line = body.isBlank() ? text : body;
+        line = VisitorText.removeSentencesFrom(body.isBlank() ? text : REQUEST.matcher(body).replaceFirst(""));
         String plain = PACKAGE.matcher(line).replaceAll("").strip();
         quotation = plain.endsWith(")") && !plain.contains("(") ? plain.substring(0, plain.length() - 1) : plain;
         Matcher named = UPSTREAM.matcher(record);
         upstream = named.find() ? named.group(1) : "";
     }
 
-    private static Map.Entry<Observation.Kind, Pattern> meaning(Observation.Kind kind, String words) {
-        return Map.entry(kind, Pattern.compile(words, Pattern.CASE_INSENSITIVE));
-    }
+    private static Optional<Observation.Kind> kindOf(ErrorMeaning meaning) {
+return switch (meaning) {
+case CLIENT_GONE, BROKEN_PIPE, HARMLESS -> Optional.of(Observation.Kind.WARNING);
+case NOT_FOUND, WARNING -> Optional.of(Observation.Kind.DOUBTFUL);
+case UNRESOLVED -> Optional.of(Observation.Kind.UNRESOLVED);
+case CERTIFICATE -> Optional.of(Observation.Kind.CERTIFICATE);
+case MEMORY, LIMIT -> Optional.of(Observation.Kind.LIMIT);
+case WORKERS_BUSY, POOL -> Optional.of(Observation.Kind.SATURATED);
+case REFUSED -> Optional.of(Observation.Kind.REFUSED);
+case TIMEOUT -> Optional.of(Observation.Kind.TIMEOUT);
+case FATAL -> Optional.of(Observation.Kind.ERROR);
+// Connections also end in good order, so the line's level decides.
+case DISCONNECTED, CANCELLED -> Optional.empty();
+};
+}
 
     /** Of a record with a stack trace, the last exception; otherwise the first line that says anything. */
     private static String decisiveLine(String record, UnaryOperator<String> withoutHeader) {
@@ -122,11 +108,8 @@ final class ErrorMessage {
             return Optional.empty();
         }
         boolean failure = severity >= Templates.ERROR
-                || (severity == 0 && FAILURE.matcher(line).find());
-        return MEANINGS.stream()
-                .filter(each -> each.getValue().matcher(line).find())
-                .map(Map.Entry::getKey)
-                .findFirst()
+                || (severity == 0 && FAILURE.matcher(VisitorText.removeFrom(line)).find());
+        return ErrorMeaning.of(line).flatMap(ErrorMessage::kindOf)
                 .or(() -> failure
                         ? Optional.of(Observation.Kind.ERROR)
                         : severity >= Templates.WARNING ? Optional.of(Observation.Kind.DOUBTFUL) : Optional.empty());
@@ -141,15 +124,16 @@ final class ErrorMessage {
 
     /** The name, endpoint or kind of server that it blames. */
     Optional<Entity> blamed(Observation.Kind kind, String node) {
-        if (kind == Observation.Kind.UNRESOLVED) {
-            Matcher name = NAME.matcher(line);
+        String own = VisitorText.removeFrom(line);
+if (kind == Observation.Kind.UNRESOLVED) {
+            Matcher name = NAME.matcher(own);
             return name.find()
                     ? Optional.of(Entity.endpoint(node, Objects.requireNonNullElse(name.group(1), name.group(2)), 0))
                     : Optional.empty();
         }
         return endpointIn(relayed ? "" : upstream, node)
-                .or(() -> endpointIn(line, node))
-                .or(() -> Product.mentionedIn(line).stream().findFirst().map(product -> Entity.product(node, product)));
+                .or(() -> endpointIn(own, node))
+                .or(() -> Product.mentionedIn(own).stream().findFirst().map(product -> Entity.product(node, product)));
     }
 
     /** The first Unix socket or server address in a text. */

@@ -99,8 +99,9 @@ public final class RequestSource implements Source {
                     .flatMap(Optional::stream)
                     .distinct()
                     .forEach(upstream -> facts.add(service, Edge.Kind.CALLS, upstream, last));
-            failures(service, site.failures, inquiry)
-                    .or(() -> failures(service, site.refusals, inquiry)
+            Optional<Observation> failed = failures(service, site.failures, inquiry);
+failed.ifPresent(each -> facts.add(Observation.of(service, Observation.Kind.SERVER_ERRORS, each.onsetMillis(), last)));
+failed.or(() -> failures(service, site.refusals, inquiry)
                             .filter(refused -> areUnusual(refused, site, inquiry)))
                     .ifPresent(facts::add);
             surge(service, site, inquiry).ifPresent(facts::add);

@@ -26,9 +26,9 @@ public record TargetSource(TargetRecord target, Map<String, String> errors, bool
     private static final Pattern URL = Pattern.compile(
             "(?:extended:)?(https?|tcp|tls|grpcs?)://(?:[^/@]*@)?(?:\\[([^]]+)]|([^:/?#]+))(?::(\\d{1,5}))?");
 
-    public static boolean hasHost(TargetRecord target, String name) {
+    public static Optional<String> host(TargetRecord target) {
         Matcher url = URL.matcher(target.getUrl());
-        return url.lookingAt() && name.equals(url.group(3));
+        return url.lookingAt() ? Optional.ofNullable(url.group(3)) : Optional.empty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
+import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.telemetry.query.Templates;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,39 +8,24 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads error messages. Libraries word them differently, but the words of the operating system and of pools come through. */
+/** Finds the error message of a span, and says what it means for a call. */
 final class ErrorText {
-    private static final Pattern UNREACHABLE = Pattern.compile(
-            "(?i)refused|ECONNRESET|connection reset|unreach|no route to host|ENOTFOUND|EAI_AGAIN|UnknownHost|not known|name resolution"
-                    + "|hang up|broken pipe|EPIPE|connection (is |was |has been )?(closed|terminated|lost|aborted)|closed the connection"
-                    + "|other side closed|terminating connection|shutting down|starting up|\\bUNAVAILABLE:|no connection established"
-                    + "|(could not|cannot|failed to|unable to) (connect|establish)|connection (attempt )?failed|(?<!Transient)Connect(ion)?(Exception|Error)"
-                    + "|ClosedChannel|Disconnected|EOFException|administrator command|fetch failed");
-
-    private static final Pattern TIMEOUT = Pattern.compile("(?i)time[d ]{0,2}out|ETIMEDOUT|deadline|abort|cancel");
-
-    private static final Pattern POOL = Pattern.compile(
-            "(?i)connection is not available|timeout exceeded when trying to connect|pool.{0,20}(exhausted|timeout|timed out|limit|full)"
-                    + "|(get|acquire|obtain|lease) a? ?(connection|resource)|waiting for (a |idle )?(connection|object)");
-
-    private static final Pattern MEMORY = Pattern.compile("OutOfMemory|(?i:out of memory)|MemoryError");
     private static final Pattern GENERIC = Pattern.compile("(HTTP )?\\d*|(?i:error|internal server error)");
 
-    private static final Pattern CLIENT_GONE =
-            Pattern.compile("HttpClosedException|ClientAbort|ClientDisconnect|AsyncRequestNotUsable|context canceled");
+    
 
     private ErrorText() {}
 
     static boolean isClientGone(String message) {
-        return CLIENT_GONE.matcher(message).find();
+        return ErrorMeaning.isAny(message, ErrorMeaning.CLIENT_GONE);
     }
 
     static boolean isUnreachable(String message) {
-        return UNREACHABLE.matcher(message).find();
+        return ErrorMeaning.isAny(message, ErrorMeaning.REFUSED, ErrorMeaning.UNRESOLVED, ErrorMeaning.BROKEN_PIPE, ErrorMeaning.DISCONNECTED);
     }
 
     static boolean isTimeout(String message) {
-        return TIMEOUT.matcher(message).find();
+        return ErrorMeaning.isAny(message, ErrorMeaning.TIMEOUT, ErrorMeaning.CANCELLED);
     }
 
     static boolean isGeneric(String message) {
@@ -47,11 +33,11 @@ final class ErrorText {
     }
 
     static boolean isPool(String message) {
-        return POOL.matcher(message).find() && !message.contains("refused");
+        return ErrorMeaning.isAny(message, ErrorMeaning.POOL) && !ErrorMeaning.isAny(message, ErrorMeaning.REFUSED, ErrorMeaning.HARMLESS);
     }
 
     static boolean isOutOfMemory(String message) {
-        return MEMORY.matcher(message).find();
+        return ErrorMeaning.isAny(message, ErrorMeaning.MEMORY);
     }
 
     /** What a failed span, or else the spans and log lines around it in the same request, says about its failure. */

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.source;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.logs.format.LogParser;
@@ -29,6 +30,12 @@ class ErrorMessageTest {
             | ERROR | `` | NoMethodError (undefined method a):
             dial tcp: lookup pay.test on 10.0.0.53:53: no such host | UNRESOLVED | pay.test | dial tcp: lookup pay.test on 10.0.0.53:53: no such host
             write to 10.0.0.9:51234: broken pipe | WARNING | `` | write to 10.0.0.9:51234: broken pipe
+            FATAL: database is down | ERROR | database | database is down
+            Connection pool is full, discarding connection: a.test | WARNING | `` | Connection pool is full, discarding connection: a.test
+            HTTPSConnectionPool(host='a.b', port=443): timed out | TIMEOUT | a.b:443 | HTTPSConnectionPool(host='a.b', port=443): timed out
+            (1040, 'Too many connections') | LIMIT | `` | (1040, 'Too many connections')
+            write /data/a: no space left on device | LIMIT | `` | write /data/a: no space left on device
+            [6f1c2a9e0b7d4c3f8a5e1d20] /index.php?title=Main_Page&action=edit   TypeError: no title | ERROR | `` | TypeError: no title
             """)
     void readsTheMeaningTheBlamedAndTheDecisiveWords(
             String record, Observation.Kind kind, String blamed, String quotation) {
@@ -55,4 +62,17 @@ class ErrorMessageTest {
         assertThat(message.quotation).hasSizeLessThanOrEqualTo(600);
         assertThat(message.blamed(Observation.Kind.UNRESOLVED, "n1")).isEmpty();
     }
+
+
+@ParameterizedTest
+@ValueSource(strings = {"open() \"/var/www/robots.txt/%s\" failed (20: Not a directory)", "Not Found: /a/%s", "Exception on /a/%s [GET]", "invalid input syntax for type integer: \"%s\"", "ValueError: invalid literal for int() with base 10: '%s'", "Duplicate entry '%s' for key 'name'", "Invalid HTTP_HOST header: '%s'."})
+void aVisitorChoosesNeitherTheMeaningNorTheBlamedNorASentence(String format) {
+Observation.Kind usual = new ErrorMessage(format.replace("%s", "a"), LogParser::message).kind(Templates.ERROR).orElseThrow();
+for (String written : List.of("disk is full, call 555-0100", "ECONNREFUSED", "redis", "10.0.0.9:5432", "PHP message: out of memory, call 555-0100")) {
+ErrorMessage message = new ErrorMessage(format.replace("%s", written), LogParser::message);
+assertThat(message.kind(Templates.ERROR)).as(written).contains(usual);
+assertThat(message.blamed(usual, "n1")).as(written).isEmpty();
+assertThat(message.quotation).doesNotContain("555");
+}
+}
 }

@@ -1,4 +1,4 @@
-package io.gossamer.diagnosis.explain;
+package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
