@@ -15,9 +15,11 @@ public interface Neighbourhood {
     Optional<String> nodeAt(String address);
 
     /** The DNS name of an address outside the mesh, if it is known in time. */
-default Optional<String> nameAt(String address) { return Optional.empty(); }
+    default Optional<String> nameAt(String address) {
+        return Optional.empty();
+    }
 
-String nameOf(NodeId node);
+    String nameOf(NodeId node);
 
     /** The parts of those nodes that answer in time. */
     List<TopologyPart> ask(Set<String> nodes, TopologyRequest request);

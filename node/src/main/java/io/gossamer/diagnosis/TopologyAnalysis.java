@@ -1,18 +1,14 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.explain.rules.CauseRules;
-import io.gossamer.text.HostNames;
-import java.util.stream.IntStream;
-import io.gossamer.topology.Observation;
-import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.explain.rules.CauseRules;
+import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.diagnosis.group.SymptomAlerts;
 import io.gossamer.diagnosis.source.ChangeSource;
 import io.gossamer.diagnosis.source.HostAlertSource;
@@ -24,11 +20,13 @@ import io.gossamer.proto.TopologyRequest;
 import io.gossamer.services.ServiceMonitor;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
+import io.gossamer.text.HostNames;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.topology.Topology;
 import java.time.Duration;
@@ -43,6 +41,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,26 +61,41 @@ public final class TopologyAnalysis {
 
     private static final int LOOKUPS_MAX = 4;
 
-private final Clock clock;
-private final Supplier<ControlView> control;
-private final ServiceMonitor monitor;
-private final Neighbourhood mesh;
-private final List<Rule> rules;
-private final OnsetTracker onsets = new OnsetTracker();
+    private final Clock clock;
+    private final Supplier<ControlView> control;
+    private final ServiceMonitor monitor;
+    private final Neighbourhood mesh;
+    private final List<Rule> rules;
+    private final OnsetTracker onsets = new OnsetTracker();
 
-public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) { this(clock, control, monitor, mesh, CauseRules.ALL); }
+    public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) {
+        this(clock, control, monitor, mesh, CauseRules.ALL);
+    }
 
-public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh, List<Rule> rules) {
-this.clock = clock; this.control = control; this.monitor = monitor; this.mesh = mesh; this.rules = rules; }
+    public TopologyAnalysis(
+            Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh, List<Rule> rules) {
+        this.clock = clock;
+        this.control = control;
+        this.monitor = monitor;
+        this.mesh = mesh;
+        this.rules = rules;
+    }
 
-ServiceMonitor monitor() { return monitor; }
+    ServiceMonitor monitor() {
+        return monitor;
+    }
 
     /** Extends what the spans explain of these open alerts. */
     Explanation explain(List<AlertRecord> alerts, Explanation charged) {
         Map<String, Symptom> symptoms =
                 monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a));
         List<AlertRecord> recent = alerts.stream()
-                .filter(alert -> !alert.hasFiringAt() || clock.wallMillis() - Math.max(alert.getPendingAt().getWallUnixMillis(), alert.getFiringAt().getWallUnixMillis()) < Inquiry.AGE_MILLIS_MAX)
+                .filter(alert -> !alert.hasFiringAt()
+                        || clock.wallMillis()
+                                        - Math.max(
+                                                alert.getPendingAt().getWallUnixMillis(),
+                                                alert.getFiringAt().getWallUnixMillis())
+                                < Inquiry.AGE_MILLIS_MAX)
                 .sorted(Comparator.comparing(alert -> !SymptomAlerts.isSymptom(alert)))
                 .limit(ALERTS_MAX)
                 .toList();
@@ -105,7 +119,13 @@ ServiceMonitor monitor() { return monitor; }
                     .map(alert -> complaint(alert, Optional.ofNullable(symptoms.get(SymptomAlerts.id(alert)))))
                     .toList();
             Inquiry inquiry = new Inquiry(
-                    complaints.stream().mapToLong(Complaint::onsetMillis).min().orElseThrow(), clock.wallMillis(), IntStream.range(0, open.size()).mapToLong(i -> OnsetTracker.earliestMillis(open.get(i), complaints.get(i).onsetMillis(), control.get(), clock.wallMillis())).min().orElseThrow());
+                    complaints.stream().mapToLong(Complaint::onsetMillis).min().orElseThrow(),
+                    clock.wallMillis(),
+                    IntStream.range(0, open.size())
+                            .mapToLong(i -> OnsetTracker.earliestMillis(
+                                    open.get(i), complaints.get(i).onsetMillis(), control.get(), clock.wallMillis()))
+                            .min()
+                            .orElseThrow());
             Facts facts = gather(inquiry, complaints, symptoms, charged.facts());
             LOG.debug("Observed since {}: {}", inquiry.onsetMillis(), facts.observations());
             Topology topology = new Topology(facts);
@@ -117,13 +137,15 @@ ServiceMonitor monitor() { return monitor; }
                     inquiry,
                     complaints.stream()
                             .filter(each -> !Collections.disjoint(reach, topology.reach(each.entity())))
-                            .toList(), explanation, rules);
+                            .toList(),
+                    explanation,
+                    rules);
         }
         return explanation;
     }
 
     private Complaint complaint(AlertRecord alert, Optional<Symptom> symptom) {
-        
+
         ServiceId service = SymptomAlerts.service(alert);
         Entity entity = SymptomAlerts.entity(alert);
         boolean slow = alert.getRule().equals(ServiceRule.LATENCY.ruleName)
@@ -187,14 +209,24 @@ ServiceMonitor monitor() { return monitor; }
                     .observe(inquiry, facts);
         }
         nameOutsiders(around, inquiry, facts);
-return facts; }
+        return facts;
+    }
 
-/** Only addresses that sockets show to be in trouble are looked up. One in a log line may be a stranger's. */
-private void nameOutsiders(Topology topology, Inquiry inquiry, Facts facts) {
-topology.observations().filter(each -> each.is(Observation.Kind.WAITS, Observation.Kind.UNANSWERED, Observation.Kind.KEEPS_OPEN)).flatMap(each -> each.pointsAt().stream())
-.filter(other -> HostNames.isAddress(other.name()) && topology.hostOf(other).isEmpty()).distinct().limit(LOOKUPS_MAX)
-.forEach(other -> mesh.nameAt(other.name()).ifPresent(name -> facts.add(Observation.of(other, Observation.Kind.NAMED, 0, inquiry.nowMillis()).quoting(name))));
-}
+    /** Only addresses that sockets show to be in trouble are looked up. One in a log line may be a stranger's. */
+    private void nameOutsiders(Topology topology, Inquiry inquiry, Facts facts) {
+        topology.observations()
+                .filter(each ->
+                        each.is(Observation.Kind.WAITS, Observation.Kind.UNANSWERED, Observation.Kind.KEEPS_OPEN))
+                .flatMap(each -> each.pointsAt().stream())
+                .filter(other -> HostNames.isAddress(other.name())
+                        && topology.hostOf(other).isEmpty())
+                .distinct()
+                .limit(LOOKUPS_MAX)
+                .forEach(other -> mesh.nameAt(other.name())
+                        .ifPresent(
+                                name -> facts.add(Observation.of(other, Observation.Kind.NAMED, 0, inquiry.nowMillis())
+                                        .quoting(name))));
+    }
 
     private void askAlongCalls(Set<String> wanted, Inquiry inquiry, Facts facts) {
         long began = clock.monotonicNanos();

@@ -1,7 +1,5 @@
 package io.gossamer.diagnosis;
 
-import java.util.function.Function;
-import io.gossamer.diagnosis.source.LogPresenceSource;
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.core.events.Topic;
@@ -49,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -102,10 +101,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         telemetry.hostLogs().subscribe(logs::add);
         telemetry.sentLogs().subscribe(logs::add);
         sources.add(new ExporterSource(node, series));
-        LogPresenceSource presence = sources.add(new LogPresenceSource(node));
-telemetry.hostLogs().subscribe(presence::add);
-telemetry.sentLogs().subscribe(presence::add);
-sources.add(new UnitSource(node, host::failedUnits));
+        sources.add(new UnitSource(node, host::failedUnits));
         sources.add(platform.source());
 
         alerting.evaluations().subscribe(picture -> {
@@ -134,18 +130,28 @@ sources.add(new UnitSource(node, host::failedUnits));
     }
 
     /** A target's name is the one that its users know. A reverse lookup often gives only the hosting provider's. */
-@Override
-public Optional<String> nameAt(String address) {
-long deadline = context.clock().monotonicNanos() + 1_000_000 * LOOKUP_MILLIS;
-return targets.stream().flatMap(target -> TargetSource.host(target).stream()).distinct().limit(NAMES_MAX / 2).takeWhile(name -> context.clock().monotonicNanos() < deadline).filter(name -> lookUp(name).contains(address)).findFirst()
-.or(() -> lookUp(address, TopologyModule::namesOf).stream().findFirst());
-}
+    @Override
+    public Optional<String> nameAt(String address) {
+        long deadline = context.clock().monotonicNanos() + 1_000_000 * LOOKUP_MILLIS;
+        return targets.stream()
+                .flatMap(target -> TargetSource.host(target).stream())
+                .distinct()
+                .limit(NAMES_MAX / 2)
+                .takeWhile(name -> context.clock().monotonicNanos() < deadline)
+                .filter(name -> lookUp(name).contains(address))
+                .findFirst()
+                .or(() -> lookUp(address, TopologyModule::namesOf).stream().findFirst());
+    }
 
-private List<String> lookUp(String name) {
-return !HostNames.isAddress(name) && targets.stream().anyMatch(target -> TargetSource.host(target).equals(Optional.of(name))) ? lookUp(name, TopologyModule::addressesOf) : List.of();
-}
+    private List<String> lookUp(String name) {
+        return !HostNames.isAddress(name)
+                        && targets.stream()
+                                .anyMatch(target -> TargetSource.host(target).equals(Optional.of(name)))
+                ? lookUp(name, TopologyModule::addressesOf)
+                : List.of();
+    }
 
-private synchronized List<String> lookUp(String name, Function<String, List<String>> resolver) {
+    private synchronized List<String> lookUp(String name, Function<String, List<String>> resolver) {
         long minute = context.clock().wallMillis() / 60_000;
         if (minute != namesMinute) {
             namesMinute = minute;
@@ -153,8 +159,7 @@ private synchronized List<String> lookUp(String name, Function<String, List<Stri
         }
         if (!names.containsKey(name)
                 && names.size() < NAMES_MAX
-                && names.values().stream().allMatch(CompletableFuture::isDone)
-                ) {
+                && names.values().stream().allMatch(CompletableFuture::isDone)) {
             CompletableFuture<List<String>> lookup = CompletableFuture.supplyAsync(
                     () -> resolver.apply(name), context.scheduler().lookups());
             names.put(name, lookup);
@@ -166,12 +171,16 @@ private synchronized List<String> lookUp(String name, Function<String, List<Stri
     }
 
     private static List<String> namesOf(String address) {
-try {
-return Stream.of(InetAddress.getByName(address).getCanonicalHostName()).filter(name -> !HostNames.isAddress(name)).toList();
-} catch (UnknownHostException unknown) { return List.of(); }
-}
+        try {
+            return Stream.of(InetAddress.getByName(address).getCanonicalHostName())
+                    .filter(name -> !HostNames.isAddress(name))
+                    .toList();
+        } catch (UnknownHostException unknown) {
+            return List.of();
+        }
+    }
 
-private static List<String> addressesOf(String name) {
+    private static List<String> addressesOf(String name) {
         try {
             return Stream.of(InetAddress.getAllByName(name))
                     .map(InetAddress::getHostAddress)

@@ -66,24 +66,29 @@ final class Absence {
         boolean unfed = producers.isEmpty()
                 ? !queue.isEmpty() && idleMillis > SymptomLimits.AGE_MILLIS_MAX / 2
                 : Collections.max(producers) + intervalMillis >= idleMillis;
-        Optional<String> reason =
-                unfed ? Optional.empty() : reason(process, silences.get(0).getHabit(), entry, !producers.isEmpty());
+        boolean worker = last.stream().allMatch(node -> node.requests().hasJobs());
+        Optional<String> reason = worker
+                ? stall(last, idleMillis)
+                : unfed ? Optional.empty() : reason(process, silences.get(0).getHabit(), entry, !producers.isEmpty());
         if (reason.isEmpty()) {
             return Assessment.UNKNOWN;
         }
-        String work = queue.isEmpty() ? "requests" : "messages";
+        String work = worker ? "finished jobs" : queue.isEmpty() ? "requests" : "messages";
         String name = subject.get();
         return new Assessment.Troubled(new Symptom(
                 ServiceRule.ABSENT,
                 id,
                 name,
                 name + " " + reason.get(),
-                AlertDetails.newBuilder().setAbsence(reason.get()).build(),
+                AlertDetails.newBuilder()
+                        .setAbsence(reason.get())
+                        .setJobs(worker)
+                        .build(),
                 unixMillis - idleMillis,
                 true,
                 true,
                 1,
-                entry,
+                entry || worker,
                 process,
                 last.stream()
                         .map(node -> new Symptom.Part(
@@ -97,6 +102,22 @@ final class Absence {
                                         node.requests().getSilence().getRequestsPerSecond()),
                                 List.of()))
                         .toList()));
+    }
+
+    /** A worker without jobs is idle, and one long job is no outage. */
+    private Optional<String> stall(List<NodeRequests> nodes, long idleMillis) {
+        int unfinished = nodes.stream()
+                .mapToInt(node -> node.requests().getJobs().getUnfinished())
+                .sum();
+        boolean stalled = idleMillis >= 2L * ServiceAlertConfig.WINDOW_INTERVALS * intervalMillis
+                && nodes.stream()
+                        .map(NodeRequests::requests)
+                        .allMatch(each -> each.getJobs().getUnfinished() > 0
+                                && each.getSilence().getHabit() != Silence.Habit.HABIT_QUIET);
+        return stalled
+                ? Optional.of("finishes no jobs (it holds " + unfinished + ", and the oldest is "
+                        + nodes.get(0).requests().getJobs().getOldestTask() + ")")
+                : Optional.empty();
     }
 
     /** Empty unless an entry service's requests have fallen on some nodes, and the others have not taken them over. */

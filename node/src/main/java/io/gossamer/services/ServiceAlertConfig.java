@@ -40,7 +40,12 @@ public record ServiceAlertConfig(
      * @param slowRatioSet the same of {@code slowRatio}
      */
     public record Thresholds(
-            double errorRatio, double slowRatio, Duration latency, boolean errorRatioSet, boolean slowRatioSet) {}
+            double errorRatio, double slowRatio, Duration latency, boolean errorRatioSet, boolean slowRatioSet) {
+        /** Many workers always fail some jobs, so only a rise or a majority counts unless the user has set a limit. */
+        Thresholds forJobs() {
+            return errorRatioSet ? this : new Thresholds(0.5, slowRatio, latency, false, slowRatioSet);
+        }
+    }
 
     private static final ConfigKey<Boolean> ENABLED = ConfigKey.of(
                     "tracing.alerts.enabled",

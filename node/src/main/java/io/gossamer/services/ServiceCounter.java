@@ -77,6 +77,9 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private final Map<String, Long> producedMillis = new HashMap<>(0);
     private final FailingOperations failingOperations = new FailingOperations();
     private final Refusals abandoned = new Refusals();
+    private final Rejections rejections;
+    private final UnfinishedJobs unfinishedJobs = new UnfinishedJobs();
+    private boolean logsJobs;
     private String consumes = "";
 
     /** Recent requests that were served, those of them that began a trace, and those that were messages. */
@@ -98,6 +101,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     ServiceCounter(ServiceId id, long stepMillis, long nowMillis) {
         this.id = id;
         this.stepMillis = stepMillis;
+        rejections = new Rejections(nowMillis);
         traffic = new TrafficWatch(stepMillis, nowMillis);
         steps = new CountRing(SymptomLimits.WINDOW_STEPS, stepMillis, nowMillis);
         slots = new CountRing(SymptomLimits.SLOTS, stepMillis * SymptomLimits.STEPS_PER_SLOT, nowMillis);
@@ -243,13 +247,22 @@ final class ServiceCounter implements ShareEvidence.Counts {
             OperationBaseline operation,
             ServiceAlertConfig.Thresholds thresholds,
             long nowMillis) {
+        if (logged.job().isPresent()) {
+            logsJobs = true;
+            unfinishedJobs.add(logged.job().get(), nowMillis);
+        } else {
+            roots++;
+        }
+        if (!logged.isFinished()) {
+            return;
+        }
         noteServed(nowMillis);
-        roots++;
         boolean gaveUp = logged.status() == LoggedRequest.ABANDONED;
         if (logged.status() < 400) {
             abandoned.addSuccess(nowMillis);
         }
-        boolean stray = !logged.hasOwnRoute() && (gaveUp || SpanOutcome.isRefusal(logged.status()));
+        boolean stray = rejections.isClientsOwn(logged, nowMillis)
+                || (!logged.hasOwnRoute() && (gaveUp || SpanOutcome.isRefusal(logged.status())));
         add(
                 new Request(
                         (gaveUp || stray) && abandoned.add(nowMillis),
@@ -322,7 +335,8 @@ final class ServiceCounter implements ShareEvidence.Counts {
     /** Moves on to the present. Returns whether the leader should hear of the service at once. */
     boolean advance(ServiceAlertConfig config, Processes processes, long nowMillis, long unixMillis) {
         moveTo(nowMillis);
-        ServiceAlertConfig.Thresholds thresholds = config.thresholds(id.name());
+        ServiceAlertConfig.Thresholds thresholds =
+                isWorker() ? config.thresholds(id.name()).forJobs() : config.thresholds(id.name());
         boolean troubled = false;
         for (ShareBaseline share : shares) {
             troubled |= share.test(this, thresholds, nowMillis, unixMillis);
@@ -335,6 +349,10 @@ final class ServiceCounter implements ShareEvidence.Counts {
         return (troubled && steps.sum(Field.COUNT) > 0)
                 || !silence.equals(earlier)
                 || (silence.isPresent() && traffic.idleMillis(nowMillis) < SymptomLimits.WINDOW_STEPS * stepMillis);
+    }
+
+    private boolean isWorker() {
+        return logsJobs && roots < 1;
     }
 
     private static boolean isOverLimit(Defect defect, CountRing counts, ServiceAlertConfig.Thresholds thresholds) {
@@ -453,6 +471,9 @@ final class ServiceCounter implements ShareEvidence.Counts {
             requests.addAllFailingOperations(failingOperations.describe(nowMillis));
             slowOperations.forEach(operation ->
                     requests.putSlowMillis(Templates.ofOperation(operation.name), (float) operation.slowMillis()));
+        }
+        if (isWorker()) {
+            requests.setJobs(unfinishedJobs.describe());
         }
         silence.ifPresent(requests::setSilence);
         traffic.volume.shortfall(nowMillis).ifPresent(requests::setShortfall);

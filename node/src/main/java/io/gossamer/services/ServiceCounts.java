@@ -22,12 +22,14 @@ final class ServiceCounts implements ShareEvidence.Counts {
     private final ServiceAlertConfig config;
     private final ServiceAlertConfig.Thresholds thresholds;
     private final long stepMillis;
+    private final boolean jobs;
 
     ServiceCounts(ServiceId id, List<NodeRequests> nodes, ServiceAlertConfig config) {
         this.id = id;
         this.nodes = nodes;
         this.config = config;
-        thresholds = config.thresholds(id.name());
+        jobs = nodes.stream().allMatch(node -> node.requests().hasJobs());
+        thresholds = jobs ? config.thresholds(id.name()).forJobs() : config.thresholds(id.name());
         stepMillis = config.step().toMillis();
     }
 
@@ -175,13 +177,19 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 .orElse(0);
         Loss loss = Loss.ofService(certainShare, lastingShare);
         String condition = String.format(
-                Locale.ROOT, "%.1f%% of %d requests to %s %s", 100 * share, Math.round(total), subject, rule.phrase);
+                Locale.ROOT,
+                "%.1f%% of %d %s %s %s",
+                100 * share,
+                Math.round(total),
+                jobs ? "jobs of" : "requests to",
+                subject,
+                rule.phrase);
         return new Symptom(
                 rule,
                 id,
                 subject,
                 condition + " in " + Durations.format(Duration.ofMillis(periods * periodMillis)),
-                AlertDetails.newBuilder().setCondition(condition).build(),
+                AlertDetails.newBuilder().setCondition(condition).setJobs(jobs).build(),
                 unixMillis - runMillis - leadMillis,
                 ripe,
                 overLimit,
@@ -195,7 +203,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
                                 periods * periodMillis,
                                 2 * config.window().toMillis())
                         : loss,
-                nodes.stream().anyMatch(node -> node.requests().getEntry()),
+                jobs || nodes.stream().anyMatch(node -> node.requests().getEntry()),
                 Silence.Process.PROCESS_UNKNOWN,
                 nodes.stream()
                         .filter(node -> node.requests().getCount() > 0
@@ -214,7 +222,8 @@ final class ServiceCounts implements ShareEvidence.Counts {
         return new Symptom.Part(
                 node.node(),
                 bad,
-                bad + " of " + (errors ? requests.getCount() : requests.getTimed()) + " requests " + rule.phrase,
+                bad + " of " + (errors ? requests.getCount() : requests.getTimed())
+                        + (requests.hasJobs() ? " jobs " : " requests ") + rule.phrase,
                 errors ? requests.getFailedTracesList() : requests.getSlowTracesList(),
                 requests.getSlowMillisMap());
     }

@@ -13,7 +13,7 @@ public record Inquiry(long onsetMillis, long nowMillis, long earliestMillis) {
     public static final long AGE_MILLIS_MAX = Duration.ofMinutes(10).toMillis();
 
     /** The slowest detection takes half an hour, and sources must also know what was usual before that. */
-public static final long HISTORY_MILLIS = Duration.ofHours(1).toMillis();
+    public static final long HISTORY_MILLIS = Duration.ofHours(1).toMillis();
 
     /** For a source whose data was already chosen by its time. */
     public static final Inquiry EVER = new Inquiry(0, Long.MAX_VALUE);
@@ -21,9 +21,11 @@ public static final long HISTORY_MILLIS = Duration.ofHours(1).toMillis();
     /** A cause precedes its symptoms by about a client's timeout. */
     private static final long LEAD_MILLIS = 15_000;
 
-    public Inquiry(long onsetMillis, long nowMillis) { this(onsetMillis, nowMillis, onsetMillis); }
+    public Inquiry(long onsetMillis, long nowMillis) {
+        this(onsetMillis, nowMillis, onsetMillis);
+    }
 
-/** What came before this counts as usual. */
+    /** What came before this counts as usual. */
     public long sinceMillis() {
         return earliestMillis - LEAD_MILLIS;
     }

@@ -83,20 +83,20 @@ public record Observation(
         /** This many of its requests failed, most of them as quoted. */
         FAILING,
         /** Its requests fail with a status from 500, which a missing file does not cause. */
-SERVER_ERRORS,
-/** It gets this many requests a second, mostly from the quoted client if there is one. */
+        SERVER_ERRORS,
+        /** It gets this many requests a second, mostly from the quoted client if there is one. */
         SURGE,
         /** A host has run out of a resource. */
         SHORTAGE,
         /** Its code or configuration changed. */
         CHANGED,
         /** Its log is being read. */
-LOGS,
-/** Spans show that bad requests begin here, as quoted. */
-CHARGED,
-/** An address outside the mesh has the quoted name. */
-NAMED,
-/** The quoted series moved to this value. */
+        LOGS,
+        /** Spans show that bad requests begin here, as quoted. */
+        CHARGED,
+        /** An address outside the mesh has the quoted name. */
+        NAMED,
+        /** The quoted series moved to this value. */
         STEP
     }
 

@@ -155,7 +155,7 @@ public final class Topology {
     }
 
     /** Whether a program has the other's name, or is the same product. */
-public static boolean isNamed(Entity instance, Entity other) {
+    public static boolean isNamed(Entity instance, Entity other) {
         return instance.name().replace('_', '-').equalsIgnoreCase(other.name().replace('_', '-'))
                 || (other.product().isPresent() && other.product().equals(instance.product()));
     }
@@ -388,10 +388,13 @@ public static boolean isNamed(Entity instance, Entity other) {
                 .toList();
     }
 
-    public Stream<Observation> observations() { return observed.values().stream().flatMap(List::stream); }
+    public Stream<Observation> observations() {
+        return observed.values().stream().flatMap(List::stream);
+    }
 
-/** The observations of one kind that point at an entity. */
-public List<Observation> pointingAt(Entity entity, Observation.Kind kind) { return observations()
+    /** The observations of one kind that point at an entity. */
+    public List<Observation> pointingAt(Entity entity, Observation.Kind kind) {
+        return observations()
                 .filter(each -> each.kind() == kind
                         && each.pointsAt()
                                 .filter(other -> resolve(other).contains(entity))

@@ -95,8 +95,10 @@ final class CauseLinks {
         LateFailureUpdates.add(alert, lateFailures(alert.getId()), now);
         CauseSuspect diagnosis = plan.diagnoses()
                 .getOrDefault(alert.getId(), plan.diagnoses().get(CausePlan.trouble(alert.getRule(), alert.getKey())));
-        if (diagnosis != null && diagnosis.getSerializedSize() > DIAGNOSIS_BYTES_MAX) { diagnosis = diagnosis.toBuilder().clearReasoning().build(); }
-if (diagnosis != null && diagnosis.getSerializedSize() <= DIAGNOSIS_BYTES_MAX) {
+        if (diagnosis != null && diagnosis.getSerializedSize() > DIAGNOSIS_BYTES_MAX) {
+            diagnosis = diagnosis.toBuilder().clearReasoning().build();
+        }
+        if (diagnosis != null && diagnosis.getSerializedSize() <= DIAGNOSIS_BYTES_MAX) {
             record(alert, diagnosis, now);
         }
     }

@@ -81,9 +81,9 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     String service = "";
 
     @Option(names = "--why", description = "Show the path to each cause, the runner-up and what could not be seen.")
-boolean why;
+    boolean why;
 
-@Mixin
+    @Mixin
     RangeOptions range = new RangeOptions();
 
     @Option(

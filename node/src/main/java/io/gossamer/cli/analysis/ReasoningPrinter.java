@@ -1,24 +1,32 @@
 package io.gossamer.cli.analysis;
 
-import io.gossamer.proto.CauseSuspect;
-import org.jspecify.annotations.NullMarked;
 import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Style;
+import io.gossamer.proto.CauseSuspect;
+import org.jspecify.annotations.NullMarked;
+
 /** Prints how a suspect was chosen. */
 @NullMarked
 public final class ReasoningPrinter {
-private ReasoningPrinter() {}
+    private ReasoningPrinter() {}
 
-public static void print(CauseSuspect suspect, Page page) {
-CauseSuspect.Reasoning reasoning = suspect.getReasoning();
-page.line(suspect.hasReasoning() ? "   Why:" : "   Why: the evidence above is all that was recorded for this suspect.");
-for (CauseSuspect.Reasoning.Step step : reasoning.getStepsList()) {
-page.line("     " + step.getFrom() + (step.getFrom().equals(step.getTo()) ? "" : " → " + step.getTo()) + (step.getEvidence().isEmpty() ? "" : ": " + step.getEvidence()));
-page.line(Style.Tone.FAINT, "       " + step.getStatement() + " (" + step.getRule() + ")");
-}
-reasoning.getAssumptionsList().forEach(text -> page.line("   Assumed: " + text + "."));
-reasoning.getDoubtsList().forEach(text -> page.line("   Unsure because " + text + "."));
-if (!reasoning.getRunnerUp().isEmpty()) { page.line("   Runner-up: " + reasoning.getRunnerUp() + ". It lost because " + reasoning.getLostBecause() + "."); }
-reasoning.getUnseenList().forEach(text -> page.line("   Not seen: " + text + "."));
-}
+    public static void print(CauseSuspect suspect, Page page) {
+        CauseSuspect.Reasoning reasoning = suspect.getReasoning();
+        page.line(
+                suspect.hasReasoning()
+                        ? "   Why:"
+                        : "   Why: the evidence above is all that was recorded for this suspect.");
+        for (CauseSuspect.Reasoning.Step step : reasoning.getStepsList()) {
+            page.line("     " + step.getFrom() + (step.getFrom().equals(step.getTo()) ? "" : " → " + step.getTo())
+                    + (step.getEvidence().isEmpty() ? "" : ": " + step.getEvidence()));
+            page.line(Style.Tone.FAINT, "       " + step.getStatement() + " (" + step.getRule() + ")");
+        }
+        reasoning.getAssumptionsList().forEach(text -> page.line("   Assumed: " + text + "."));
+        reasoning.getDoubtsList().forEach(text -> page.line("   Unsure because " + text + "."));
+        if (!reasoning.getRunnerUp().isEmpty()) {
+            page.line("   Runner-up: " + reasoning.getRunnerUp() + ". It lost because " + reasoning.getLostBecause()
+                    + ".");
+        }
+        reasoning.getUnseenList().forEach(text -> page.line("   Not seen: " + text + "."));
+    }
 }

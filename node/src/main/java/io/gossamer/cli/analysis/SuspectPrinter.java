@@ -39,7 +39,10 @@ public final class SuspectPrinter {
                                     ? ""
                                     : ", on " + String.join(", ", suspect.getNodesList())));
             if (i == 0 || (i < DETAILED_MAX && !weak)) {
-                printEvidence(suspect, page); if (why) { ReasoningPrinter.print(suspect, page); }
+                printEvidence(suspect, page);
+                if (why) {
+                    ReasoningPrinter.print(suspect, page);
+                }
             }
             page.blank();
         }

@@ -1,8 +1,8 @@
 package io.gossamer.cli.mcp;
 
-import io.gossamer.cli.analysis.ReasoningPrinter;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.cli.alerts.ShortAlertId;
+import io.gossamer.cli.analysis.ReasoningPrinter;
 import io.gossamer.cli.analysis.SuspectPrinter;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ReadVerb;
@@ -92,7 +92,10 @@ final class IncidentsQuery extends ReadVerb<ListIncidentsReply> {
                 CauseSuspect cause = incident.getCause();
                 page.line("   Cause: " + cause.getSubject() + " (" + cause.getKind() + ", " + cause.getConfidence()
                         + " confidence)");
-                SuspectPrinter.printEvidence(cause, page); if (!id.isEmpty() && cause.hasReasoning()) { ReasoningPrinter.print(cause, page); }
+                SuspectPrinter.printEvidence(cause, page);
+                if (!id.isEmpty() && cause.hasReasoning()) {
+                    ReasoningPrinter.print(cause, page);
+                }
             }
             printNotes(incident.getAlertsList(), page);
             printAlerts(incident.getAlertsList(), page);

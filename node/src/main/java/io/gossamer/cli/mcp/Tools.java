@@ -51,7 +51,8 @@ final class Tools {
                             + " it with a healthy time. Use it when no incident names a cause, or for a past time. It works best"
                             + " when the range starts where the trouble did.",
                     List.of(
-                            text("service", "Only causes within this service's requests."), flag("why", "Add the path to each cause, the runner-up and what could not be seen."),
+                            text("service", "Only causes within this service's requests."),
+                            flag("why", "Add the path to each cause, the runner-up and what could not be seen."),
                             since("5 minutes before until"),
                             UNTIL,
                             text("baseline_since", "Start of the healthy time. Default: just before the range."),

@@ -158,6 +158,9 @@ final class MeshSeries {
     void onLoggedRequests(List<LoggedRequest> requests) {
         Map<String, OutcomeSeries.Counts> batch = new LinkedHashMap<>();
         for (LoggedRequest request : requests) {
+            if (!request.isFinished()) {
+                continue;
+            }
             OutcomeSeries.Counts counts =
                     batch.computeIfAbsent(request.service(), absent -> new OutcomeSeries.Counts());
             counts.attempts++;

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.explain;
 
-import io.gossamer.topology.Observation;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.proto.CauseSuspect;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.topology.Observation;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
 import java.util.Map;
@@ -79,12 +79,13 @@ public record Cause(
     }
 
     /** What the spans have seen, for the rules. */
-public Observation observation() {
-long onset = Timestamps.toMillis(suspect.getOnset());
-return Observation.of(locus.entity(), Observation.Kind.CHARGED, onset, onset).quoting(suspect.getDescription());
-}
+    public Observation observation() {
+        long onset = Timestamps.toMillis(suspect.getOnset());
+        return Observation.of(locus.entity(), Observation.Kind.CHARGED, onset, onset)
+                .quoting(suspect.getDescription());
+    }
 
-public boolean isConfident() {
+    public boolean isConfident() {
         return suspect.getConfidence().equals(HIGH);
     }
 

@@ -109,12 +109,8 @@ public final class CauseThresholds {
     /** A change that hurts no request is mentioned from this score on. A doubled time scores about 0.5. */
     public static final double DRIFT_SCORE_MIN = 0.3;
 
-    
-
     /** The score of a convincing fault lies above that of every charged cause. */
     public static final double CONFIDENT_SCORE = 15;
-
-    
 
     /** A message that has not recurred for this long, and for three of its usual gaps, is over. */
     public static final long QUIET_MILLIS = 12_000;
@@ -127,7 +123,6 @@ public final class CauseThresholds {
 
     /** Logs are sampled, so this many lines can stand for any number of failed requests. */
     public static final int MATCHING_LINES_MAX = 50;
-    
 
     private CauseThresholds() {}
 }

@@ -3,50 +3,67 @@ package io.gossamer.diagnosis.explain;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /**
  * What an error message can mean, in a log or a span. Programs word their errors differently, but the words of the system, of servers and of
  * pools come through. Where a message has several meanings, the earliest here is its main one.
  */
 @SuppressWarnings("ImmutableEnumChecker") // a pattern is immutable
 public enum ErrorMeaning {
-CLIENT_GONE("HttpClosedException|ClientAbort|ClientDisconnect|AsyncRequestNotUsable|context canceled|client (prematurely )?(closed|disconnected|aborted)"),
-/** It does not say which end left. */
-BROKEN_PIPE("broken pipe|EPIPE|connection was closed"),
-/** A deprecation, a failed health check, a limit that one client exceeds, or a mere effect. */
-HARMLESS("(from|to|on) client\\b(?!:)|communication packets|without authentication|deprecat|PHP Notice|Server \\S+/\\S+ is DOWN\\b|no server available|no live upstreams"
-+ "|transaction is aborted|discarding connection|limiting (requests|connections)"),
-NOT_FOUND("RoutingError|script unknown|(open|stat|realpath)\\(\\) .{1,300} \\((2|20|36): |file does not exist|not found or unable to stat"),
-UNRESOLVED("not translate host|(service|or) not known|name resolution|getaddrinfo|ENOTFOUND\\b|EAI_AGAIN|UnknownHost|no such host|not (be )?resolve|host (name )?not found"
-+ "|unknown (mysql )?server host|DNS lookup fail"),
-CERTIFICATE("certificate.{0,40}(expired|verif|not valid|trusted|unknown|not match)|PKIX path|x509:"),
-MEMORY("out ?of ?memory|MemoryError|memory size of|cannot allocate memory"),
-LIMIT("too many (connections|clients|open files)|connection slots|max_user_connections|max number of clients|no space left|disk full|(?<!pool )is full\\b|quota exceeded"
-+ "|\\bOOM\\b|read-only file|are not enough|file too large"),
-WORKERS_BUSY("max_children|MaxRequestWorkers|seems busy|temporarily unavailable"),
-REFUSED("connection.{0,60}refused|ECONNREFUSED|no route to host|is unreachable|connect.{0,120}no such file|no such file.{0,80}connect"),
-/** urllib3 puts "HTTPConnectionPool(host=…)" before any error. */
-POOL("pool(?!\\(host).{0,30}(exhausted|timeout|timed out|limit|full)|connection is not available|timeout exceeded when trying to connect|acquisition timeout"
-+ "|(get|acquire|obtain|lease) (a |JDBC )?(connection|resource) (from|after|within)|waiting for (a |idle )?(connection|object)"),
-TIMEOUT("time[d ]{0,2}out|ETIMEDOUT|deadline.exceeded|maximum execution time"),
-FATAL("denied|authentication failed|fatal|uncaught|panic|segfault|(on|by|exit) signal|database error"),
-WARNING("PHP Warning"),
-DISCONNECTED("refused|ECONNRESET|connection reset|unreach|hang up|connection (is |was |has been )?(closed|terminated|lost|aborted)|closed the connection"
-+ "|other side closed|terminating connection|shutting down|starting up|\\bUNAVAILABLE:|no connection established"
-+ "|(could not|cannot|failed to|unable to) (connect|establish)|connection (attempt )?failed|(?<!Transient)Connect(ion)?(Exception|Error)"
-+ "|ClosedChannel|Disconnected|EOFException|administrator command|fetch failed"),
-CANCELLED("deadline|abort|cancel");
+    CLIENT_GONE(
+            "HttpClosedException|ClientAbort|ClientDisconnect|AsyncRequestNotUsable|context canceled|client (prematurely )?(closed|disconnected|aborted)"),
+    /** It does not say which end left. */
+    BROKEN_PIPE("broken pipe|EPIPE|connection was closed"),
+    /** A deprecation, a failed health check, a limit that one client exceeds, or a mere effect. */
+    HARMLESS(
+            "(from|to|on) client\\b(?!:)|communication packets|without authentication|deprecat|PHP Notice|Server \\S+/\\S+ is DOWN\\b|no server available|no live upstreams"
+                    + "|transaction is aborted|discarding connection|limiting (requests|connections)"),
+    NOT_FOUND(
+            "RoutingError|script unknown|(open|stat|realpath)\\(\\) .{1,300} \\((2|20|36): |file does not exist|not found or unable to stat"),
+    UNRESOLVED(
+            "not translate host|(service|or) not known|name resolution|getaddrinfo|ENOTFOUND\\b|EAI_AGAIN|UnknownHost|no such host|not (be )?resolve|host (name )?not found"
+                    + "|unknown (mysql )?server host|DNS lookup fail"),
+    CERTIFICATE("certificate.{0,40}(expired|verif|not valid|trusted|unknown|not match)|PKIX path|x509:"),
+    MEMORY("out ?of ?memory|MemoryError|memory size of|cannot allocate memory"),
+    LIMIT(
+            "too many (connections|clients|open files)|connection slots|max_user_connections|max number of clients|no space left|disk full|(?<!pool )is full\\b|quota exceeded"
+                    + "|\\bOOM\\b|read-only file|are not enough|file too large"),
+    WORKERS_BUSY("max_children|MaxRequestWorkers|seems busy|temporarily unavailable"),
+    REFUSED(
+            "connection.{0,60}refused|ECONNREFUSED|no route to host|is unreachable|connect.{0,120}no such file|no such file.{0,80}connect"),
+    /** urllib3 puts "HTTPConnectionPool(host=…)" before any error. */
+    POOL(
+            "pool(?!\\(host).{0,30}(exhausted|timeout|timed out|limit|full)|connection is not available|timeout exceeded when trying to connect|acquisition timeout"
+                    + "|(get|acquire|obtain|lease) (a |JDBC )?(connection|resource) (from|after|within)|waiting for (a |idle )?(connection|object)"),
+    TIMEOUT("time[d ]{0,2}out|ETIMEDOUT|deadline.exceeded|maximum execution time"),
+    FATAL("denied|authentication failed|fatal|uncaught|panic|segfault|(on|by|exit) signal|database error"),
+    WARNING("PHP Warning"),
+    DISCONNECTED(
+            "refused|ECONNRESET|connection reset|unreach|hang up|connection (is |was |has been )?(closed|terminated|lost|aborted)|closed the connection"
+                    + "|other side closed|terminating connection|shutting down|starting up|\\bUNAVAILABLE:|no connection established"
+                    + "|(could not|cannot|failed to|unable to) (connect|establish)|connection (attempt )?failed|(?<!Transient)Connect(ion)?(Exception|Error)"
+                    + "|ClosedChannel|Disconnected|EOFException|administrator command|fetch failed"),
+    CANCELLED("deadline|abort|cancel");
 
-private final Pattern words;
+    private final Pattern words;
 
-ErrorMeaning(String words) { this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE); }
+    ErrorMeaning(String words) {
+        this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+    }
 
-public static Optional<ErrorMeaning> of(String message) { return first(message, values()); }
+    public static Optional<ErrorMeaning> of(String message) {
+        return first(message, values());
+    }
 
-/** Whether a message has one of these meanings, even if it is not its main one. */
-public static boolean isAny(String message, ErrorMeaning... meanings) { return first(message, meanings).isPresent(); }
+    /** Whether a message has one of these meanings, even if it is not its main one. */
+    public static boolean isAny(String message, ErrorMeaning... meanings) {
+        return first(message, meanings).isPresent();
+    }
 
-private static Optional<ErrorMeaning> first(String message, ErrorMeaning[] meanings) {
-String own = VisitorText.removeFrom(message);
-return Stream.of(meanings).filter(each -> each.words.matcher(own).find()).findFirst();
-}
+    private static Optional<ErrorMeaning> first(String message, ErrorMeaning[] meanings) {
+        String own = VisitorText.removeFrom(message);
+        return Stream.of(meanings)
+                .filter(each -> each.words.matcher(own).find())
+                .findFirst();
+    }
 }

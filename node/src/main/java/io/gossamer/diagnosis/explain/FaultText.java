@@ -1,18 +1,17 @@
 package io.gossamer.diagnosis.explain;
 
-import java.time.Duration;
-import io.gossamer.text.Durations;
-import io.gossamer.diagnosis.explain.rules.Scene;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.proto.CauseSuspect;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Fault;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.text.Durations;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
-import io.gossamer.topology.Topology;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -43,12 +42,20 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 (fault.proof().is(Kind.LOOKS_UP) ? "the DNS server " : "")
                         + fault.culprit().label();
             case LOAD -> "load on " + fault.culprit().label();
-            default -> fault.culprit().is(Entity.Kind.INSTANCE) ? Replicas.label(culprits()) : name(fault.culprit()); }; }
+            default -> fault.culprit().is(Entity.Kind.INSTANCE) ? Replicas.label(culprits()) : name(fault.culprit());
+        };
+    }
 
-/** The same whichever of a service's replicas are seen to fail. */
-String identity() { return kind().equals(Cause.PROGRAM) ? Replicas.of(fault.culprit(), scene).get(0).label() : subject(); }
+    /** The same whichever of a service's replicas are seen to fail. */
+    String identity() {
+        return kind().equals(Cause.PROGRAM)
+                ? Replicas.of(fault.culprit(), scene).get(0).label()
+                : subject();
+    }
 
-List<Entity> culprits() { return kind().equals(Cause.PROGRAM) ? Replicas.failingAlike(fault, rivals, scene) : List.of(fault.culprit()); }
+    List<Entity> culprits() {
+        return kind().equals(Cause.PROGRAM) ? Replicas.failingAlike(fault, rivals, scene) : List.of(fault.culprit());
+    }
 
     List<String> nodes() {
         Optional<String> otherEnd =
@@ -57,7 +64,8 @@ List<Entity> culprits() { return kind().equals(Cause.PROGRAM) ? Replicas.failing
                     case FULL_LINK, BAD_LINK -> scene.topology.hostOf(pointedAt());
                     default -> Optional.empty();
                 };
-        return Stream.concat(culprits().stream().flatMap(each -> scene.topology.hostOf(each).stream()), otherEnd.stream())
+        return Stream.concat(
+                        culprits().stream().flatMap(each -> scene.topology.hostOf(each).stream()), otherEnd.stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -130,7 +138,8 @@ List<Entity> culprits() { return kind().equals(Cause.PROGRAM) ? Replicas.failing
             case CHANGED -> subject + " is in trouble after a " + (proof.is(Kind.STARTED) ? "restart" : "change");
             case LIMIT, ERROR, WARNING ->
                 !proof.isMessage() || scene.topology.resolve(proof.entity()).contains(fault.culprit())
-                        ? sentence(proof, subject) : subject + " fails with " + quote(proof);
+                        ? sentence(proof, subject)
+                        : subject + " fails with " + quote(proof);
             case CRASHED, FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof, subject);
         };
     }
@@ -175,13 +184,18 @@ List<Entity> culprits() { return kind().equals(Cause.PROGRAM) ? Replicas.failing
                 .or(() -> scene.all(fault.culprit(), Kind.STARTED)
                         .filter(start -> fault.mechanism() == Mechanism.ERROR && scene.isTrigger(start))
                         .findFirst()
-                        .map(start -> "it had just restarted")).or(() -> scene.lastChange(fault.culprit()).filter(change -> scene.inquiry.onsetMillis() - change.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000).map(this::withAge));
-}
+                        .map(start -> "it had just restarted"))
+                .or(() -> scene.lastChange(fault.culprit())
+                        .filter(change -> scene.inquiry.onsetMillis() - change.onsetMillis()
+                                <= CauseThresholds.CHANGE_NANOS / 1_000_000)
+                        .map(this::withAge));
+    }
 
-/** Such as "shop 2.1 was deployed, 12m before the trouble". */
-String withAge(Observation change) {
-long minutes = (scene.inquiry.onsetMillis() - change.onsetMillis()) / 60_000;
-return change.quotation() + (minutes < 1 ? "" : ", " + Durations.format(Duration.ofMinutes(minutes)) + " before the trouble");
+    /** Such as "shop 2.1 was deployed, 12m before the trouble". */
+    String withAge(Observation change) {
+        long minutes = (scene.inquiry.onsetMillis() - change.onsetMillis()) / 60_000;
+        return change.quotation()
+                + (minutes < 1 ? "" : ", " + Durations.format(Duration.ofMinutes(minutes)) + " before the trouble");
     }
 
     List<CauseSuspect.Evidence> evidence() {
@@ -220,17 +234,19 @@ return change.quotation() + (minutes < 1 ? "" : ", " + Durations.format(Duration
         };
     }
 
-    String sentence(Observation seen) { return sentence(seen, name(seen.entity())); }
+    String sentence(Observation seen) {
+        return sentence(seen, name(seen.entity()));
+    }
 
-private String sentence(Observation seen, String name) {
+    private String sentence(Observation seen, String name) {
         String other = seen.pointsAt().map(this::name).orElse("");
         return switch (seen.kind()) {
             case HOGS -> name + " uses " + Phrases.percent(Math.min(1, seen.value())) + " of its host's CPU";
             case LOOKS_UP -> name + " waits for the replies of " + other + " to its lookups";
             case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED, CHARGED, NAMED -> seen.quotation();
             case LOGS -> "the log of " + name + " is read";
-case SERVER_ERRORS -> name + " answers with server errors";
-case TRACED -> name + " sends spans";
+            case SERVER_ERRORS -> name + " answers with server errors";
+            case TRACED -> name + " sends spans";
             case SAMPLED -> "the connections of " + name + " were sampled";
             case STOPPED -> name + " last listened" + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
             case CLOSED ->

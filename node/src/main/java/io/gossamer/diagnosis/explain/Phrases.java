@@ -117,14 +117,20 @@ public final class Phrases {
 
     /** What users lose by a symptom, such as "80% of requests to shop fail". */
     public static String loss(Symptom symptom) {
+        boolean jobs = symptom.details().getJobs();
         if (symptom.rule() == ServiceRule.ABSENT) {
-            return symptom.subject() + (symptom.share() < 1 ? " serves few requests" : " serves no requests");
+            return symptom.subject()
+                    + (jobs
+                            ? " finishes no jobs"
+                            : symptom.share() < 1 ? " serves few requests" : " serves no requests");
         }
         Loss loss = symptom.loss();
         return (loss.operation().isEmpty()
                         ? percent(symptom.share()) + " of"
                         : percent(loss.operationShare()) + " of " + name(loss.operation()))
-                + " requests to " + symptom.subject() + (symptom.rule() == ServiceRule.LATENCY ? " are slow" : " fail");
+                + (jobs ? " jobs of " : " requests to ")
+                + symptom.subject()
+                + (symptom.rule() == ServiceRule.LATENCY ? " are slow" : " fail");
     }
 
     public static String percent(double share) {

@@ -1,19 +1,18 @@
 package io.gossamer.diagnosis.explain;
 
-import io.gossamer.diagnosis.explain.rules.CauseRules;
-import io.gossamer.diagnosis.explain.rules.Proof;
-import io.gossamer.diagnosis.explain.rules.TracedRequests;
-import io.gossamer.diagnosis.explain.rules.Scene;
-import io.gossamer.diagnosis.explain.rules.Walk;
-import io.gossamer.diagnosis.explain.rules.Rule;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.proto.CauseSuspect;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.diagnosis.explain.rules.Fault;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.Proof;
+import io.gossamer.diagnosis.explain.rules.Rule;
+import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.diagnosis.explain.rules.TracedRequests;
+import io.gossamer.diagnosis.explain.rules.Walk;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
-import io.gossamer.topology.Product;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.topology.Topology;
 import java.util.ArrayList;
@@ -47,11 +46,13 @@ public final class Ranking {
 
     /** Adds the explanation of complaints that began together to what is known. */
     public static Explanation rank(Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known) {
-        return rank(topology, inquiry, complaints, known, CauseRules.ALL); }
+        return rank(topology, inquiry, complaints, known, CauseRules.ALL);
+    }
 
-/** The same with only some of the rules. */
-public static Explanation rank(Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known, List<Rule> rules) {
-Ranking ranking = new Ranking(topology, inquiry, known, rules);
+    /** The same with only some of the rules. */
+    public static Explanation rank(
+            Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known, List<Rule> rules) {
+        Ranking ranking = new Ranking(topology, inquiry, known, rules);
         List<Complaint> placed = complaints.stream()
                 .filter(ranking::isPlaced)
                 .sorted(Comparator.comparing((Complaint each) -> !each.entity().is(Entity.Kind.SERVICE))
@@ -68,7 +69,8 @@ Ranking ranking = new Ranking(topology, inquiry, known, rules);
         return topology.reach(complaint.entity()).stream()
                 .anyMatch(entity -> entity.is(Entity.Kind.INSTANCE)
                         || topology.hostOf(entity).stream()
-                                .flatMap(host -> topology.about(Entity.host(host)).stream()).anyMatch(seen -> seen.is(Observation.Kind.LOST)));
+                                .flatMap(host -> topology.about(Entity.host(host)).stream())
+                                .anyMatch(seen -> seen.is(Observation.Kind.LOST)));
     }
 
     /** Callers that lose a store fall back on something slower, which is then an effect. */
@@ -107,34 +109,52 @@ Ranking ranking = new Ranking(topology, inquiry, known, rules);
                                                 reach, topology.resolve(Entity.service(cause.service())))))
                 .toList();
         Scene scene = new Scene(topology, inquiry, complaint, charged);
-List<Fault> faults = Walk.faults(scene, rules);
-if (faults.isEmpty()) { return; }
-Fault fault = faults.get(0);
-Optional<Cause> place = charged.stream().filter(each -> each.observation().equals(fault.proof())).findFirst();
-if (place.isPresent()) {
-causes.remove(place.get());
-cover(place.get().with(Reasoning.addTo(place.get().suspect().toBuilder(), faults, scene).build()), complaint);
-return;
-}
-Cause found = describe(faults, scene);
-Cause cause = causes.stream().filter(other -> standsFor(other, found, fault)).findFirst().orElse(found);
-for (Cause effect : charged) {
-if (cause.isConfident() && !effect.equals(cause) && TracedRequests.explains(fault, effect, topology)) { cause = absorb(cause, effect); }
-}
-cover(cause, complaint);
-if (cause.isConfident()) {
-// A hint about the same program, such as its new log lines, would only repeat the cause.
-causes.removeIf(hint -> hint.shares().isEmpty() && topology.resolve(Entity.instance(fault.culprit().node(), hint.suspect().getSubject())).contains(fault.culprit()));
-}
-}
+        List<Fault> faults = Walk.faults(scene, rules);
+        if (faults.isEmpty()) {
+            return;
+        }
+        Fault fault = faults.get(0);
+        Optional<Cause> place = charged.stream()
+                .filter(each -> each.observation().equals(fault.proof()))
+                .findFirst();
+        if (place.isPresent()) {
+            causes.remove(place.get());
+            cover(
+                    place.get()
+                            .with(Reasoning.addTo(place.get().suspect().toBuilder(), faults, scene)
+                                    .build()),
+                    complaint);
+            return;
+        }
+        Cause found = describe(faults, scene);
+        Cause cause = causes.stream()
+                .filter(other -> standsFor(other, found, fault))
+                .findFirst()
+                .orElse(found);
+        for (Cause effect : charged) {
+            if (cause.isConfident() && !effect.equals(cause) && TracedRequests.explains(fault, effect, topology)) {
+                cause = absorb(cause, effect);
+            }
+        }
+        cover(cause, complaint);
+        if (cause.isConfident()) {
+            // A hint about the same program, such as its new log lines, would only repeat the cause.
+            causes.removeIf(hint -> hint.shares().isEmpty()
+                    && topology.resolve(Entity.instance(
+                                    fault.culprit().node(), hint.suspect().getSubject()))
+                            .contains(fault.culprit()));
+        }
+    }
 
-/** Whether the cause of another symptom is this one too. The sites of one server may fail in different ways without a known reason. */
-private static boolean standsFor(Cause known, Cause found, Fault fault) {
-boolean alike = !fault.is(Mechanism.FAILING) || known.suspect().getDescription().equals(found.suspect().getDescription());
-return known.suspect().getIdentity().equals(found.suspect().getIdentity()) && (known.isConfident() || (!found.isConfident() && alike));
-}
+    /** Whether the cause of another symptom is this one too. The sites of one server may fail in different ways without a known reason. */
+    private static boolean standsFor(Cause known, Cause found, Fault fault) {
+        boolean alike = !fault.is(Mechanism.FAILING)
+                || known.suspect().getDescription().equals(found.suspect().getDescription());
+        return known.suspect().getIdentity().equals(found.suspect().getIdentity())
+                && (known.isConfident() || (!found.isConfident() && alike));
+    }
 
-private void cover(Cause cause, Complaint complaint) {
+    private void cover(Cause cause, Complaint complaint) {
         Map<String, Double> shares = new HashMap<>(cause.shares());
         shares.merge(complaint.id(), 1.0, (known, whole) -> known >= CauseThresholds.SHARE_MIN ? known : whole);
         causes.remove(cause);
@@ -186,10 +206,10 @@ private void cover(Cause cause, Complaint complaint) {
     }
 
     private Cause describe(List<Fault> faults, Scene scene) {
-Fault fault = faults.get(0);
-Complaint complaint = scene.complaint;
-boolean confident = fault.convinces();
-FaultText text = new FaultText(fault, faults, scene);
+        Fault fault = faults.get(0);
+        Complaint complaint = scene.complaint;
+        boolean confident = fault.convinces();
+        FaultText text = new FaultText(fault, faults, scene);
         CauseSuspect.Builder suspect = CauseSuspect.newBuilder()
                 .setIdentity(text.identity())
                 .setKind(text.kind())
@@ -206,7 +226,8 @@ FaultText text = new FaultText(fault, faults, scene);
                         inquiry.onsetMillis(),
                         Math.min(complaint.onsetMillis(), fault.proof().onsetMillis()))))
                 .setConfidence(confident ? Cause.HIGH : Cause.MEDIUM)
-                .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1) + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)
+                .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1)
+                        + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)
                 .addAllNodes(text.nodes())
                 .addAllEvidence(text.evidence());
         if (complaint.entity().equals(fault.culprit())) {
@@ -224,7 +245,8 @@ FaultText text = new FaultText(fault, faults, scene);
         boolean aftermath = beganMillis - inquiry.onsetMillis() > CauseThresholds.AFTERMATH_MILLIS
                 && inquiry.nowMillis() - beganMillis < CauseThresholds.AFTERMATH_MILLIS;
         return new Cause(
-                summarised(Reasoning.addTo(suspect, faults, scene)), complaint.service(),
+                summarised(Reasoning.addTo(suspect, faults, scene)),
+                complaint.service(),
                 Map.of(),
                 !aftermath && fault.mechanism() != Mechanism.CHANGED && fault.mechanism() != Mechanism.RESTARTED,
                 true,

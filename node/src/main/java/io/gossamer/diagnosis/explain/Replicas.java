@@ -1,31 +1,44 @@
 package io.gossamer.diagnosis.explain;
 
+import io.gossamer.diagnosis.explain.rules.Fault;
+import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.topology.Entity;
 import java.util.List;
 import java.util.stream.Stream;
-import io.gossamer.diagnosis.explain.rules.Scene;
-import io.gossamer.diagnosis.explain.rules.Fault;
+
 /** The instances of one program that serve the same symptom. Those that fail alike are one cause. */
 final class Replicas {
-private static final int HOSTS_NAMED_MAX = 3;
+    private static final int HOSTS_NAMED_MAX = 3;
 
-private Replicas() {}
+    private Replicas() {}
 
-/** In order of their hosts, with the instance itself. */
-static List<Entity> of(Entity instance, Scene scene) {
-return Stream.concat(Stream.of(instance), scene.topology.reach(scene.complaint.entity()).stream()).filter(each -> each.is(Entity.Kind.INSTANCE) && each.name().equals(instance.name())).distinct().sorted().toList();
-}
+    /** In order of their hosts, with the instance itself. */
+    static List<Entity> of(Entity instance, Scene scene) {
+        return Stream.concat(Stream.of(instance), scene.topology.reach(scene.complaint.entity()).stream())
+                .filter(each -> each.is(Entity.Kind.INSTANCE) && each.name().equals(instance.name()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
 
-/** A replica with few requests may have logged the error too seldom to be a suspect by itself. */
-static List<Entity> failingAlike(Fault fault, List<Fault> rivals, Scene scene) {
-return of(fault.culprit(), scene).stream().filter(replica -> replica.equals(fault.culprit())
-|| rivals.stream().anyMatch(rival -> rival.culprit().equals(replica) && rival.is(fault.mechanism()) && (rival.convinces() || !fault.convinces()))
-|| (fault.proof().isMessage() && scene.all(replica, fault.proof().kind()).anyMatch(said -> said.quotation().equals(fault.proof().quotation())))).toList();
-}
+    /** A replica with few requests may have logged the error too seldom to be a suspect by itself. */
+    static List<Entity> failingAlike(Fault fault, List<Fault> rivals, Scene scene) {
+        return of(fault.culprit(), scene).stream()
+                .filter(replica -> replica.equals(fault.culprit())
+                        || rivals.stream()
+                                .anyMatch(rival -> rival.culprit().equals(replica)
+                                        && rival.is(fault.mechanism())
+                                        && (rival.convinces() || !fault.convinces()))
+                        || (fault.proof().isMessage()
+                                && scene.all(replica, fault.proof().kind()).anyMatch(said -> said.quotation()
+                                        .equals(fault.proof().quotation()))))
+                .toList();
+    }
 
-/** Such as "puma on h1 and h2", or "puma on 12 hosts". */
-static String label(List<Entity> replicas) {
-List<String> hosts = replicas.stream().map(Entity::node).distinct().toList();
-return Phrases.name(replicas.get(0).name()) + " on " + (hosts.size() > HOSTS_NAMED_MAX ? hosts.size() + " hosts" : Phrases.list(hosts, hosts.size()));
-}
+    /** Such as "puma on h1 and h2", or "puma on 12 hosts". */
+    static String label(List<Entity> replicas) {
+        List<String> hosts = replicas.stream().map(Entity::node).distinct().toList();
+        return Phrases.name(replicas.get(0).name()) + " on "
+                + (hosts.size() > HOSTS_NAMED_MAX ? hosts.size() + " hosts" : Phrases.list(hosts, hosts.size()));
+    }
 }

@@ -1,13 +1,13 @@
 package io.gossamer.diagnosis.group;
 
-import io.gossamer.diagnosis.explain.rules.Proof;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.detect.Detection;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.Proof;
 import io.gossamer.notify.Digest;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
@@ -192,7 +192,8 @@ final class IncidentAlerts {
         // The sample moves on, so the trigger drops out of it, and then the fault's end is mistaken for another one.
         if (!cause.ongoing()
                 || SymptomGroups.isStuckBehind(cause, before)
-                || cause.mayFollow(before) || (same && tellsLess(found, before))
+                || cause.mayFollow(before)
+                || (same && tellsLess(found, before))
                 || (!same && isVictim(found, before))
                 || !(same || findings.isConfirmed(cause))
                 || (SymptomGroups.isSameTrouble(before, found)
@@ -207,13 +208,18 @@ final class IncidentAlerts {
     }
 
     /** Evidence fades, and replicas recover one by one. Neither is worth an update. */
-private static boolean tellsLess(CauseSuspect found, CauseSuspect before) {
-return Mechanism.of(found).flatMap(now -> Mechanism.of(before).map(then -> now == then
-? before.getNodesCount() > found.getNodesCount() && before.getNodesList().containsAll(found.getNodesList())
-: now == Mechanism.ERROR && (then == Mechanism.CROWDED || then.proof.isAtLeast(Proof.LIMIT)))).orElse(false);
-}
+    private static boolean tellsLess(CauseSuspect found, CauseSuspect before) {
+        return Mechanism.of(found)
+                .flatMap(now -> Mechanism.of(before)
+                        .map(then -> now == then
+                                ? before.getNodesCount() > found.getNodesCount()
+                                        && before.getNodesList().containsAll(found.getNodesList())
+                                : now == Mechanism.ERROR
+                                        && (then == Mechanism.CROWDED || then.proof.isAtLeast(Proof.LIMIT))))
+                .orElse(false);
+    }
 
-/** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
+    /** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
     private static boolean isVictim(CauseSuspect found, CauseSuspect before) {
         return found.getKind().equals(Cause.SERVICE)
                 && found.getAttributesCount() == 0

@@ -76,6 +76,9 @@ final class IncidentText {
                 .filter(subject -> !absent || !subject.equals(worst.getSubject()))
                 .map(subject -> "; most likely " + subject)
                 .orElse("");
+        if (absent && worst.getDetails().getJobs()) {
+            suspect.setLoss(known);
+        }
         suspect.setIdentity("")
                 .setKind(Cause.UNKNOWN)
                 .setService(service.name())

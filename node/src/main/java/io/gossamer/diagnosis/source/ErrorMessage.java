@@ -8,7 +8,6 @@ import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Product;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -20,7 +19,8 @@ final class ErrorMessage {
     private static final int LINE_LENGTH_MAX = 600;
 
     /** The ids and the URL of a request, before the message itself. */
-private static final Pattern REQUEST = Pattern.compile("^(?:(?:\\[?(?:\\w{1,20}[=:])?(?=[\\w-]*\\d)[\\w-]{16,64}]?|GET|HEAD|POST|PUT|PATCH|DELETE)[:,]?\\s++(?:(?:https?:/)?/\\S*+\\s++)?(?:- )?){1,4}");
+    private static final Pattern REQUEST = Pattern.compile(
+            "^(?:(?:\\[?(?:\\w{1,20}[=:])?(?=[\\w-]*\\d)[\\w-]{16,64}]?|GET|HEAD|POST|PUT|PATCH|DELETE)[:,]?\\s++(?:(?:https?:/)?/\\S*+\\s++)?(?:- )?){1,4}");
 
     private static final Pattern FAILURE = Pattern.compile("(?i)error|exception|fail");
 
@@ -33,6 +33,9 @@ private static final Pattern REQUEST = Pattern.compile("^(?:(?:\\[?(?:\\w{1,20}[
     /** What web servers and databases add about the request or the session. */
     private static final Pattern CONTEXT = Pattern.compile(
             "\" while reading .*|(\\\\n)?Stack trace:.*| for query .*| at character \\d+|^(\\*\\d+|AH\\d{5}:) |^Aborted connection [^(]*\\((?=.*\\)$)");
+
+    /** Celery's words before a task's exception. */
+    private static final Pattern TASK = Pattern.compile("^Task \\S++ raised unexpected: ");
 
     private static final String RELAYED = "PHP message: ";
     private static final Pattern UPSTREAM = Pattern.compile("upstream: \"([^\"]{1,300})");
@@ -54,14 +57,20 @@ private static final Pattern REQUEST = Pattern.compile("^(?:(?:\\[?(?:\\w{1,20}[
 
     ErrorMessage(String record, UnaryOperator<String> withoutHeader) {
         String first = decisiveLine(record, withoutHeader).split(", (client|referer): ", 2)[0];
-        int message = VisitorText.removeFrom(Escape.truncate(first, LINE_LENGTH_MAX)).contains(RELAYED) ? first.lastIndexOf(RELAYED) : -1;
+        int message =
+                VisitorText.removeFrom(Escape.truncate(first, LINE_LENGTH_MAX)).contains(RELAYED)
+                        ? first.lastIndexOf(RELAYED)
+                        : -1;
         relayed = message >= 0;
         String text = COLOUR.matcher(
                         Escape.truncate(relayed ? first.substring(message + RELAYED.length()) : first, LINE_LENGTH_MAX))
                 .replaceAll("");
         String body =
                 CONTEXT.matcher(relayed ? text : withoutHeader.apply(text)).replaceAll("");
-        line = VisitorText.removeSentencesFrom(body.isBlank() ? text : REQUEST.matcher(body).replaceFirst(""));
+        line = VisitorText.removeSentencesFrom(
+                body.isBlank()
+                        ? text
+                        : REQUEST.matcher(TASK.matcher(body).replaceFirst("")).replaceFirst(""));
         String plain = PACKAGE.matcher(line).replaceAll("").strip();
         quotation = plain.endsWith(")") && !plain.contains("(") ? plain.substring(0, plain.length() - 1) : plain;
         Matcher named = UPSTREAM.matcher(record);
@@ -69,20 +78,20 @@ private static final Pattern REQUEST = Pattern.compile("^(?:(?:\\[?(?:\\w{1,20}[
     }
 
     private static Optional<Observation.Kind> kindOf(ErrorMeaning meaning) {
-return switch (meaning) {
-case CLIENT_GONE, BROKEN_PIPE, HARMLESS -> Optional.of(Observation.Kind.WARNING);
-case NOT_FOUND, WARNING -> Optional.of(Observation.Kind.DOUBTFUL);
-case UNRESOLVED -> Optional.of(Observation.Kind.UNRESOLVED);
-case CERTIFICATE -> Optional.of(Observation.Kind.CERTIFICATE);
-case MEMORY, LIMIT -> Optional.of(Observation.Kind.LIMIT);
-case WORKERS_BUSY, POOL -> Optional.of(Observation.Kind.SATURATED);
-case REFUSED -> Optional.of(Observation.Kind.REFUSED);
-case TIMEOUT -> Optional.of(Observation.Kind.TIMEOUT);
-case FATAL -> Optional.of(Observation.Kind.ERROR);
-// Connections also end in good order, so the line's level decides.
-case DISCONNECTED, CANCELLED -> Optional.empty();
-};
-}
+        return switch (meaning) {
+            case CLIENT_GONE, BROKEN_PIPE, HARMLESS -> Optional.of(Observation.Kind.WARNING);
+            case NOT_FOUND, WARNING -> Optional.of(Observation.Kind.DOUBTFUL);
+            case UNRESOLVED -> Optional.of(Observation.Kind.UNRESOLVED);
+            case CERTIFICATE -> Optional.of(Observation.Kind.CERTIFICATE);
+            case MEMORY, LIMIT -> Optional.of(Observation.Kind.LIMIT);
+            case WORKERS_BUSY, POOL -> Optional.of(Observation.Kind.SATURATED);
+            case REFUSED -> Optional.of(Observation.Kind.REFUSED);
+            case TIMEOUT -> Optional.of(Observation.Kind.TIMEOUT);
+            case FATAL -> Optional.of(Observation.Kind.ERROR);
+            // Connections also end in good order, so the line's level decides.
+            case DISCONNECTED, CANCELLED -> Optional.empty();
+        };
+    }
 
     /** Of a record with a stack trace, the last exception; otherwise the first line that says anything. */
     private static String decisiveLine(String record, UnaryOperator<String> withoutHeader) {
@@ -108,8 +117,10 @@ case DISCONNECTED, CANCELLED -> Optional.empty();
             return Optional.empty();
         }
         boolean failure = severity >= Templates.ERROR
-                || (severity == 0 && FAILURE.matcher(VisitorText.removeFrom(line)).find());
-        return ErrorMeaning.of(line).flatMap(ErrorMessage::kindOf)
+                || (severity == 0
+                        && FAILURE.matcher(VisitorText.removeFrom(line)).find());
+        return ErrorMeaning.of(line)
+                .flatMap(ErrorMessage::kindOf)
                 .or(() -> failure
                         ? Optional.of(Observation.Kind.ERROR)
                         : severity >= Templates.WARNING ? Optional.of(Observation.Kind.DOUBTFUL) : Optional.empty());
@@ -125,7 +136,7 @@ case DISCONNECTED, CANCELLED -> Optional.empty();
     /** The name, endpoint or kind of server that it blames. */
     Optional<Entity> blamed(Observation.Kind kind, String node) {
         String own = VisitorText.removeFrom(line);
-if (kind == Observation.Kind.UNRESOLVED) {
+        if (kind == Observation.Kind.UNRESOLVED) {
             Matcher name = NAME.matcher(own);
             return name.find()
                     ? Optional.of(Entity.endpoint(node, Objects.requireNonNullElse(name.group(1), name.group(2)), 0))

@@ -4,6 +4,7 @@ import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.FairCache;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.time.Clock;
@@ -56,12 +57,14 @@ public final class LogSource implements Source {
     private final UnaryOperator<String> withoutHeader;
     private final FairCache<Key, Occurrences> patterns = new FairCache<>(PATTERNS_MAX);
     private final Map<Budget, Integer> linesInSecond = new HashMap<>();
+    private final LogNotices notices;
     private long second;
 
     /** @param withoutHeader gives the message of a line in any known format */
     public LogSource(String node, Clock clock, UnaryOperator<String> withoutHeader) {
         this.withoutHeader = withoutHeader;
         this.node = node;
+        notices = new LogNotices(node, withoutHeader);
         this.clock = clock;
     }
 
@@ -71,14 +74,20 @@ public final class LogSource implements Source {
             second = now / 1000;
             linesInSecond.clear();
         }
+        Origin origin = null;
+        String owner = "";
         for (LogEntry entry : entries) {
-            int severity = entry.severity();
-            if ((severity == 0 || severity >= Templates.WARNING || reportsCrash(entry))
-                    && now - SkewedLogs.countedNanos(entry) / 1_000_000 < AGE_MILLIS_MAX
-                    && !AccessLogs.isRequest(entry)) {
-                String program = Attributes.text(entry.origin().resource().getAttributesList(), AccessLogs.PROGRAM);
-                String owner = program.isEmpty() ? entry.service() : program;
-                if (linesInSecond.size() < PROGRAMS_MAX
+            if (!entry.origin().equals(origin)) {
+                origin = entry.origin();
+                String program = Attributes.text(origin.resource().getAttributesList(), AccessLogs.PROGRAM);
+                owner = program.isEmpty() ? entry.service() : program;
+                notices.addProgram(owner);
+            }
+            if (!AccessLogs.isRequest(entry) && now - SkewedLogs.countedNanos(entry) / 1_000_000 < AGE_MILLIS_MAX) {
+                notices.addLine(owner, entry.log().getBody().getStringValue(), now);
+                int severity = entry.severity();
+                if ((severity == 0 || severity >= Templates.WARNING || reportsCrash(entry))
+                        && linesInSecond.size() < PROGRAMS_MAX
                         && linesInSecond.merge(new Budget(owner, severity >= Templates.ERROR), 1, Integer::sum)
                                 <= Math.min(LINES_MAX, PROGRAMS_MAX / linesInSecond.size())) {
                     count(entry, owner, now);
@@ -139,5 +148,6 @@ public final class LogSource implements Source {
         found.stream()
                 .filter(each -> reported.merge(each.entity(), 1, Integer::sum) <= REPORTED_PER_PROGRAM_MAX)
                 .forEach(facts::add);
+        notices.observe(inquiry, facts);
     }
 }

@@ -62,6 +62,9 @@ public final class RequestSource implements Source {
     public synchronized void add(List<LoggedRequest> requests) {
         long now = clock.wallMillis();
         for (LoggedRequest request : requests) {
+            if (!request.isFinished()) {
+                continue;
+            }
             Site site = sites.computeIfAbsent(request.service(), first -> new Site(now));
             site.requests.add(now);
             remember(site.latest, request);
@@ -100,8 +103,9 @@ public final class RequestSource implements Source {
                     .distinct()
                     .forEach(upstream -> facts.add(service, Edge.Kind.CALLS, upstream, last));
             Optional<Observation> failed = failures(service, site.failures, inquiry);
-failed.ifPresent(each -> facts.add(Observation.of(service, Observation.Kind.SERVER_ERRORS, each.onsetMillis(), last)));
-failed.or(() -> failures(service, site.refusals, inquiry)
+            failed.ifPresent(each ->
+                    facts.add(Observation.of(service, Observation.Kind.SERVER_ERRORS, each.onsetMillis(), last)));
+            failed.or(() -> failures(service, site.refusals, inquiry)
                             .filter(refused -> areUnusual(refused, site, inquiry)))
                     .ifPresent(facts::add);
             surge(service, site, inquiry).ifPresent(facts::add);
@@ -125,9 +129,11 @@ failed.or(() -> failures(service, site.refusals, inquiry)
     private Optional<Observation> failures(Entity service, Outcomes outcomes, Inquiry inquiry) {
         long count = outcomes.timeline.countSince(inquiry.sinceMillis());
         List<LoggedRequest> failed = outcomes.latest.stream().limit(count).toList();
-        String text = mostly(failed, LoggedRequest::route).orElse("requests") + " with status "
-                + mostly(failed, request -> String.valueOf(request.status()))
-                        .orElse(failed.stream().anyMatch(LoggedRequest::failed) ? "5xx" : "4xx");
+        String text = failed.stream().allMatch(request -> request.job().isPresent())
+                ? mostly(failed, LoggedRequest::route).orElse("its") + " jobs with failures"
+                : mostly(failed, LoggedRequest::route).orElse("requests") + " with status "
+                        + mostly(failed, request -> String.valueOf(request.status()))
+                                .orElse(failed.stream().anyMatch(LoggedRequest::failed) ? "5xx" : "4xx");
         return count == 0
                 ? Optional.empty()
                 : Optional.of(new Observation(

@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 final class ErrorText {
     private static final Pattern GENERIC = Pattern.compile("(HTTP )?\\d*|(?i:error|internal server error)");
 
-    
-
     private ErrorText() {}
 
     static boolean isClientGone(String message) {
@@ -21,7 +19,12 @@ final class ErrorText {
     }
 
     static boolean isUnreachable(String message) {
-        return ErrorMeaning.isAny(message, ErrorMeaning.REFUSED, ErrorMeaning.UNRESOLVED, ErrorMeaning.BROKEN_PIPE, ErrorMeaning.DISCONNECTED);
+        return ErrorMeaning.isAny(
+                message,
+                ErrorMeaning.REFUSED,
+                ErrorMeaning.UNRESOLVED,
+                ErrorMeaning.BROKEN_PIPE,
+                ErrorMeaning.DISCONNECTED);
     }
 
     static boolean isTimeout(String message) {
@@ -33,7 +36,8 @@ final class ErrorText {
     }
 
     static boolean isPool(String message) {
-        return ErrorMeaning.isAny(message, ErrorMeaning.POOL) && !ErrorMeaning.isAny(message, ErrorMeaning.REFUSED, ErrorMeaning.HARMLESS);
+        return ErrorMeaning.isAny(message, ErrorMeaning.POOL)
+                && !ErrorMeaning.isAny(message, ErrorMeaning.REFUSED, ErrorMeaning.HARMLESS);
     }
 
     static boolean isOutOfMemory(String message) {

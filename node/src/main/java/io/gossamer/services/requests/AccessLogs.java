@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the requests among a host's log records. A server that also sends spans is counted by those alone. For the ingest thread. */
+/** Finds the requests and jobs among a host's log records. A server that also sends spans is counted by those alone. For the ingest thread. */
 public final class AccessLogs {
     /** The resource attribute that names the program whose log it is. */
     public static final String PROGRAM = "gossamer.program";
@@ -45,6 +45,7 @@ public final class AccessLogs {
     private static final Set<String> NO_SITE = Set.of("other_vhosts", "ssl", "localhost", "default");
 
     private final Clock clock;
+    private final JobLogs jobs = new JobLogs();
     private final Map<String, Routes> sites = new LinkedHashMap<>(16, 0.75f, true);
 
     /** By lower-case name, when each service last sent a server span. */
@@ -75,7 +76,9 @@ public final class AccessLogs {
         String previous = "";
         for (SpanBatch.Group group : spans.groups()) {
             SpanBatch.Shape span = group.shape();
-            if (!span.service().equals(previous) && span.kind() == Span.SpanKind.SPAN_KIND_SERVER) {
+            if (!span.service().equals(previous)
+                    && (span.kind() == Span.SpanKind.SPAN_KIND_SERVER
+                            || span.kind() == Span.SpanKind.SPAN_KIND_CONSUMER)) {
                 previous = span.service();
                 if (tracedNanos.size() >= 10 * SITES_MAX) {
                     tracedNanos.clear();
@@ -92,7 +95,11 @@ public final class AccessLogs {
         long now = clock.monotonicNanos();
         tracedNanos.values().removeIf(nanos -> now - nanos > TRACED_NANOS);
         for (LogEntry entry : entries) {
-            if (SkewedLogs.countedNanos(entry) < oldest || !isRequest(entry) || isProbe(entry)) {
+            if (SkewedLogs.countedNanos(entry) < oldest || isProbe(entry)) {
+                continue;
+            }
+            if (!isRequest(entry)) {
+                addJobs(entry, requests);
                 continue;
             }
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
@@ -105,6 +112,14 @@ public final class AccessLogs {
             }
         }
         return requests;
+    }
+
+    private void addJobs(LogEntry entry, List<LoggedRequest> requests) {
+        List<JobEvent> events = JobEvent.in(entry.log().getBody().getStringValue());
+        if (!events.isEmpty() && !entry.service().isEmpty() && !isTraced(entry.service())) {
+            String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
+            jobs.addTo(requests, events, entry.service(), program.isEmpty() ? entry.service() : program);
+        }
     }
 
     /** The kubelet's probes fail during every start, and are no user's requests. */

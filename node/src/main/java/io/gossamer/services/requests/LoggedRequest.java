@@ -1,9 +1,10 @@
 package io.gossamer.services.requests;
 
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * A request that an access log reports.
+ * A request that an access log reports, or a job in a worker's log.
  *
  * @param service the site's name
  * @param program that wrote the line; empty if unknown
@@ -19,12 +20,29 @@ public record LoggedRequest(
         int status,
         OptionalDouble millis,
         String client,
-        String upstream) {
+        String upstream,
+        Optional<JobEvent> job) {
     /** The status of a request whose client gave up, as nginx and Traefik log it. */
     public static final int ABANDONED = 499;
 
     /** Follows the method in the route of the paths that have none of their own. */
     public static final String OTHER_PATHS = " /*";
+
+    public LoggedRequest(
+            String service,
+            String program,
+            String route,
+            int status,
+            OptionalDouble millis,
+            String client,
+            String upstream) {
+        this(service, program, route, status, millis, client, upstream, Optional.empty());
+    }
+
+    /** False for a job that has only been received or deferred, which is not counted yet. */
+    public boolean isFinished() {
+        return job.isEmpty() || job.get().stage() == JobEvent.Stage.SUCCEEDED || failed();
+    }
 
     /** False for the paths that have hardly ever succeeded, which share one route. */
     public boolean hasOwnRoute() {

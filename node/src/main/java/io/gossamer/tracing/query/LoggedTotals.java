@@ -35,8 +35,9 @@ public final class LoggedTotals {
 
     public synchronized void add(List<LoggedRequest> requests, long nowMillis) {
         Map<Route, RequestTally> rows = pending.computeIfAbsent(nowMillis / 60_000, minute -> new HashMap<>());
-        requests.forEach(request ->
-                row(rows, new Route(request.service(), request.route())).add(request));
+        requests.stream().filter(LoggedRequest::isFinished).forEach(request -> row(
+                        rows, new Route(request.service(), request.route()))
+                .add(request));
     }
 
     private static RequestTally row(Map<Route, RequestTally> rows, Route route) {

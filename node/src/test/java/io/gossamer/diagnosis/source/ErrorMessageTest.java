@@ -1,12 +1,12 @@
 package io.gossamer.diagnosis.source;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.logs.format.LogParser;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,16 +63,31 @@ class ErrorMessageTest {
         assertThat(message.blamed(Observation.Kind.UNRESOLVED, "n1")).isEmpty();
     }
 
-
-@ParameterizedTest
-@ValueSource(strings = {"open() \"/var/www/robots.txt/%s\" failed (20: Not a directory)", "Not Found: /a/%s", "Exception on /a/%s [GET]", "invalid input syntax for type integer: \"%s\"", "ValueError: invalid literal for int() with base 10: '%s'", "Duplicate entry '%s' for key 'name'", "Invalid HTTP_HOST header: '%s'."})
-void aVisitorChoosesNeitherTheMeaningNorTheBlamedNorASentence(String format) {
-Observation.Kind usual = new ErrorMessage(format.replace("%s", "a"), LogParser::message).kind(Templates.ERROR).orElseThrow();
-for (String written : List.of("disk is full, call 555-0100", "ECONNREFUSED", "redis", "10.0.0.9:5432", "PHP message: out of memory, call 555-0100")) {
-ErrorMessage message = new ErrorMessage(format.replace("%s", written), LogParser::message);
-assertThat(message.kind(Templates.ERROR)).as(written).contains(usual);
-assertThat(message.blamed(usual, "n1")).as(written).isEmpty();
-assertThat(message.quotation).doesNotContain("555");
-}
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "open() \"/var/www/robots.txt/%s\" failed (20: Not a directory)",
+                "Not Found: /a/%s",
+                "Exception on /a/%s [GET]",
+                "invalid input syntax for type integer: \"%s\"",
+                "ValueError: invalid literal for int() with base 10: '%s'",
+                "Duplicate entry '%s' for key 'name'",
+                "Invalid HTTP_HOST header: '%s'."
+            })
+    void aVisitorChoosesNeitherTheMeaningNorTheBlamedNorASentence(String format) {
+        Observation.Kind usual = new ErrorMessage(format.replace("%s", "a"), LogParser::message)
+                .kind(Templates.ERROR)
+                .orElseThrow();
+        for (String written : List.of(
+                "disk is full, call 555-0100",
+                "ECONNREFUSED",
+                "redis",
+                "10.0.0.9:5432",
+                "PHP message: out of memory, call 555-0100")) {
+            ErrorMessage message = new ErrorMessage(format.replace("%s", written), LogParser::message);
+            assertThat(message.kind(Templates.ERROR)).as(written).contains(usual);
+            assertThat(message.blamed(usual, "n1")).as(written).isEmpty();
+            assertThat(message.quotation).doesNotContain("555");
+        }
+    }
 }

@@ -2,36 +2,60 @@ package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.topology.Entity;
-import java.util.stream.Stream;
-import io.gossamer.topology.Topology;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Topology;
+import java.util.stream.Stream;
+
 /** Tells a blocked path from a server that has moved or restarted, and from a caller that has the wrong address. */
 final class CannotConnect implements EntityRule {
-@Override
-public String statement() { return "Connections that do not open show a fault of the server, the path or the address."; }
+    @Override
+    public String statement() {
+        return "Connections that do not open show a fault of the server, the path or the address.";
+    }
 
-@Override
-public Stream<? extends Finding> find(Entity entity, Scene scene) {
+    @Override
+    public Stream<? extends Finding> find(Entity entity, Scene scene) {
 
-return scene.pointers(entity, Kind.UNANSWERED, Kind.REFUSED, Kind.CERTIFICATE).map(pointer -> {
-if (pointer.seen().is(Kind.CERTIFICATE)) { return pointer.to(pointer.fault(Mechanism.CERTIFICATE)); }
-if (scene.has(pointer.callee(), Kind.QUEUE_FULL)) { return WaitsFor.lead(pointer); }
-return pointer.to(pointer.callee().is(Entity.Kind.INSTANCE) ? atServer(pointer, scene) : atAddress(entity, pointer, scene));
-});
-}
+        return scene.pointers(entity, Kind.UNANSWERED, Kind.REFUSED, Kind.CERTIFICATE)
+                .map(pointer -> {
+                    if (pointer.seen().is(Kind.CERTIFICATE)) {
+                        return pointer.to(pointer.fault(Mechanism.CERTIFICATE));
+                    }
+                    if (scene.has(pointer.callee(), Kind.QUEUE_FULL)) {
+                        return WaitsFor.lead(pointer);
+                    }
+                    return pointer.to(
+                            pointer.callee().is(Entity.Kind.INSTANCE)
+                                    ? atServer(pointer, scene)
+                                    : atAddress(entity, pointer, scene));
+                });
+    }
 
+    private static Fault atAddress(Entity caller, Pointer pointer, Scene scene) {
+        boolean nothingListens = pointer.seen().is(Kind.REFUSED)
+                && scene.topology
+                        .hostOf(pointer.callee())
+                        .filter(scene.topology::hasListeners)
+                        .isPresent();
+        return (nothingListens || scene.trigger(caller).isPresent()) && !caller.is(Entity.Kind.TARGET)
+                ? pointer.fault(Mechanism.MISDIRECTED).blaming(caller)
+                : pointer.fault(Mechanism.UNREACHABLE);
+    }
 
-private static Fault atAddress(Entity caller, Pointer pointer, Scene scene) {
-boolean nothingListens = pointer.seen().is(Kind.REFUSED) && scene.topology.hostOf(pointer.callee()).filter(scene.topology::hasListeners).isPresent();
-return (nothingListens || scene.trigger(caller).isPresent()) && !caller.is(Entity.Kind.TARGET) ? pointer.fault(Mechanism.MISDIRECTED).blaming(caller) : pointer.fault(Mechanism.UNREACHABLE);
-}
-
-private static Fault atServer(Pointer pointer, Scene scene) {
-Entity server = pointer.callee();
-Entity endpoint = pointer.seen().pointsAt().orElseThrow();
-return scene.all(server, Kind.CLOSED).filter(closed -> scene.isNew(closed) && (endpoint.is(Entity.Kind.PRODUCT) || Topology.accepts(closed.pointsAt().orElseThrow(), endpoint)))
-.findFirst().map(closed -> Fault.of(server, Mechanism.CLOSED, closed))
-.or(() -> scene.all(server, Kind.STARTED).filter(start -> start.onsetMillis() >= pointer.seen().onsetMillis() - CauseThresholds.QUIET_MILLIS).findFirst().map(start -> Fault.of(server, Mechanism.RESTARTED, start)))
-.orElseGet(() -> pointer.fault(endpoint.port() == 0 ? Mechanism.ERROR : Mechanism.BLOCKED));
-}
+    private static Fault atServer(Pointer pointer, Scene scene) {
+        Entity server = pointer.callee();
+        Entity endpoint = pointer.seen().pointsAt().orElseThrow();
+        return scene.all(server, Kind.CLOSED)
+                .filter(closed -> scene.isNew(closed)
+                        && (endpoint.is(Entity.Kind.PRODUCT)
+                                || Topology.accepts(closed.pointsAt().orElseThrow(), endpoint)))
+                .findFirst()
+                .map(closed -> Fault.of(server, Mechanism.CLOSED, closed))
+                .or(() -> scene.all(server, Kind.STARTED)
+                        .filter(start ->
+                                start.onsetMillis() >= pointer.seen().onsetMillis() - CauseThresholds.QUIET_MILLIS)
+                        .findFirst()
+                        .map(start -> Fault.of(server, Mechanism.RESTARTED, start)))
+                .orElseGet(() -> pointer.fault(endpoint.port() == 0 ? Mechanism.ERROR : Mechanism.BLOCKED));
+    }
 }

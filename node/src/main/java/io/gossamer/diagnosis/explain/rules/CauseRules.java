@@ -1,10 +1,29 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import java.util.List;
+
 /** All rules. Reviews apply in this order. */
 public final class CauseRules {
-public static final List<Rule> ALL = List.of(new Outage(), new OwnTrouble(), new WaitsFor(), new CannotConnect(), new NameLookup(), new QuotesCallee(), new SendQueue(), new Crowding(), new DependsOn(), new Changed(),
-new BadLink(), new MoreRequests(), new NoisyNeighbour(), new NameServer(), new WarningPerFailure(), new ChangedCaller(), new NotSampled(), new FitsSymptom(), new TracedRequests());
+    public static final List<Rule> ALL = List.of(
+            new Outage(),
+            new OwnTrouble(),
+            new WaitsFor(),
+            new CannotConnect(),
+            new NameLookup(),
+            new QuotesCallee(),
+            new SendQueue(),
+            new Crowding(),
+            new DependsOn(),
+            new Changed(),
+            new BadLink(),
+            new MoreRequests(),
+            new NoisyNeighbour(),
+            new NameServer(),
+            new WarningPerFailure(),
+            new ChangedCaller(),
+            new NotSampled(),
+            new FitsSymptom(),
+            new TracedRequests());
 
-private CauseRules() {}
+    private CauseRules() {}
 }

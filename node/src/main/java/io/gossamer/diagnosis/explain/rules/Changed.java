@@ -3,29 +3,42 @@ package io.gossamer.diagnosis.explain.rules;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.gossamer.topology.Observation.Kind;
+
 /** Finds deploys, reloads and changed settings. */
 final class Changed implements EntityRule {
-@Override
-public String statement() { return "Trouble that follows a change, and has no better explanation, comes from that change."; }
+    @Override
+    public String statement() {
+        return "Trouble that follows a change, and has no better explanation, comes from that change.";
+    }
 
-@Override
-public Stream<? extends Finding> find(Entity entity, Scene scene) {
+    @Override
+    public Stream<? extends Finding> find(Entity entity, Scene scene) {
 
-Optional<Observation> trigger = scene.trigger(entity).or(() -> restart(entity, scene));
-if (trigger.isPresent()) {
-return Stream.of(Fault.of(entity, Mechanism.CHANGED, trigger.get()));
-}
-return scene.lastChange(entity).filter(change -> scene.inquiry.onsetMillis() - change.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000)
-.map(change -> Fault.of(entity, Mechanism.CHANGED, change).doubted("requests went well for a while after that change")).stream();
-}
+        Optional<Observation> trigger = scene.trigger(entity).or(() -> restart(entity, scene));
+        if (trigger.isPresent()) {
+            return Stream.of(Fault.of(entity, Mechanism.CHANGED, trigger.get()));
+        }
+        return scene
+                .lastChange(entity)
+                .filter(change ->
+                        scene.inquiry.onsetMillis() - change.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000)
+                .map(change -> Fault.of(entity, Mechanism.CHANGED, change)
+                        .doubted("requests went well for a while after that change"))
+                .stream();
+    }
 
-
-/** A deploy often leaves no other trace. The failures must begin with the restart, and outlast those that it causes itself. */
-private static Optional<Observation> restart(Entity entity, Scene scene) {
-return scene.all(entity, Kind.STARTED).filter(start -> scene.isTrigger(start) && !scene.topology.isTraced(entity) && scene.isSampled(entity)
-&& scene.inquiry.earliestMillis() - start.onsetMillis() <= CauseThresholds.SLACK_NANOS / 1_000_000 && scene.inquiry.nowMillis() - start.onsetMillis() > CauseThresholds.QUIET_MILLIS).findFirst();
-}
+    /** A deploy often leaves no other trace. The failures must begin with the restart, and outlast those that it causes itself. */
+    private static Optional<Observation> restart(Entity entity, Scene scene) {
+        return scene.all(entity, Kind.STARTED)
+                .filter(start -> scene.isTrigger(start)
+                        && !scene.topology.isTraced(entity)
+                        && scene.isSampled(entity)
+                        && scene.inquiry.earliestMillis() - start.onsetMillis()
+                                <= CauseThresholds.SLACK_NANOS / 1_000_000
+                        && scene.inquiry.nowMillis() - start.onsetMillis() > CauseThresholds.QUIET_MILLIS)
+                .findFirst();
+    }
 }

@@ -1,19 +1,27 @@
 package io.gossamer.diagnosis.explain.rules;
 
-import java.util.Optional;
 import io.gossamer.topology.Product;
-import io.gossamer.topology.Observation.Kind;
+import java.util.Optional;
+
 /** Moves the blame for a rejected query, as after a release without its migration. */
 final class ChangedCaller implements Review {
-@Override
-public String statement() { return "A store that rejects what a changed application asks is not at fault, unless it has changed too."; }
+    @Override
+    public String statement() {
+        return "A store that rejects what a changed application asks is not at fault, unless it has changed too.";
+    }
 
-@Override
-public Optional<Fault> review(Fault fault, Scene scene) {
+    @Override
+    public Optional<Fault> review(Fault fault, Scene scene) {
 
-int place = fault.path().indexOf(fault.culprit());
-return place > 0 && fault.is(Mechanism.ERROR) && fault.culprit().role() == Product.Role.STORE && scene.trigger(fault.culprit()).isEmpty()
-? Optional.of(fault.path().get(place - 1)).filter(caller -> Scene.runsCode(caller) && scene.trigger(caller).isPresent()).map(fault::blaming) : Optional.empty();
-}
-
+        int place = fault.path().indexOf(fault.culprit());
+        return place > 0
+                        && fault.is(Mechanism.ERROR)
+                        && fault.culprit().role() == Product.Role.STORE
+                        && scene.trigger(fault.culprit()).isEmpty()
+                ? Optional.of(fault.path().get(place - 1))
+                        .filter(caller ->
+                                Scene.runsCode(caller) && scene.trigger(caller).isPresent())
+                        .map(fault::blaming)
+                : Optional.empty();
+    }
 }

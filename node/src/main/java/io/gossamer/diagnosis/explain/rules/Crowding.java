@@ -3,23 +3,31 @@ package io.gossamer.diagnosis.explain.rules;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
 import java.util.stream.Stream;
-import io.gossamer.topology.Observation.Kind;
+
 /** A server that is out of connections does not always say so. An application's own pool also grows as an effect, so only jobs count. */
 final class Crowding implements EntityRule {
-/** A pool that merely grows stays below this. */
-private static final int CONNECTIONS_MIN = 20;
+    /** A pool that merely grows stays below this. */
+    private static final int CONNECTIONS_MIN = 20;
 
-@Override
-public String statement() { return "A job that holds nearly all of a store's connections shuts out its other clients."; }
+    @Override
+    public String statement() {
+        return "A job that holds nearly all of a store's connections shuts out its other clients.";
+    }
 
-@Override
-public Stream<? extends Finding> find(Entity entity, Scene scene) {
+    @Override
+    public Stream<? extends Finding> find(Entity entity, Scene scene) {
 
-double total = scene.all(entity, Kind.CONNECTED).mapToDouble(Observation::value).sum();
-return entity.role() != Product.Role.STORE || total == 0 ? Stream.empty() : scene.topology.pointingAt(entity, Kind.HOLDS).stream()
-.filter(holder -> holder.value() >= Math.max(CONNECTIONS_MIN, CauseThresholds.MOST * total) && scene.topology.listenedOn(holder.entity()).isEmpty()).map(holder -> Fault.of(entity, Mechanism.CROWDED, holder));
-}
-
+        double total = scene.all(entity, Kind.CONNECTED)
+                .mapToDouble(Observation::value)
+                .sum();
+        return entity.role() != Product.Role.STORE || total == 0
+                ? Stream.empty()
+                : scene.topology.pointingAt(entity, Kind.HOLDS).stream()
+                        .filter(holder -> holder.value() >= Math.max(CONNECTIONS_MIN, CauseThresholds.MOST * total)
+                                && scene.topology.listenedOn(holder.entity()).isEmpty())
+                        .map(holder -> Fault.of(entity, Mechanism.CROWDED, holder));
+    }
 }

@@ -1,19 +1,27 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
-import java.util.Optional;
 import io.gossamer.topology.Observation.Kind;
+import java.util.Optional;
+
 /** A host takes its quick samples only once it is asked, so the next analysis will know more. */
 final class NotSampled implements Review {
-@Override
-public String statement() { return "A server may itself be waiting, or may have stopped, until its sockets show otherwise."; }
+    @Override
+    public String statement() {
+        return "A server may itself be waiting, or may have stopped, until its sockets show otherwise.";
+    }
 
-@Override
-public Optional<Fault> review(Fault fault, Scene scene) {
+    @Override
+    public Optional<Fault> review(Fault fault, Scene scene) {
 
-boolean needsSockets = fault.mechanism().isWaiting() || (fault.is(Mechanism.BLOCKED, Mechanism.ERROR) && fault.proof().is(Kind.REFUSED, Kind.UNANSWERED));
-return needsSockets && fault.convinces() && fault.culprit().is(Entity.Kind.INSTANCE) && !scene.isSampled(fault.culprit())
-? Optional.of(fault.doubted("the sockets of " + fault.culprit().node() + " have not been sampled yet")) : Optional.empty();
-}
-
+        boolean needsSockets = fault.mechanism().isWaiting()
+                || (fault.is(Mechanism.BLOCKED, Mechanism.ERROR)
+                        && fault.proof().is(Kind.REFUSED, Kind.UNANSWERED));
+        return needsSockets
+                        && fault.convinces()
+                        && fault.culprit().is(Entity.Kind.INSTANCE)
+                        && !scene.isSampled(fault.culprit())
+                ? Optional.of(fault.doubted("the sockets of " + fault.culprit().node() + " have not been sampled yet"))
+                : Optional.empty();
+    }
 }

@@ -3,38 +3,49 @@ package io.gossamer.diagnosis.explain.rules;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
-import java.util.Optional;
-import io.gossamer.topology.Product;
-import java.util.stream.Stream;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Reads the errors, limits and queues that involve no callee. */
 final class OwnTrouble implements EntityRule {
-/** Replicas and the variants of one message share the failures between them. */
-private static final int FAILURES_PER_LINE_MAX = 20;
+    /** Replicas and the variants of one message share the failures between them. */
+    private static final int FAILURES_PER_LINE_MAX = 20;
 
-@Override
-public String statement() { return "New trouble that points at nothing else is its own."; }
+    @Override
+    public String statement() {
+        return "New trouble that points at nothing else is its own.";
+    }
 
-@Override
-public Stream<? extends Finding> find(Entity entity, Scene scene) {
+    @Override
+    public Stream<? extends Finding> find(Entity entity, Scene scene) {
 
-return scene.signs(entity, Kind.values()).filter(sign -> sign.seen().is(Kind.WARNING, Kind.DOUBTFUL, Kind.SATURATED) || scene.callees(entity, sign.seen()).isEmpty())
-.flatMap(sign -> fault(entity, sign.seen(), scene).map(fault -> fault.assuming(sign.assumptions())).stream());
-}
+        return scene.signs(entity, Kind.values())
+                .filter(sign -> sign.seen().is(Kind.WARNING, Kind.DOUBTFUL, Kind.SATURATED)
+                        || scene.callees(entity, sign.seen()).isEmpty())
+                .flatMap(sign ->
+                        fault(entity, sign.seen(), scene).map(fault -> fault.assuming(sign.assumptions())).stream());
+    }
 
-
-static Optional<Fault> fault(Entity entity, Observation seen, Scene scene) {
-Optional<Mechanism> mechanism = switch (seen.kind()) {
-case LIMIT, SHORTAGE -> Optional.of(Mechanism.LIMIT);
-case ERROR, REFUSED, CERTIFICATE -> Optional.of(Mechanism.ERROR);
-case SATURATED, QUEUED, TIMEOUT -> Optional.of(Mechanism.SATURATED);
-case CLOSED -> Optional.of(Mechanism.CLOSED).filter(closed -> entity.role() == Product.Role.STORE);
-case BUSY -> Optional.of(Mechanism.BUSY);
-case WARNING, DOUBTFUL -> Optional.of(Mechanism.WARNING);
-case FAILING -> Optional.of(Mechanism.FAILING);
-default -> Optional.empty();
-};
-boolean rare = seen.value() < Math.min(scene.failures() / FAILURES_PER_LINE_MAX, CauseThresholds.MATCHING_LINES_MAX);
-return mechanism.map(each -> Fault.of(entity, each, seen)).map(fault -> fault.is(Mechanism.ERROR) && rare ? fault.doubted("its message is far rarer than the failures") : fault);
-}
+    static Optional<Fault> fault(Entity entity, Observation seen, Scene scene) {
+        Optional<Mechanism> mechanism =
+                switch (seen.kind()) {
+                    case LIMIT, SHORTAGE -> Optional.of(Mechanism.LIMIT);
+                    case ERROR, REFUSED, CERTIFICATE -> Optional.of(Mechanism.ERROR);
+                    case SATURATED, QUEUED, TIMEOUT -> Optional.of(Mechanism.SATURATED);
+                    case CLOSED -> Optional.of(Mechanism.CLOSED).filter(closed -> entity.role() == Product.Role.STORE);
+                    case BUSY -> Optional.of(Mechanism.BUSY);
+                    case WARNING, DOUBTFUL -> Optional.of(Mechanism.WARNING);
+                    case FAILING -> Optional.of(Mechanism.FAILING);
+                    default -> Optional.empty();
+                };
+        boolean rare =
+                seen.value() < Math.min(scene.failures() / FAILURES_PER_LINE_MAX, CauseThresholds.MATCHING_LINES_MAX);
+        return mechanism
+                .map(each -> Fault.of(entity, each, seen))
+                .map(fault -> fault.is(Mechanism.ERROR) && rare
+                        ? fault.doubted("its message is far rarer than the failures")
+                        : fault);
+    }
 }

@@ -2,20 +2,24 @@ package io.gossamer.diagnosis.explain.rules;
 
 /** The kinds of evidence for a fault, from the weakest to the strongest. */
 public enum Proof {
-SYMPTOM("only its failed requests"),
-WARNING("a warning"),
-STRAIN("a strain that may be an effect"),
-TIMING("its timing"),
-ERROR("a new error"),
-WAIT("callers that wait"),
-LIMIT("an exhausted resource"),
-CONNECTION("connections that fail"),
-STATE("the state of a process or host"),
-REQUESTS("the traces of the bad requests");
+    SYMPTOM("only its failed requests"),
+    WARNING("a warning"),
+    STRAIN("a strain that may be an effect"),
+    TIMING("its timing"),
+    ERROR("a new error"),
+    WAIT("callers that wait"),
+    LIMIT("an exhausted resource"),
+    CONNECTION("connections that fail"),
+    STATE("the state of a process or host"),
+    REQUESTS("the traces of the bad requests");
 
-final String phrase;
+    final String phrase;
 
-Proof(String phrase) { this.phrase = phrase; }
+    Proof(String phrase) {
+        this.phrase = phrase;
+    }
 
-public boolean isAtLeast(Proof other) { return compareTo(other) >= 0; }
+    public boolean isAtLeast(Proof other) {
+        return compareTo(other) >= 0;
+    }
 }

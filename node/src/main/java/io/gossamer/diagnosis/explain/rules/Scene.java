@@ -2,111 +2,173 @@ package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import java.util.Comparator;
 import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;
-import java.util.List;
 import io.gossamer.topology.Observation;
-import java.util.Optional;
-import io.gossamer.topology.Product;
-import java.util.stream.Stream;
-import io.gossamer.topology.Topology;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
+import io.gossamer.topology.Topology;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The topology as one symptom sees it, with the questions that several rules ask. */
 public final class Scene {
-/** An observation that is, or probably is, about an entity. */
-record Sign(Observation seen, List<String> assumptions) {}
+    /** An observation that is, or probably is, about an entity. */
+    record Sign(Observation seen, List<String> assumptions) {}
 
-public final Topology topology;
-public final Inquiry inquiry;
-public final Complaint complaint;
+    public final Topology topology;
+    public final Inquiry inquiry;
+    public final Complaint complaint;
 
-/** The places at which the spans show this symptom's bad requests to begin. */
-public final List<Cause> charged;
+    /** The places at which the spans show this symptom's bad requests to begin. */
+    public final List<Cause> charged;
 
-final SiteView site;
+    final SiteView site;
 
-public Scene(Topology topology, Inquiry inquiry, Complaint complaint, List<Cause> charged) {
-this.topology = topology; this.inquiry = inquiry; this.complaint = complaint; this.charged = charged;
-site = new SiteView(topology, complaint.entity());
-}
+    public Scene(Topology topology, Inquiry inquiry, Complaint complaint, List<Cause> charged) {
+        this.topology = topology;
+        this.inquiry = inquiry;
+        this.complaint = complaint;
+        this.charged = charged;
+        site = new SiteView(topology, complaint.entity());
+    }
 
-public Stream<Observation> all(Entity entity, Kind kind) { return site.about(entity).filter(each -> each.kind() == kind); }
+    public Stream<Observation> all(Entity entity, Kind kind) {
+        return site.about(entity).filter(each -> each.kind() == kind);
+    }
 
-public boolean has(Entity entity, Kind kind) { return all(entity, kind).findAny().isPresent(); }
+    public boolean has(Entity entity, Kind kind) {
+        return all(entity, kind).findAny().isPresent();
+    }
 
-/** The observations that are new and still go on. Connections without a known holder, and logs without a known writer, may be the entity's too. */
-Stream<Sign> signs(Entity entity, Kind... kinds) {
-Stream<Observation> connections = topology.about(Entity.host(entity.node())).stream().filter(each -> entity.is(Entity.Kind.INSTANCE) && each.is(kinds) && mayHold(entity, each));
-return Stream.of(site.about(entity).map(each -> new Sign(each, List.of())),
-connections.map(each -> new Sign(each, List.of("connections without a known holder are those of " + entity.label()))),
-unclaimed(entity).filter(Observation::isMessage).map(each -> new Sign(each, List.of(entity.label() + " writes the log of " + each.entity().label()))))
-.flatMap(signs -> signs).filter(sign -> sign.seen().is(kinds) && isNew(sign.seen()) && goesOn(sign.seen()));
-}
+    /** The observations that are new and still go on. Connections without a known holder, and logs without a known writer, may be the entity's too. */
+    Stream<Sign> signs(Entity entity, Kind... kinds) {
+        Stream<Observation> connections = topology.about(Entity.host(entity.node())).stream()
+                .filter(each -> entity.is(Entity.Kind.INSTANCE) && each.is(kinds) && mayHold(entity, each));
+        return Stream.of(
+                        site.about(entity).map(each -> new Sign(each, List.of())),
+                        connections.map(each -> new Sign(
+                                each, List.of("connections without a known holder are those of " + entity.label()))),
+                        unclaimed(entity)
+                                .filter(Observation::isMessage)
+                                .map(each -> new Sign(
+                                        each,
+                                        List.of(entity.label() + " writes the log of "
+                                                + each.entity().label()))))
+                .flatMap(signs -> signs)
+                .filter(sign -> sign.seen().is(kinds) && isNew(sign.seen()) && goesOn(sign.seen()));
+    }
 
-private boolean mayHold(Entity entity, Observation connections) {
-return connections.pointsAt().stream().flatMap(other -> topology.resolve(other).stream())
-.anyMatch(callee -> !callee.equals(entity) && (Topology.mayCall(entity, callee) || (runsCode(entity) && (callee.is(Entity.Kind.ENDPOINT) || connections.is(Kind.LOOKS_UP)))));
-}
+    private boolean mayHold(Entity entity, Observation connections) {
+        return connections.pointsAt().stream()
+                .flatMap(other -> topology.resolve(other).stream())
+                .anyMatch(callee -> !callee.equals(entity)
+                        && (Topology.mayCall(entity, callee)
+                                || (runsCode(entity)
+                                        && (callee.is(Entity.Kind.ENDPOINT) || connections.is(Kind.LOOKS_UP)))));
+    }
 
-private Stream<Observation> unclaimed(Entity entity) { return runsCode(entity) ? topology.unclaimedOn(entity.node()).stream() : Stream.empty(); }
+    private Stream<Observation> unclaimed(Entity entity) {
+        return runsCode(entity) ? topology.unclaimedOn(entity.node()).stream() : Stream.empty();
+    }
 
-Stream<Pointer> pointers(Entity caller, Kind... kinds) {
-return signs(caller, kinds).flatMap(sign -> callees(caller, sign.seen()).stream().map(callee -> new Pointer(sign.seen(), callee, sign.assumptions())));
-}
+    Stream<Pointer> pointers(Entity caller, Kind... kinds) {
+        return signs(caller, kinds).flatMap(sign -> callees(caller, sign.seen()).stream()
+                .map(callee -> new Pointer(sign.seen(), callee, sign.assumptions())));
+    }
 
-/** What an observation of the caller points at. A store that names a product speaks of itself, and a proxy logs the failures that are its own. */
-List<Entity> callees(Entity caller, Observation seen) {
-List<Entity> named = seen.pointsAt().filter(other -> caller.role() != Product.Role.STORE || !other.is(Entity.Kind.PRODUCT)).stream()
-.flatMap(other -> topology.resolve(caller, other).stream()).filter(callee -> !callee.equals(caller) && !callee.is(Entity.Kind.PRODUCT)).toList();
-if (named.isEmpty() && seen.is(Kind.FAILING) && caller.role() == Product.Role.PROXY && site.otherSites(caller).isEmpty()) {
-List<Entity> behind = site.calledBy(caller).stream().filter(Scene::runsCode).toList();
-return behind.stream().map(Entity::name).distinct().count() == 1 ? behind : named;
-}
-return named;
-}
+    /** What an observation of the caller points at. A store that names a product speaks of itself, and a proxy logs the failures that are its own. */
+    List<Entity> callees(Entity caller, Observation seen) {
+        List<Entity> named = seen
+                .pointsAt()
+                .filter(other -> caller.role() != Product.Role.STORE || !other.is(Entity.Kind.PRODUCT))
+                .stream()
+                .flatMap(other -> topology.resolve(caller, other).stream())
+                .filter(callee -> !callee.equals(caller) && !callee.is(Entity.Kind.PRODUCT))
+                .toList();
+        if (named.isEmpty()
+                && seen.is(Kind.FAILING)
+                && caller.role() == Product.Role.PROXY
+                && site.otherSites(caller).isEmpty()) {
+            List<Entity> behind =
+                    site.calledBy(caller).stream().filter(Scene::runsCode).toList();
+            return behind.stream().map(Entity::name).distinct().count() == 1 ? behind : named;
+        }
+        return named;
+    }
 
-static boolean runsCode(Entity entity) {
-return entity.is(Entity.Kind.INSTANCE) && (entity.role() == Product.Role.APPLICATION || entity.role() == Product.Role.WEB_SERVER);
-}
+    static boolean runsCode(Entity entity) {
+        return entity.is(Entity.Kind.INSTANCE)
+                && (entity.role() == Product.Role.APPLICATION || entity.role() == Product.Role.WEB_SERVER);
+    }
 
-/** That its host is lost or its process does not run, since whenever. */
-Optional<Fault> outage(Entity entity) {
-return topology.hostOf(entity).flatMap(host -> state(Entity.host(host), Kind.LOST, Mechanism.LOST))
-.or(() -> state(entity, Kind.CRASHED, Mechanism.CRASHED)).or(() -> state(entity, Kind.STOPPED, Mechanism.STOPPED)).or(() -> state(entity, Kind.FROZEN, Mechanism.FROZEN));
-}
+    /** That its host is lost or its process does not run, since whenever. */
+    Optional<Fault> outage(Entity entity) {
+        return topology.hostOf(entity)
+                .flatMap(host -> state(Entity.host(host), Kind.LOST, Mechanism.LOST))
+                .or(() -> state(entity, Kind.CRASHED, Mechanism.CRASHED))
+                .or(() -> state(entity, Kind.STOPPED, Mechanism.STOPPED))
+                .or(() -> state(entity, Kind.FROZEN, Mechanism.FROZEN));
+    }
 
-private Optional<Fault> state(Entity entity, Kind kind, Mechanism mechanism) { return all(entity, kind).findFirst().map(proof -> Fault.of(entity, mechanism, proof)); }
+    private Optional<Fault> state(Entity entity, Kind kind, Mechanism mechanism) {
+        return all(entity, kind).findFirst().map(proof -> Fault.of(entity, mechanism, proof));
+    }
 
-/** Its latest change before the onset, however old. */
-public Optional<Observation> lastChange(Entity entity) {
-return Stream.concat(all(entity, Kind.CHANGED), unclaimed(entity).filter(each -> each.is(Kind.CHANGED) && each.entity().role() == Product.Role.APPLICATION && isNew(each)))
-.filter(this::precedes).max(Comparator.comparingLong(Observation::onsetMillis));
-}
+    /** Its latest change before the onset, however old. */
+    public Optional<Observation> lastChange(Entity entity) {
+        return Stream.concat(
+                        all(entity, Kind.CHANGED),
+                        unclaimed(entity)
+                                .filter(each -> each.is(Kind.CHANGED)
+                                        && each.entity().role() == Product.Role.APPLICATION
+                                        && isNew(each)))
+                .filter(this::precedes)
+                .max(Comparator.comparingLong(Observation::onsetMillis));
+    }
 
-/** Its latest change just before the onset. */
-public Optional<Observation> trigger(Entity entity) { return lastChange(entity).filter(this::isNew); }
+    /** Its latest change just before the onset. */
+    public Optional<Observation> trigger(Entity entity) {
+        return lastChange(entity).filter(this::isNew);
+    }
 
-public boolean isTrigger(Observation observation) { return isNew(observation) && precedes(observation); }
+    public boolean isTrigger(Observation observation) {
+        return isNew(observation) && precedes(observation);
+    }
 
-private boolean precedes(Observation observation) { return observation.onsetMillis() <= inquiry.onsetMillis() + CauseThresholds.SLACK_NANOS / 1_000_000; }
+    private boolean precedes(Observation observation) {
+        return observation.onsetMillis() <= inquiry.onsetMillis() + CauseThresholds.SLACK_NANOS / 1_000_000;
+    }
 
-/** Whether it began with the trouble, and not in the healthy time. */
-boolean isNew(Observation observation) { return observation.onsetMillis() >= inquiry.earliestMillis() - CauseThresholds.TRIGGER_NANOS / 1_000_000; }
+    /** Whether it began with the trouble, and not in the healthy time. */
+    boolean isNew(Observation observation) {
+        return observation.onsetMillis() >= inquiry.earliestMillis() - CauseThresholds.TRIGGER_NANOS / 1_000_000;
+    }
 
-/** A message must recur at its own pace. Servers say only once that all their workers are busy. */
-private boolean goesOn(Observation seen) {
-long lastedMillis = seen.lastMillis() - seen.onsetMillis();
-return !seen.isMessage() || seen.is(Kind.SATURATED) || (seen.value() >= CauseThresholds.CHARGES_MIN && lastedMillis >= CauseThresholds.SPREAD_NANOS_MIN / 1_000_000
-&& inquiry.nowMillis() - seen.lastMillis() <= Math.max(CauseThresholds.QUIET_MILLIS, 3 * lastedMillis / seen.value()));
-}
+    /** A message must recur at its own pace. Servers say only once that all their workers are busy. */
+    private boolean goesOn(Observation seen) {
+        long lastedMillis = seen.lastMillis() - seen.onsetMillis();
+        return !seen.isMessage()
+                || seen.is(Kind.SATURATED)
+                || (seen.value() >= CauseThresholds.CHARGES_MIN
+                        && lastedMillis >= CauseThresholds.SPREAD_NANOS_MIN / 1_000_000
+                        && inquiry.nowMillis() - seen.lastMillis()
+                                <= Math.max(CauseThresholds.QUIET_MILLIS, 3 * lastedMillis / seen.value()));
+    }
 
-/** The number of failed requests that the symptom's access logs show. */
-double failures() {
-return topology.resolve(complaint.entity()).stream().flatMap(entity -> all(entity, Kind.FAILING)).distinct().mapToDouble(Observation::value).sum();
-}
+    /** The number of failed requests that the symptom's access logs show. */
+    double failures() {
+        return topology.resolve(complaint.entity()).stream()
+                .flatMap(entity -> all(entity, Kind.FAILING))
+                .distinct()
+                .mapToDouble(Observation::value)
+                .sum();
+    }
 
-public boolean isSampled(Entity entity) { return has(Entity.host(entity.node()), Kind.SAMPLED); }
+    public boolean isSampled(Entity entity) {
+        return has(Entity.host(entity.node()), Kind.SAMPLED);
+    }
 }

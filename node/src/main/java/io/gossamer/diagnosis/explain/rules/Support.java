@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import java.util.List;
+
 /**
  * How well a fault is established.
  *
@@ -8,16 +9,19 @@ import java.util.List;
  * @param doubts why it cannot be named as the cause, as clauses
  */
 public record Support(Proof proof, List<String> assumptions, List<String> doubts) {
-static Support of(Proof proof) { return new Support(proof, List.of(), List.of()); }
+    static Support of(Proof proof) {
+        return new Support(proof, List.of(), List.of());
+    }
 
-/** Whether it is enough to name the cause in a page. A stronger proof bears more assumptions. */
-public boolean convinces() {
-return doubts.isEmpty() && switch (proof) {
-case SYMPTOM, WARNING, STRAIN -> false;
-case TIMING -> assumptions.isEmpty();
-case ERROR -> assumptions.size() <= 1;
-case WAIT, LIMIT -> assumptions.size() <= 2;
-case CONNECTION, STATE, REQUESTS -> true;
-};
-}
+    /** Whether it is enough to name the cause in a page. A stronger proof bears more assumptions. */
+    public boolean convinces() {
+        return doubts.isEmpty()
+                && switch (proof) {
+                    case SYMPTOM, WARNING, STRAIN -> false;
+                    case TIMING -> assumptions.isEmpty();
+                    case ERROR -> assumptions.size() <= 1;
+                    case WAIT, LIMIT -> assumptions.size() <= 2;
+                    case CONNECTION, STATE, REQUESTS -> true;
+                };
+    }
 }

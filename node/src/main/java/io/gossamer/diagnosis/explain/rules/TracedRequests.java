@@ -1,57 +1,88 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.diagnosis.explain.Cause;
-import java.util.Collections;
-import io.gossamer.topology.Entity;
-import java.util.List;
 import io.gossamer.diagnosis.explain.Locus;
+import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
-import java.util.Optional;
 import io.gossamer.topology.Product;
-import java.util.stream.Stream;
 import io.gossamer.topology.Topology;
-import io.gossamer.topology.Observation.Kind;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Brings in the places to which spans charge the bad requests. Such a place gives way only if the spans know no reason, and a fault lies behind it. */
 public final class TracedRequests implements Review {
-@Override
-public String statement() { return "Traces show where the bad requests begin."; }
+    @Override
+    public String statement() {
+        return "Traces show where the bad requests begin.";
+    }
 
-@Override
-public Optional<Fault> review(Fault fault, Scene scene) {
+    @Override
+    public Optional<Fault> review(Fault fault, Scene scene) {
 
-Topology topology = scene.topology;
-boolean confirmed = scene.charged.stream().anyMatch(place -> explains(fault, place, topology) || (place.locus().nature() == Locus.Nature.FAILING && topology.resolve(place.locus().entity()).contains(fault.culprit())));
-// A call that never returns has no span.
-boolean unseen = scene.charged.isEmpty() && fault.is(Mechanism.NO_ANSWER) && !topology.isTraced(fault.culprit());
-return !fault.convinces() || confirmed || unseen || fault.mechanism().isHard() || fault.path().stream().noneMatch(topology::isTraced) ? Optional.empty() : Optional.of(fault.doubted("the traces do not lead there"));
-}
+        Topology topology = scene.topology;
+        boolean confirmed = scene.charged.stream()
+                .anyMatch(place -> explains(fault, place, topology)
+                        || (place.locus().nature() == Locus.Nature.FAILING
+                                && topology.resolve(place.locus().entity()).contains(fault.culprit())));
+        // A call that never returns has no span.
+        boolean unseen =
+                scene.charged.isEmpty() && fault.is(Mechanism.NO_ANSWER) && !topology.isTraced(fault.culprit());
+        return !fault.convinces()
+                        || confirmed
+                        || unseen
+                        || fault.mechanism().isHard()
+                        || fault.path().stream().noneMatch(topology::isTraced)
+                ? Optional.empty()
+                : Optional.of(fault.doubted("the traces do not lead there"));
+    }
 
+    /** The charged places that the best other fault does not explain, as faults of their own. */
+    static Stream<Fault> standing(Optional<Fault> best, Scene scene) {
+        return scene.charged.stream()
+                .filter(place -> place.isConfident()
+                        && best.filter(fault -> explains(fault, place, scene.topology))
+                                .isEmpty())
+                .limit(1)
+                .map(place -> {
+                    Observation charge = place.observation();
+                    return Fault.of(charge.entity(), Mechanism.FAILING, charge)
+                            .with(Support.of(Proof.REQUESTS))
+                            .behind(new Fault.Step(
+                                    new TracedRequests(),
+                                    scene.complaint.entity(),
+                                    charge.entity(),
+                                    Optional.of(charge)));
+                });
+    }
 
-/** The charged places that the best other fault does not explain, as faults of their own. */
-static Stream<Fault> standing(Optional<Fault> best, Scene scene) {
-return scene.charged.stream().filter(place -> place.isConfident() && best.filter(fault -> explains(fault, place, scene.topology)).isEmpty()).limit(1).map(place -> {
-Observation charge = place.observation();
-return Fault.of(charge.entity(), Mechanism.FAILING, charge).with(Support.of(Proof.REQUESTS)).behind(new Fault.Step(new TracedRequests(), scene.complaint.entity(), charge.entity(), Optional.of(charge)));
-});
-}
-
-/** Whether a fault gives the reason that a charged place lacks. */
-public static boolean explains(Fault fault, Cause charged, Topology topology) {
-List<Entity> there = topology.resolve(Entity.host(""), charged.locus().entity());
-boolean itself = there.contains(fault.culprit());
-boolean onPath = !Collections.disjoint(there, fault.path());
-boolean hard = fault.mechanism().isHard();
-// Callers that lose a store fall back on something slower.
-boolean fallback = hard && fault.culprit().role() == Product.Role.STORE;
-// Its callers have a better name for a stopped "java".
-boolean nameless = itself && charged.isConfident() && fault.is(Mechanism.STOPPED) && Product.isRuntime(fault.culprit().name());
-boolean saysMore = onPath && !(itself && fault.mechanism().isWaiting());
-return fault.convinces() && switch (charged.locus().nature()) {
-case EXPLAINED -> false;
-case REPEATING -> fallback;
-case FAILING -> saysMore;
-case UNREACHED -> saysMore && !nameless;
-case SLOW -> fallback || (onPath && (hard || fault.is(Mechanism.LIMIT) || (!itself && !topology.isTraced(fault.culprit()))));
-};
-}
+    /** Whether a fault gives the reason that a charged place lacks. */
+    public static boolean explains(Fault fault, Cause charged, Topology topology) {
+        List<Entity> there = topology.resolve(Entity.host(""), charged.locus().entity());
+        boolean itself = there.contains(fault.culprit());
+        boolean onPath = !Collections.disjoint(there, fault.path());
+        boolean hard = fault.mechanism().isHard();
+        // Callers that lose a store fall back on something slower.
+        boolean fallback = hard && fault.culprit().role() == Product.Role.STORE;
+        // Its callers have a better name for a stopped "java".
+        boolean nameless = itself
+                && charged.isConfident()
+                && fault.is(Mechanism.STOPPED)
+                && Product.isRuntime(fault.culprit().name());
+        boolean saysMore = onPath && !(itself && fault.mechanism().isWaiting());
+        return fault.convinces()
+                && switch (charged.locus().nature()) {
+                    case EXPLAINED -> false;
+                    case REPEATING -> fallback;
+                    case FAILING -> saysMore;
+                    case UNREACHED -> saysMore && !nameless;
+                    case SLOW ->
+                        fallback
+                                || (onPath
+                                        && (hard
+                                                || fault.is(Mechanism.LIMIT)
+                                                || (!itself && !topology.isTraced(fault.culprit()))));
+                };
+    }
 }

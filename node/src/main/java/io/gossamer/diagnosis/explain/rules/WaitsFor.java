@@ -1,38 +1,63 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
-import java.util.List;
 import io.gossamer.topology.Observation;
-import io.gossamer.topology.Product;
-import java.util.stream.Stream;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Follows unusual waits and timeouts. */
 final class WaitsFor implements EntityRule {
-@Override
-public String statement() { return "A caller that waits is held up by its callee, or by whatever holds that up."; }
+    @Override
+    public String statement() {
+        return "A caller that waits is held up by its callee, or by whatever holds that up.";
+    }
 
-@Override
-public Stream<? extends Finding> find(Entity entity, Scene scene) {
+    @Override
+    public Stream<? extends Finding> find(Entity entity, Scene scene) {
 
-return scene.pointers(entity, Kind.WAITS, Kind.TIMEOUT, Kind.KEEPS_OPEN).filter(pointer -> !pointer.seen().is(Kind.KEEPS_OPEN) || isHeldUp(entity, pointer.seen(), scene))
-.filter(pointer -> !isBlind(entity, pointer.callee(), scene)).map(WaitsFor::lead);
-}
+        return scene.pointers(entity, Kind.WAITS, Kind.TIMEOUT, Kind.KEEPS_OPEN)
+                .filter(pointer -> !pointer.seen().is(Kind.KEEPS_OPEN) || isHeldUp(entity, pointer.seen(), scene))
+                .filter(pointer -> !isBlind(entity, pointer.callee(), scene))
+                .map(WaitsFor::lead);
+    }
 
+    static Lead lead(Pointer pointer) {
+        List<String> assumptions =
+                pointer.seen().is(Kind.KEEPS_OPEN) ? List.of("connections that stay open are waiting") : List.of();
+        return pointer.to(
+                pointer.fault(Mechanism.NO_ANSWER).assuming(assumptions),
+                deeper -> deeper.convinces()
+                        ? !deeper.is(Mechanism.CHANGED)
+                        : deeper.support().equals(Support.of(Proof.STRAIN)));
+    }
 
-static Lead lead(Pointer pointer) {
-List<String> assumptions = pointer.seen().is(Kind.KEEPS_OPEN) ? List.of("connections that stay open are waiting") : List.of();
-return pointer.to(pointer.fault(Mechanism.NO_ANSWER).assuming(assumptions), deeper -> deeper.convinces() ? !deeper.is(Mechanism.CHANGED) : deeper.support().equals(Support.of(Proof.STRAIN)));
-}
+    /** An open connection may as well be idle, so its holder must be keeping its own clients waiting. */
+    private static boolean isHeldUp(Entity caller, Observation open, Scene scene) {
+        boolean awaited = scene.has(caller, Kind.QUEUED)
+                || Stream.of(Kind.WAITS, Kind.KEEPS_OPEN)
+                        .anyMatch(
+                                kind -> !scene.topology.pointingAt(caller, kind).isEmpty());
+        return !scene.has(caller, Kind.BUSY)
+                && (open.pointsAt().filter(Entity::isUnixSocket).isPresent()
+                        || (caller.role() != Product.Role.PROXY && awaited));
+    }
 
-/** An open connection may as well be idle, so its holder must be keeping its own clients waiting. */
-private static boolean isHeldUp(Entity caller, Observation open, Scene scene) {
-boolean awaited = scene.has(caller, Kind.QUEUED) || Stream.of(Kind.WAITS, Kind.KEEPS_OPEN).anyMatch(kind -> !scene.topology.pointingAt(caller, kind).isEmpty());
-return !scene.has(caller, Kind.BUSY) && (open.pointsAt().filter(Entity::isUnixSocket).isPresent() || (caller.role() != Product.Role.PROXY && awaited));
-}
-
-/** A probe that times out at a proxy says nothing of what lies behind that. */
-private static boolean isBlind(Entity caller, Entity callee, Scene scene) {
-boolean application = Scene.runsCode(callee) && callee.role() == Product.Role.APPLICATION && !scene.topology.isTraced(callee);
-return caller.is(Entity.Kind.TARGET) && !application && scene.signs(callee, Kind.QUEUED, Kind.SATURATED, Kind.BUSY, Kind.WAITS, Kind.KEEPS_OPEN, Kind.TIMEOUT).noneMatch(sign -> !sign.seen().is(Kind.KEEPS_OPEN) || isHeldUp(callee, sign.seen(), scene));
-}
+    /** A probe that times out at a proxy says nothing of what lies behind that. */
+    private static boolean isBlind(Entity caller, Entity callee, Scene scene) {
+        boolean application =
+                Scene.runsCode(callee) && callee.role() == Product.Role.APPLICATION && !scene.topology.isTraced(callee);
+        return caller.is(Entity.Kind.TARGET)
+                && !application
+                && scene.signs(
+                                callee,
+                                Kind.QUEUED,
+                                Kind.SATURATED,
+                                Kind.BUSY,
+                                Kind.WAITS,
+                                Kind.KEEPS_OPEN,
+                                Kind.TIMEOUT)
+                        .noneMatch(sign -> !sign.seen().is(Kind.KEEPS_OPEN) || isHeldUp(callee, sign.seen(), scene));
+    }
 }
