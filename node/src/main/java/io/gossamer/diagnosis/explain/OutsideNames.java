@@ -23,7 +23,7 @@ final class OutsideNames {
         String name = !HostNames.isAddress(entity.name())
                 ? entity.name()
                 : named(entity, topology).or(() -> lookedUp(entity, topology)).orElse(entity.name());
-        return entity.product().map(product -> product.name() + " at ").orElse("")
+        return entity.product().map(product -> product.title() + " at ").orElse("")
                 + Entity.endpoint("", name, entity.port()).label();
     }
 

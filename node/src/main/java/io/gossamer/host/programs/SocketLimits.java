@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /** Bounds what is kept of a host's sockets, and counts how often that leaves some out. Every TCP connection is read. Thread-safe. */
 @NullMarked
 public final class SocketLimits {
-    /** Samples are kept for 15 minutes, and their flows are sent to the leader during an incident. */
+    /** Samples are kept for an hour, and their flows are sent to the leader during an incident. */
     static final int FLOWS_MAX = 512;
 
     /** Bounds each table that holds sockets one by one to a few tens of megabytes. */

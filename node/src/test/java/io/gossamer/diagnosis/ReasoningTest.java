@@ -1,0 +1,151 @@
+package io.gossamer.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.diagnosis.explain.Complaint;
+import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.explain.rules.CauseRules;
+import io.gossamer.diagnosis.explain.rules.Rule;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Topology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A site with two replicas behind a proxy, and a database outside the mesh. */
+class ReasoningTest {
+    private static final long MINUTE = 60_000;
+    private static final long ONSET = 10_000 * MINUTE;
+    private static final long NOW = ONSET + MINUTE;
+    private static final Entity SITE = Entity.service("shop");
+    private static final Entity FIRST = Entity.instance("h1", "puma");
+    private static final Entity SECOND = Entity.instance("h2", "puma");
+    private static final Entity DATABASE = Entity.endpoint("h1", "192.0.2.5", 5432);
+
+    private final Facts facts = new Facts();
+    private long earliest = ONSET;
+
+    @BeforeEach
+    void describeSite() {
+        Entity proxy = Entity.instance("h1", "nginx");
+        facts.add(proxy, Edge.Kind.INSTANCE_OF, SITE, NOW);
+        for (Entity replica : List.of(FIRST, SECOND)) {
+            facts.add(Entity.endpoint("", replica.node(), 0), Edge.Kind.RESOLVES_TO, Entity.host(replica.node()), NOW);
+            facts.add(replica, Edge.Kind.LISTENS_ON, Entity.endpoint(replica.node(), "0.0.0.0", 3000), NOW);
+            facts.add(proxy, Edge.Kind.CALLS, Entity.endpoint("h1", replica.node(), 3000), NOW);
+            facts.add(replica, Edge.Kind.CALLS, DATABASE, NOW);
+            facts.add(seen(Entity.host(replica.node()), Kind.SAMPLED, 1, ""));
+        }
+        facts.add(seen(SITE, Kind.FAILING, 200, "status 500"));
+    }
+
+    private static Observation seen(Entity entity, Kind kind, int count, String words) {
+        return Observation.of(entity, kind, ONSET, NOW).measuring(count, 0).quoting(words);
+    }
+
+    private void deploy(int minutesBefore) {
+        facts.add(Observation.of(FIRST, Kind.CHANGED, ONSET - minutesBefore * MINUTE, NOW)
+                .quoting("2.0 was deployed"));
+    }
+
+    private CauseSuspect explain() {
+        return Ranking.rank(
+                        new Topology(facts),
+                        new Inquiry(ONSET, NOW, earliest),
+                        List.of(new Complaint("symptom", SITE.service(), SITE, ONSET, "errors", 1, "")),
+                        Explanation.NONE)
+                .causes()
+                .get(0)
+                .suspect();
+    }
+
+    @Test
+    void replicasThatFailAlikeAreOneCause() {
+        facts.add(seen(SECOND, Kind.ERROR, 100, "KeyError"));
+        CauseSuspect one = explain();
+        facts.add(seen(FIRST, Kind.ERROR, 1, "KeyError"));
+        assertThat(one.getSubject()).isEqualTo("puma on h2");
+        assertThat(explain().getDescription()).isEqualTo("puma on h1 and h2 says \"KeyError\"");
+        assertThat(explain().getIdentity()).isEqualTo(one.getIdentity());
+    }
+
+    @Test
+    void aRareErrorDoesNotExplainManyFailures() {
+        facts.add(seen(FIRST, Kind.ERROR, 4, "KeyError"));
+        assertThat(explain().getConfidence()).isEqualTo("medium");
+        assertThat(explain().getReasoning().getDoubtsList())
+                .containsExactly("its message is far rarer than the failures");
+    }
+
+    @Test
+    void aDeployIsATriggerForAsLongAsItsFaultCouldHaveGoneUnseen() {
+        deploy(3);
+        assertThat(explain().getConfidence()).isEqualTo("medium");
+        assertThat(explain().getDescription()).endsWith("2.0 was deployed, 3m before the trouble");
+        earliest = ONSET - 3 * MINUTE;
+        assertThat(explain().getConfidence()).isEqualTo("high");
+        assertThat(explain().getSubject()).isEqualTo("puma on h1");
+    }
+
+    @Test
+    void theLastChangeOfTheDayIsMentionedWithItsAge() {
+        deploy(300);
+        facts.add(seen(FIRST, Kind.ERROR, 100, "KeyError"));
+        assertThat(explain().getEvidenceList())
+                .map(CauseSuspect.Evidence::getText)
+                .contains("2.0 was deployed, 5h before the trouble.");
+    }
+
+    @Test
+    void aStoreThatRejectsANewReleaseIsNotAtFault() {
+        facts.add(seen(FIRST, Kind.ERROR, 100, "no such column").pointingAt(DATABASE));
+        assertThat(explain().getSubject()).isEqualTo("PostgreSQL at 192.0.2.5:5432");
+        deploy(0);
+        assertThat(explain().getDescription()).isEqualTo("puma on h1 says \"no such column\"; 2.0 was deployed");
+    }
+
+    @Test
+    void anOutsideServerIsNamedByALookupOrBetterByItsCaller() {
+        facts.add(seen(FIRST, Kind.WAITS, 5, "").pointingAt(DATABASE));
+        facts.add(seen(DATABASE, Kind.NAMED, 1, "vm5.cloud.test"));
+        assertThat(explain().getSubject()).isEqualTo("PostgreSQL at vm5.cloud.test:5432");
+        facts.add(seen(FIRST, Kind.TIMEOUT, 1, "timed out").pointingAt(Entity.endpoint("h1", "db.test", 5432)));
+        assertThat(explain().getSubject()).isEqualTo("PostgreSQL at db.test:5432");
+    }
+
+    @Test
+    void theReasoningGivesThePathTheRunnerUpAndWhatWasNotSeen() {
+        facts.add(seen(FIRST, Kind.WAITS, 5, "").pointingAt(DATABASE));
+        facts.add(seen(FIRST, Kind.ERROR, 100, "Worker failed"));
+        facts.add(seen(FIRST, Kind.LOGS, 1, ""));
+        CauseSuspect.Reasoning reasoning = explain().getReasoning();
+        assertThat(reasoning.getStepsList())
+                .map(step -> step.getRule() + " " + step.getTo())
+                .containsExactly("quotes-callee puma on h1", "waits-for PostgreSQL at 192.0.2.5:5432");
+        assertThat(reasoning.getRunnerUp()).isEqualTo("puma on h1 says \"Worker failed\"");
+        assertThat(reasoning.getLostBecause()).isEqualTo("its evidence is a new error, against callers that wait");
+        assertThat(reasoning.getUnseenList())
+                .contains(
+                        "PostgreSQL at 192.0.2.5:5432 has no daemon on its host",
+                        "no log line of puma on h2 has been read")
+                .noneMatch(text -> text.contains("puma on h1"));
+    }
+
+    @Test
+    void theManualStatesEveryRule() throws IOException {
+        String manual = Files.readString(Path.of("../docs/reference/cause-rules.md"));
+        for (Rule rule : CauseRules.ALL) {
+            assertThat(manual).contains("| `" + rule.name() + "` | " + rule.statement() + " |");
+        }
+    }
+}
