@@ -20,9 +20,9 @@ final class ServiceCounts implements ShareEvidence.Counts {
     private final ServiceId id;
     private final List<NodeRequests> nodes;
     private final ServiceAlertConfig config;
-    private final ServiceAlertConfig.Thresholds thresholds;
+    final ServiceAlertConfig.Thresholds thresholds;
     private final long stepMillis;
-    private final boolean jobs;
+    final boolean jobs;
 
     ServiceCounts(ServiceId id, List<NodeRequests> nodes, ServiceAlertConfig config) {
         this.id = id;
@@ -106,7 +106,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
     }
 
     /** Each node's dispersion and bursts weigh as much as its traffic. */
-    private ShareEvidence.Usual usual(Defect defect) {
+    ShareEvidence.Usual usual(Defect defect) {
         double count = 0;
         double bad = 0;
         double dispersion = 0;
@@ -228,7 +228,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 requests.getSlowMillisMap());
     }
 
-    private double sum(ToDoubleFunction<Requests> field) {
+    double sum(ToDoubleFunction<Requests> field) {
         double sum = 0;
         for (NodeRequests node : nodes) {
             sum += field.applyAsDouble(node.requests());
