@@ -1,36 +1,62 @@
 package io.gossamer.services;
 
-import java.time.Duration;
+import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.text.Durations;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import io.gossamer.proto.ServiceHealthReport.Requests;
+
 /** Puts a service's counts and their assessment into words, for somebody who asks why it did not page. */
 final class ConditionText {
-private ConditionText() {}
+    private ConditionText() {}
 
-static String counts(ServiceRule rule, List<NodeRequests> nodes, ServiceCounts counts, Duration window) {
-String work = counts.jobs ? "jobs" : "requests";
-if (rule == ServiceRule.ABSENT) {
-long idleMillis = nodes.stream().mapToLong(NodeRequests::idleMillis).min().orElseThrow();
-return "The last of its " + work + " was reported " + Durations.format(Duration.ofSeconds(idleMillis / 1000)) + " ago.";
-}
-boolean errors = rule == ServiceRule.ERRORS;
-double total = counts.sum(errors ? Requests::getCount : Requests::getTimed);
-if (!errors && total == 0) { return "None of its latest " + work + " has a duration and a baseline to compare it with."; }
-ShareEvidence.Usual usual = counts.usual(errors ? Defect.FAILED : Defect.SLOW);
-return String.format(Locale.ROOT, "%.0f of %.0f %s %s in the last %s. The limit is %.1f%%%s.", counts.sum(errors ? Requests::getFailed : Requests::getSlow), total, work, rule.phrase, Durations.format(window), 100 * rule.limit(counts.thresholds),
-usual.count() < 1 ? "" : String.format(Locale.ROOT, ", and %.1f%% is usual", 100 * usual.share()));
-}
+    static String counts(ServiceRule rule, List<NodeRequests> nodes, ServiceCounts counts, Duration window) {
+        String work = counts.jobs ? "jobs" : "requests";
+        if (rule == ServiceRule.ABSENT) {
+            long idleMillis =
+                    nodes.stream().mapToLong(NodeRequests::idleMillis).min().orElseThrow();
+            return "The last of its " + work + " was reported "
+                    + Durations.format(Duration.ofSeconds(idleMillis / 1000)) + " ago.";
+        }
+        boolean errors = rule == ServiceRule.ERRORS;
+        double total = counts.sum(errors ? Requests::getCount : Requests::getTimed);
+        if (!errors && total == 0) {
+            return "None of its latest " + work + " has a duration and a baseline to compare it with.";
+        }
+        ShareEvidence.Usual usual = counts.usual(errors ? Defect.FAILED : Defect.SLOW);
+        return String.format(
+                Locale.ROOT,
+                "%.0f of %.0f %s %s in the last %s. The limit is %.1f%%%s.",
+                counts.sum(errors ? Requests::getFailed : Requests::getSlow),
+                total,
+                work,
+                rule.phrase,
+                Durations.format(window),
+                100 * rule.limit(counts.thresholds),
+                usual.count() < 1 ? "" : String.format(Locale.ROOT, ", and %.1f%% is usual", 100 * usual.share()));
+    }
 
-static String verdict(ServiceRule rule, Assessment assessment) {
-if (assessment instanceof Assessment.Troubled troubled) {
-return troubled.symptom().summary() + (troubled.symptom().ripe() ? ", which is enough to alert." : ", but that may still be chance or an ordinary burst.");
-}
-if (assessment instanceof Assessment.Healthy) { return "That is healthy."; }
-if (assessment instanceof Assessment.Borderline) { return "That is worse than usual, but not enough to alert."; }
-if (assessment instanceof Assessment.Recovering) { return "That may only be wavering, so no alert opens or resolves yet."; }
-if (assessment instanceof Assessment.Adopted) { return "That has lasted a day, and now counts as usual."; }
-return rule == ServiceRule.ABSENT ? "Nothing shows that any are expected now." : "There is too little to judge.";
-}
+    static String verdict(ServiceRule rule, Assessment assessment) {
+        if (assessment instanceof Assessment.Troubled troubled) {
+            return troubled.symptom().summary()
+                    + (troubled.symptom().ripe()
+                            ? ", which is enough to alert."
+                            : ", but that may still be chance or an ordinary burst.");
+        }
+        if (assessment instanceof Assessment.Healthy) {
+            return "That is healthy.";
+        }
+        if (assessment instanceof Assessment.Borderline) {
+            return "That is worse than usual, but not enough to alert.";
+        }
+        if (assessment instanceof Assessment.Recovering) {
+            return "That may only be wavering, so no alert opens or resolves yet.";
+        }
+        if (assessment instanceof Assessment.Adopted) {
+            return "That has lasted a day, and now counts as usual.";
+        }
+        return rule == ServiceRule.ABSENT
+                ? "Nothing shows that any are expected now."
+                : "There is too little to judge.";
+    }
 }

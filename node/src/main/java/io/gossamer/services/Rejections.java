@@ -12,7 +12,10 @@ final class Rejections {
     private static final int CLIENTS_MAX = 32;
 
     /** A client that was there this long before its first 503 may be a load balancer, behind which are all users. */
-    private static final long NEW_MILLIS = 30_000;
+    private static final long NEW_MILLIS = 300_000;
+
+/** So may one that came this soon after the counting began. */
+private static final long START_MILLIS = 60_000;
 
     /** When each of the latest clients was first seen. */
     private final Map<String, Long> firstMillis = new LinkedHashMap<>(0, 0.75f, true);
@@ -38,7 +41,7 @@ final class Rejections {
         }
         if (!client.equals(limitedClient)) {
             limitedClient = client;
-            limitedIsNew = knownMillis <= NEW_MILLIS && nowMillis - watchedSinceMillis > 2 * NEW_MILLIS;
+            limitedIsNew = knownMillis <= NEW_MILLIS && nowMillis - knownMillis - watchedSinceMillis > START_MILLIS;
             othersSucceed = false;
         }
         return limitedIsNew && othersSucceed;

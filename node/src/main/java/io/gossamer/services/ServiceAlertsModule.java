@@ -124,7 +124,8 @@ public final class ServiceAlertsModule implements NodeModule {
 
     @Override
     public void register(Registry registry) {
-        retirement.register(registry.rpcs()); new PagingService(membership, replication, monitor, this::config).register(registry.rpcs());
+        retirement.register(registry.rpcs());
+        new PagingService(membership, replication, monitor, this::config).register(registry.rpcs());
         registry.rpcs()
                 .unary(
                         ServiceHealthGrpc.getReportServiceHealthMethod(),

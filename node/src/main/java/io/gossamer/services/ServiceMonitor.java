@@ -1,9 +1,9 @@
 package io.gossamer.services;
 
-import io.gossamer.proto.ExplainPagingReply;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.ExplainPagingReply;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.ServiceId;
@@ -51,7 +51,7 @@ public final class ServiceMonitor {
     private volatile Map<String, Assessment> assessments = Map.of();
 
     private Map<ServiceId, List<NodeRequests>> counted = Map.of();
-private volatile List<Symptom> symptoms = List.of();
+    private volatile List<Symptom> symptoms = List.of();
     private volatile Map<String, String> links = Map.of();
 
     public ServiceMonitor(Supplier<ServiceAlertConfig> config, Clock clock) {
@@ -146,7 +146,8 @@ private volatile List<Symptom> symptoms = List.of();
                                 : counts.assess(rule, subject, unixMillis));
             }
         });
-        assessments = found; counted = byService;
+        assessments = found;
+        counted = byService;
         symptoms = found.values().stream()
                 .flatMap(each ->
                         each instanceof Assessment.Troubled troubled ? Stream.of(troubled.symptom()) : Stream.empty())
@@ -160,14 +161,24 @@ private volatile List<Symptom> symptoms = List.of();
     }
 
     /** What the latest evaluation made of the services with this name. */
-synchronized List<ExplainPagingReply.Condition> conditions(String name) {
-List<ExplainPagingReply.Condition> conditions = new ArrayList<>();
-counted.forEach((id, nodes) -> Stream.of(ServiceRule.values()).filter(rule -> id.name().equals(name)).forEach(rule -> conditions.add(ExplainPagingReply.Condition.newBuilder()
-.setService(id.nameAmong(counted.keySet())).setRule(rule.ruleName).setCounts(ConditionText.counts(rule, nodes, new ServiceCounts(id, nodes, config.get()), config.get().window())).setVerdict(ConditionText.verdict(rule, assessment(rule, id.key()))).build())));
-return conditions;
-}
+    synchronized List<ExplainPagingReply.Condition> conditions(String name) {
+        List<ExplainPagingReply.Condition> conditions = new ArrayList<>();
+        counted.forEach((id, nodes) -> Stream.of(ServiceRule.values())
+                .filter(rule -> id.name().equals(name))
+                .forEach(rule -> conditions.add(ExplainPagingReply.Condition.newBuilder()
+                        .setService(id.nameAmong(counted.keySet()))
+                        .setRule(rule.ruleName)
+                        .setCounts(ConditionText.counts(
+                                rule,
+                                nodes,
+                                new ServiceCounts(id, nodes, config.get()),
+                                config.get().window()))
+                        .setVerdict(ConditionText.verdict(rule, assessment(rule, id.key())))
+                        .build())));
+        return conditions;
+    }
 
-/** The symptoms of the latest evaluation. */
+    /** The symptoms of the latest evaluation. */
     public List<Symptom> symptoms() {
         return symptoms;
     }

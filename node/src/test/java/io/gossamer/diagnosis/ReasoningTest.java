@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.diagnosis.explain.Ranking;
 import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.diagnosis.explain.rules.Rule;
@@ -147,5 +148,12 @@ class ReasoningTest {
         for (Rule rule : CauseRules.ALL) {
             assertThat(manual).contains("| `" + rule.name() + "` | " + rule.statement() + " |");
         }
+    }
+
+    @Test
+    void aClauseIsWholeOrAbsent() {
+        String text = "puma says \"a; b\"; it was reloaded";
+        assertThat(Phrases.shorten(text, 40)).isEqualTo(text);
+        assertThat(Phrases.shorten(text, 25)).isEqualTo("puma says \"a; b\"");
     }
 }

@@ -72,9 +72,15 @@ class SiteOutageIT {
             assertThat(host.run("/mnt/gossamer/bin/gossamer diagnose"))
                     .contains("MariaDB on web does not answer")
                     .containsPattern("mysql_\\w+ of MariaDB on web rose");
-            assertThat(host.run("/mnt/gossamer/bin/gossamer diagnose --why")).contains("→ MariaDB on web: ", "(waits-for)");
-assertThat(host.run("/mnt/gossamer/bin/gossamer alerts why shop")).contains("requests failed in the last 1m", "which is enough to alert", "It is grouped under", "It was sent to");
-Await.until(
+            assertThat(host.run("/mnt/gossamer/bin/gossamer diagnose --why"))
+                    .contains("→ MariaDB on web: ", "(waits-for)");
+            assertThat(host.run("/mnt/gossamer/bin/gossamer alerts why shop"))
+                    .contains(
+                            "requests failed in the last 1m",
+                            "which is enough to alert",
+                            "It is grouped under",
+                            "It was sent to");
+            Await.until(
                     "the objective to count the requests",
                     60,
                     () -> IsolatedHost.items(host.get("service-objectives"), "objectives")

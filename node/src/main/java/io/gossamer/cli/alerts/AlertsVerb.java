@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
             SilencesVerb.class,
             UnsilenceVerb.class,
             ReviewCommand.class,
-            RetireCommand.class, WhyCommand.class
+            RetireCommand.class,
+            WhyCommand.class
         })
 public final class AlertsVerb extends AlertsList {
     /** {@code alerts ls}: the list under its own name. */

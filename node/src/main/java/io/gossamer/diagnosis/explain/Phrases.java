@@ -51,7 +51,18 @@ public final class Phrases {
                 break;
             }
         }
-        return Escape.truncate(cause, Math.max(SUMMARY_MAX / 3, SUMMARY_MAX - ending.length())) + ending;
+        return shorten(cause, Math.max(SUMMARY_MAX / 3, SUMMARY_MAX - ending.length())) + ending;
+    }
+
+    /** Leaves out the last clauses that do not fit. Only a first clause that is too long by itself is cut. */
+    public static String shorten(String text, int lengthMax) {
+        int end = text.length();
+        boolean quoted = false;
+        for (int i = 0; i <= lengthMax && text.length() > lengthMax; i++) {
+            quoted ^= text.charAt(i) == '"';
+            end = !quoted && text.startsWith("; ", i) ? i : end;
+        }
+        return Escape.truncate(text.substring(0, end), lengthMax);
     }
 
     /** The same suspect with an onset that is known from an earlier analysis. */

@@ -126,6 +126,8 @@ public final class CauseDetector implements Detector {
                 monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a)),
                 id -> now - dueNanos.getOrDefault(id, now),
                 onsetsMillis,
+                target -> picture.targets().getOrDefault(target, List.of()).stream()
+                        .anyMatch(probe -> !probe.summary().getLastError().isEmpty()),
                 names -> NetworkAlerts.pairKey(picture, names),
                 pairsByKey,
                 monitor::servicesOn);

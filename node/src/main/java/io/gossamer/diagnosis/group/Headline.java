@@ -3,7 +3,6 @@ package io.gossamer.diagnosis.group;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.text.Escape;
 import java.util.Optional;
 
 /** States an incident's impact and cause in about a dozen words, for a subject line or a phone's screen. */
@@ -19,7 +18,7 @@ final class Headline {
     static CauseSuspect addTo(CauseSuspect suspect) {
         String description = suspect.getDescription();
         return suspect.toBuilder()
-                .setHeadline(Escape.truncate(of(suspect, description), LENGTH_MAX))
+                .setHeadline(Phrases.shorten(of(suspect, description), LENGTH_MAX))
                 .build();
     }
 

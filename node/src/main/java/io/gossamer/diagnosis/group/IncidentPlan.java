@@ -135,9 +135,12 @@ final class IncidentPlan {
                         && mesh.stateNanos() - alert.getFiringAt().getStateNanos()
                                 > waitNanos + SymptomGroups.OPENING_NANOS)
                 .isEmpty();
-        boolean expected = groups.symptoms.stream()
-                .anyMatch(symptom -> held.contains(SymptomAlerts.id(symptom))
-                        && RuleAlertLinks.isAbout(finding, SymptomAlerts.service(symptom)));
+        // One probe shows that a certificate has expired, but it takes several to call its target down.
+        boolean expected = (finding.kind().equals(Rules.CERTIFICATE_EXPIRING)
+                        && mesh.probeFails().test(finding.key()))
+                || groups.symptoms.stream()
+                        .anyMatch(symptom -> held.contains(SymptomAlerts.id(symptom))
+                                && RuleAlertLinks.isAbout(finding, SymptomAlerts.service(symptom)));
         if (open.isPresent() && incident.isPresent()) {
             alerts.link(open.get(), incident.get());
             if (fresh && incident.get().lead.isEmpty()) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param symptoms by {@link Symptom#id}, as the latest counts show them
  * @param waitedNanos for how long this leader has known a service alert to be due, by its id
  * @param onsetsMillis the onset that the counts first gave for a service alert, by its id
+ * @param probeFails whether the latest probe of a target has failed somewhere, by the target's name
  * @param pairKey gives the key of the link between two nodes, by their names
  * @param pairsByKey for network alerts about many links, the keys of those links
  * @param servicesOn gives the services that ran on a node, by its id
@@ -40,6 +41,7 @@ record Mesh(
         Map<String, Symptom> symptoms,
         ToLongFunction<String> waitedNanos,
         Map<String, Long> onsetsMillis,
+        Predicate<String> probeFails,
         Function<List<String>, String> pairKey,
         Map<String, Set<String>> pairsByKey,
         Function<NodeId, Set<ServiceId>> servicesOn) {
@@ -72,7 +74,13 @@ record Mesh(
         return Optional.ofNullable(symptoms.get(SymptomAlerts.id(symptom)));
     }
 
-    /** From 0 to 1, how much users lose by a symptom. */
+    /** When a symptom began, in replicated time. On a quiet service, that is long before its alert. */
+long onsetNanos(AlertRecord symptom) {
+long pending = symptom.getPendingAt().getWallUnixMillis();
+return symptom.getPendingAt().getStateNanos() - 1_000_000 * Math.max(0, pending - onsetsMillis.getOrDefault(symptom.getId(), pending));
+}
+
+/** From 0 to 1, how much users lose by a symptom. */
     double loss(AlertRecord symptom) {
         return counts(symptom).map(Severity::loss).orElse(0.0);
     }

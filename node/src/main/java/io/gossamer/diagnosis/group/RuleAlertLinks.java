@@ -65,9 +65,12 @@ final class RuleAlertLinks {
                                 && hosts.contains(finding.labels().getOrDefault("node", ""))));
     }
 
-    /** The firing alert that says that its host is lost, or that the program which its rule or job is named after has failed. */
+    /** The firing alert that says that its target is down, that its host is lost, or that the program which its rule or job is named after has failed. */
     static Optional<AlertRecord> outage(Finding finding, long beganMillis, Mesh mesh) {
-        String node = finding.labels().get("node");
+        if (finding.kind().equals(Rules.CERTIFICATE_EXPIRING)) {
+return mesh.control().open(Rules.TARGET_DOWN, finding.key()).filter(SymptomAlerts::isDue);
+}
+String node = finding.labels().get("node");
         return node == null
                 ? Optional.empty()
                 : mesh

@@ -32,14 +32,7 @@ public final class SymptomAlerts {
 
     private SymptomAlerts() {}
 
-    /** Those that are pending or firing, and whose condition has not cleared. */
-    public static List<AlertRecord> current(ControlView view) {
-        return view.open().values().stream()
-                .filter(alert -> RULES.contains(alert.getRule()) && !alert.hasClearSince())
-                .toList();
-    }
-
-    /** The current service alerts and signs. */
+    /** The service alerts and signs that are pending or firing, and whose condition has not cleared. */
     public static List<AlertRecord> withSigns(ControlView view) {
         return view.open().values().stream()
                 .filter(alert -> (isSymptom(alert) || isSign(alert)) && !alert.hasClearSince())

@@ -1,5 +1,6 @@
 package io.gossamer.services.requests;
 
+import io.gossamer.topology.Product;
 import io.gossamer.core.events.Topic;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -118,7 +119,7 @@ public final class AccessLogs {
         List<JobEvent> events = JobEvent.in(entry.log().getBody().getStringValue());
         if (!events.isEmpty() && !entry.service().isEmpty() && !isTraced(entry.service())) {
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
-            jobs.addTo(requests, events, entry.service(), program.isEmpty() ? entry.service() : program);
+            jobs.addTo(requests, events, Product.isRuntime(entry.service()) ? events.get(0).framework() : entry.service(), program.isEmpty() ? entry.service() : program);
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param id empty if the log has none
  * @param task empty if only an earlier line names it
  */
-public record JobEvent(Stage stage, String id, String task) {
+public record JobEvent(String framework, Stage stage, String id, String task) {
     public enum Stage {
         RECEIVED,
         SUCCEEDED,
@@ -26,30 +26,29 @@ public record JobEvent(Stage stage, String id, String task) {
     private static final String TIME = "\\d\\d:\\d\\d:\\d\\d";
 
     /** @param markers one of which a line must contain, which spares most lines the pattern */
-    private record Format(List<String> markers, Pattern line) {
-        Format(String markers, String line) {
-            this(List.of(markers.split("\\|")), Pattern.compile(line));
+    private record Format(String framework, List<String> markers, Pattern line) {
+        Format(String framework, String markers, String line) { this(framework, List.of(markers.split("\\|")), Pattern.compile(line));
         }
     }
 
-    /** The default formats of Celery, Sidekiq, RQ and Laravel. */
+    
     private static final List<Format> FORMATS = List.of(
-            new Format(
+            new Format("celery", 
                     "Task ",
                     "(?:\\[[^]]++] )?Task (?<task>[\\w.:-]++)\\[(?<id>[^]]++)] (?<stage>received|succeeded|raised unexpected|raised expected|retry|ignored|reject)"),
-            new Format(
+            new Format("sidekiq", 
                     " jid=",
                     "(?=[^{]{0,300}? class=(?<task>[\\w:]*\\w))[^{]{0,300}? jid=(?<id>\\w++)[^{]{0,300}?: (?<stage>start|done|fail)$"),
-            new Format("Job OK", TIME + " \\S+: (?<task>)(?<stage>Job OK) \\((?<id>[\\w-]++)\\)"),
-            new Format(
+            new Format("rq", "Job OK", TIME + " \\S+: (?<task>)(?<stage>Job OK) \\((?<id>[\\w-]++)\\)"),
+            new Format("rq", 
                     "exception raised",
                     TIME
                             + " (?:\\[Job|Worker \\S+ job) (?<id>[\\w-]++)]?: (?<stage>exception raised) while executing \\((?<task>[^)]*+)\\)"),
-            new Format(") (", TIME + " \\S+: (?<stage>)(?<task>[\\w.]++)\\(.*\\) \\((?<id>[\\w-]++)\\)$"),
-            new Format(
+            new Format("rq", ") (", TIME + " \\S+: (?<stage>)(?<task>[\\w.]++)\\(.*\\) \\((?<id>[\\w-]++)\\)$"),
+            new Format("laravel", 
                     "] Process|] Failed:",
                     "\\[[\\d :-]{19}]\\[(?<id>[^]]*+)] (?<stage>Processing|Processed|Failed): ++(?<task>\\S++)"),
-            new Format(
+            new Format("laravel", 
                     " RUNNING| DONE| FAIL",
                     " *+[\\d-]{10} " + TIME
                             + " (?<id>)(?<task>\\w++\\\\[\\w\\\\@]++) .{0,200}?\\b(?<stage>RUNNING|DONE|FAIL)$"));
@@ -63,7 +62,7 @@ public record JobEvent(Stage stage, String id, String task) {
                             .map(line ->
                                     format.line().matcher(line).region(0, Math.min(line.length(), HEAD_LENGTH_MAX)))
                             .filter(Matcher::lookingAt)
-                            .map(found -> new JobEvent(
+                            .map(found -> new JobEvent(format.framework(), 
                                     stage(found.group("stage")),
                                     Escape.truncate(found.group("id"), 64),
                                     Escape.truncate(found.group("task"), 100)))

@@ -44,7 +44,7 @@ final class JobLogs {
                         OptionalDouble.empty(),
                         "",
                         "",
-                        Optional.of(new JobEvent(stage, event.id(), job.task))));
+                        Optional.of(new JobEvent(event.framework(), stage, event.id(), job.task))));
             }
         }
     }

@@ -132,6 +132,7 @@ class IncidentPlanTest {
                 symptoms,
                 id -> waited * SECOND,
                 Map.of(),
+                target -> false,
                 names -> "pair",
                 Map.of("zone", Set.of("pair")),
                 node -> Set.of(ServiceId.of("stock")));
