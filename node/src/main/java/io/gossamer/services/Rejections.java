@@ -14,8 +14,8 @@ final class Rejections {
     /** A client that was there this long before its first 503 may be a load balancer, behind which are all users. */
     private static final long NEW_MILLIS = 300_000;
 
-/** So may one that came this soon after the counting began. */
-private static final long START_MILLIS = 60_000;
+    /** So may one that came this soon after the counting began. */
+    private static final long START_MILLIS = 60_000;
 
     /** When each of the latest clients was first seen. */
     private final Map<String, Long> firstMillis = new LinkedHashMap<>(0, 0.75f, true);

@@ -194,7 +194,10 @@ public final class Topology {
                                 .flatMap(other -> resolve(other).stream())
                                 .toList();
                     case ENDPOINT ->
-                        List.of(listener(entity).or(() -> namesake(entity)).or(() -> onlyWebServer(entity)).orElseGet(() -> canonical(entity)));
+                        List.of(listener(entity)
+                                .or(() -> namesake(entity))
+                                .or(() -> onlyWebServer(entity))
+                                .orElseGet(() -> canonical(entity)));
                     case PRODUCT -> ofProduct(entity, instancesOn(entity.node()));
                     case INSTANCE ->
                         instances.contains(entity)
@@ -222,13 +225,18 @@ public final class Topology {
     }
 
     /** Where a host's sockets are unknown, its web ports are those of the one server whose access log it reads. */
-private Optional<Entity> onlyWebServer(Entity endpoint) {
-List<Entity> servers = hostOf(endpoint).filter(node -> !hasListeners(node) && List.of(80, 443).contains(endpoint.port())).stream().flatMap(node -> instancesOn(node).stream())
-.filter(each -> each.role() == Product.Role.PROXY || each.role() == Product.Role.WEB_SERVER).toList();
-return servers.size() == 1 ? Optional.of(servers.get(0)) : Optional.empty();
-}
+    private Optional<Entity> onlyWebServer(Entity endpoint) {
+        List<Entity> servers =
+                hostOf(endpoint)
+                        .filter(node -> !hasListeners(node) && List.of(80, 443).contains(endpoint.port()))
+                        .stream()
+                        .flatMap(node -> instancesOn(node).stream())
+                        .filter(each -> each.role() == Product.Role.PROXY || each.role() == Product.Role.WEB_SERVER)
+                        .toList();
+        return servers.size() == 1 ? Optional.of(servers.get(0)) : Optional.empty();
+    }
 
-/** The same endpoint for all of its callers and spellings. */
+    /** The same endpoint for all of its callers and spellings. */
     private Entity canonical(Entity endpoint) {
         return endpoint.port() == 0 || HostDirectory.isLocal(endpoint.name())
                 ? endpoint

@@ -42,7 +42,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 (fault.proof().is(Kind.LOOKS_UP) ? "the DNS server " : "")
                         + fault.culprit().label();
             case LOAD -> "load on " + fault.culprit().label();
-            default -> fault.culprit().is(Entity.Kind.INSTANCE) ? Replicas.label(culprits(), scene.topology) : name(fault.culprit());
+            default ->
+                fault.culprit().is(Entity.Kind.INSTANCE)
+                        ? Replicas.label(culprits(), scene.topology)
+                        : name(fault.culprit());
         };
     }
 

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.explain;
 
-import io.gossamer.topology.Topology;
 import io.gossamer.diagnosis.explain.rules.Fault;
 import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Topology;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,9 +38,12 @@ final class Replicas {
 
     /** Such as "puma on h1 and h2", or "puma on 12 hosts". A program that is known only by its language takes the name of its service. */
     static String label(List<Entity> replicas, Topology topology) {
-Entity first = replicas.get(0);
-List<String> services = topology.servicesOf(first).stream().map(Entity::name).distinct().toList();
-String name = first.name().matches("(python|ruby|php|node|java)[0-9.]*") && services.size() == 1 ? services.get(0) : first.name();
+        Entity first = replicas.get(0);
+        List<String> services =
+                topology.servicesOf(first).stream().map(Entity::name).distinct().toList();
+        String name = first.name().matches("(python|ruby|php|node|java)[0-9.]*") && services.size() == 1
+                ? services.get(0)
+                : first.name();
         List<String> hosts = replicas.stream().map(Entity::node).distinct().toList();
         return Phrases.name(name) + " on "
                 + (hosts.size() > HOSTS_NAMED_MAX ? hosts.size() + " hosts" : Phrases.list(hosts, hosts.size()));

@@ -75,12 +75,13 @@ record Mesh(
     }
 
     /** When a symptom began, in replicated time. On a quiet service, that is long before its alert. */
-long onsetNanos(AlertRecord symptom) {
-long pending = symptom.getPendingAt().getWallUnixMillis();
-return symptom.getPendingAt().getStateNanos() - 1_000_000 * Math.max(0, pending - onsetsMillis.getOrDefault(symptom.getId(), pending));
-}
+    long onsetNanos(AlertRecord symptom) {
+        long pending = symptom.getPendingAt().getWallUnixMillis();
+        return symptom.getPendingAt().getStateNanos()
+                - 1_000_000 * Math.max(0, pending - onsetsMillis.getOrDefault(symptom.getId(), pending));
+    }
 
-/** From 0 to 1, how much users lose by a symptom. */
+    /** From 0 to 1, how much users lose by a symptom. */
     double loss(AlertRecord symptom) {
         return counts(symptom).map(Severity::loss).orElse(0.0);
     }

@@ -68,9 +68,9 @@ final class RuleAlertLinks {
     /** The firing alert that says that its target is down, that its host is lost, or that the program which its rule or job is named after has failed. */
     static Optional<AlertRecord> outage(Finding finding, long beganMillis, Mesh mesh) {
         if (finding.kind().equals(Rules.CERTIFICATE_EXPIRING)) {
-return mesh.control().open(Rules.TARGET_DOWN, finding.key()).filter(SymptomAlerts::isDue);
-}
-String node = finding.labels().get("node");
+            return mesh.control().open(Rules.TARGET_DOWN, finding.key()).filter(SymptomAlerts::isDue);
+        }
+        String node = finding.labels().get("node");
         return node == null
                 ? Optional.empty()
                 : mesh

@@ -303,9 +303,10 @@ final class SymptomGroups {
         Optional<OpenIncident> connected = incidents.stream()
                 .filter(incident -> isConnected(incident, SymptomAlerts.service(symptom)) && mayJoin(symptom, incident))
                 .filter(incident -> incident.lead
-                        .map(lead -> mesh.onsetNanos(symptom) - lead.getPendingAt().getStateNanos() < CLOSE_NANOS
-                                && !lead.hasResolvedAt()
-                                && !isFailureBesideSlowLink(symptom, lead))
+                        .map(lead ->
+                                mesh.onsetNanos(symptom) - lead.getPendingAt().getStateNanos() < CLOSE_NANOS
+                                        && !lead.hasResolvedAt()
+                                        && !isFailureBesideSlowLink(symptom, lead))
                         .orElse(true))
                 .findFirst()
                 .or(() -> opening(SymptomAlerts.service(symptom))

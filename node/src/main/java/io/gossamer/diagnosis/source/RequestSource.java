@@ -30,9 +30,9 @@ public final class RequestSource implements Source {
     private static final int SURGE_REQUESTS_MIN = 50;
 
     /** A request that is refused, as a scanner's are, is taken to cause this part of the usual work. */
-private static final double REFUSAL_COST = 0.25;
+    private static final double REFUSAL_COST = 0.25;
 
-/** Statuses from 400 are common, so they count only when this many times as frequent as usual. */
+    /** Statuses from 400 are common, so they count only when this many times as frequent as usual. */
     private static final double REFUSALS_FACTOR = 4;
 
     private static final class Outcomes {
@@ -160,7 +160,8 @@ private static final double REFUSAL_COST = 0.25;
         if (inquiry.sinceMillis() - site.firstMillis < 60_000
                 || usual == 0
                 || count < SURGE_REQUESTS_MIN
-                || rate * (1 - (1 - REFUSAL_COST) * site.refusals.timeline.count(now - RECENT_MILLIS, now) / count) < CauseThresholds.LOAD_FACTOR * usual
+                || rate * (1 - (1 - REFUSAL_COST) * site.refusals.timeline.count(now - RECENT_MILLIS, now) / count)
+                        < CauseThresholds.LOAD_FACTOR * usual
                 || overall < CauseThresholds.PEAK_FACTOR * usual) {
             return Optional.empty();
         }

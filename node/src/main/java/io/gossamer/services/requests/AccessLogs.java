@@ -1,6 +1,5 @@
 package io.gossamer.services.requests;
 
-import io.gossamer.topology.Product;
 import io.gossamer.core.events.Topic;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -8,6 +7,7 @@ import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.telemetry.TelemetryModule;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.time.Clock;
+import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -119,7 +119,11 @@ public final class AccessLogs {
         List<JobEvent> events = JobEvent.in(entry.log().getBody().getStringValue());
         if (!events.isEmpty() && !entry.service().isEmpty() && !isTraced(entry.service())) {
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
-            jobs.addTo(requests, events, Product.isRuntime(entry.service()) ? events.get(0).framework() : entry.service(), program.isEmpty() ? entry.service() : program);
+            jobs.addTo(
+                    requests,
+                    events,
+                    Product.isRuntime(entry.service()) ? events.get(0).framework() : entry.service(),
+                    program.isEmpty() ? entry.service() : program);
         }
     }
 

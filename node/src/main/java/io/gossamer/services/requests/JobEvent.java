@@ -27,28 +27,33 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
 
     /** @param markers one of which a line must contain, which spares most lines the pattern */
     private record Format(String framework, List<String> markers, Pattern line) {
-        Format(String framework, String markers, String line) { this(framework, List.of(markers.split("\\|")), Pattern.compile(line));
+        Format(String framework, String markers, String line) {
+            this(framework, List.of(markers.split("\\|")), Pattern.compile(line));
         }
     }
 
-    
     private static final List<Format> FORMATS = List.of(
-            new Format("celery", 
+            new Format(
+                    "celery",
                     "Task ",
                     "(?:\\[[^]]++] )?Task (?<task>[\\w.:-]++)\\[(?<id>[^]]++)] (?<stage>received|succeeded|raised unexpected|raised expected|retry|ignored|reject)"),
-            new Format("sidekiq", 
+            new Format(
+                    "sidekiq",
                     " jid=",
                     "(?=[^{]{0,300}? class=(?<task>[\\w:]*\\w))[^{]{0,300}? jid=(?<id>\\w++)[^{]{0,300}?: (?<stage>start|done|fail)$"),
             new Format("rq", "Job OK", TIME + " \\S+: (?<task>)(?<stage>Job OK) \\((?<id>[\\w-]++)\\)"),
-            new Format("rq", 
+            new Format(
+                    "rq",
                     "exception raised",
                     TIME
                             + " (?:\\[Job|Worker \\S+ job) (?<id>[\\w-]++)]?: (?<stage>exception raised) while executing \\((?<task>[^)]*+)\\)"),
             new Format("rq", ") (", TIME + " \\S+: (?<stage>)(?<task>[\\w.]++)\\(.*\\) \\((?<id>[\\w-]++)\\)$"),
-            new Format("laravel", 
+            new Format(
+                    "laravel",
                     "] Process|] Failed:",
                     "\\[[\\d :-]{19}]\\[(?<id>[^]]*+)] (?<stage>Processing|Processed|Failed): ++(?<task>\\S++)"),
-            new Format("laravel", 
+            new Format(
+                    "laravel",
                     " RUNNING| DONE| FAIL",
                     " *+[\\d-]{10} " + TIME
                             + " (?<id>)(?<task>\\w++\\\\[\\w\\\\@]++) .{0,200}?\\b(?<stage>RUNNING|DONE|FAIL)$"));
@@ -62,7 +67,8 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
                             .map(line ->
                                     format.line().matcher(line).region(0, Math.min(line.length(), HEAD_LENGTH_MAX)))
                             .filter(Matcher::lookingAt)
-                            .map(found -> new JobEvent(format.framework(), 
+                            .map(found -> new JobEvent(
+                                    format.framework(),
                                     stage(found.group("stage")),
                                     Escape.truncate(found.group("id"), 64),
                                     Escape.truncate(found.group("task"), 100)))
