@@ -27,7 +27,7 @@ const AFTER_ONSET_SECONDS_MAX = 3 * 3600;
 const LIST_MAX = 20;
 const SIGNALS = { self_time: "Own time", transit: "Transit", dependency: "Dependency", errors: "Errors", calls: "Calls", logs: "Logs", attribute: "Attribute", silence: "No spans", host: "Host", network: "Network", pool: "Pool",
   sockets: "Sockets", program: "Program", series: "Metrics",
-  change: "Change", load: "Load", saturation: "Saturation", guess: "Unconfirmed" };
+  change: "Change", load: "Load", loss: "Impact", saturation: "Saturation", guess: "Unconfirmed" };
 
 /** The URL's range if it has one, otherwise the time around the onset. @param {any} incident @param {import("../views.js").Query} query @returns {Range} */
 function rangeAround({ onset, resolvedAt }, query) {

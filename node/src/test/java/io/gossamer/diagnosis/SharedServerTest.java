@@ -76,4 +76,20 @@ class SharedServerTest {
         assertThat(causesOf("api", rank(site("api", "HAProxy", 500, 0))))
                 .containsExactly("orders on n1 says \"Fatal\"");
     }
+
+    @Test
+    void aStoppedApplicationExplainsOnlyTheSiteThatFailedWithIt() {
+        for (int port : List.of(8000, 8001)) {
+            Entity endpoint = Entity.endpoint("n1", "127.0.0.1", port);
+            facts.add(Entity.instance("n1", "app" + port), Edge.Kind.LISTENS_ON, endpoint, NOW);
+            facts.add(Entity.instance("n1", "nginx"), Edge.Kind.CALLS, endpoint, NOW);
+        }
+        facts.add(Observation.of(Entity.instance("n1", "app8000"), Observation.Kind.STOPPED, 40_000, NOW));
+        Explanation found = rank(
+                site("blog", "nginx", 500, 0), site("wiki", "nginx", 502, 45_000), site("pay", "nginx", 500, 80_000));
+        assertThat(causesOf("wiki", found)).containsExactly("app8000 on n1 has stopped");
+        assertThat(Stream.concat(causesOf("blog", found), causesOf("pay", found)))
+                .hasSize(2)
+                .allMatch(cause -> cause.contains("status 500"));
+    }
 }

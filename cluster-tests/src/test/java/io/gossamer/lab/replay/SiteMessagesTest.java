@@ -102,12 +102,37 @@ class SiteMessagesTest {
     }
 
     @Test
-    void sitesThatFailTogetherAreOneMessage() throws Exception {
-        LoggedSites.Route blog = sites.add("blog", "GET", "/", 1);
+    void sitesThatFailTogetherAreOnePageAndOneThatShowsItLateIsAnUpdate() throws Exception {
+        LoggedSites.Route blog = sites.add("blog", "GET", "/", 4);
+        LoggedSites.Route wiki = sites.add("wiki", "GET", "/", 1);
         sites.run(300);
         sites.error = ERROR;
         home.failedShare = 1;
-        blog.failedShare = 0.5;
-        assertThat(sites.run(300)).hasSize(1);
+        blog.failedShare = 1;
+        wiki.failedShare = 0.4;
+        List<AlertRecord> sent = sites.run(300);
+        assertThat(sent)
+                .hasSize(2)
+                .extracting(AlertRecord::getId)
+                .containsOnly(sent.get(0).getId());
+        assertThat(sent.get(0).getCause().toString()).contains("of requests to blog fail", "of requests to shop fail");
+        assertThat(sent.get(1).getLateFailuresList()).singleElement().satisfies(late -> assertThat(late.getText())
+                .endsWith("wiki fail"));
+    }
+
+    @Test
+    void aCauseIsWithdrawnWhenOnlyALaterFailureRemains() throws Exception {
+        LoggedSites.Route blog = sites.add("blog", "GET", "/", 4);
+        sites.run(300);
+        sites.error = ERROR;
+        home.failedShare = 1;
+        sites.run(45);
+        blog.failedShare = 1;
+        sites.run(60);
+        sites.error = "";
+        home.failedShare = 0;
+        assertThat(sites.run(300)).singleElement().satisfies(update -> assertThat(update.getSummary())
+                .contains("blog failed; cause unclear")
+                .doesNotContain(ERROR));
     }
 }

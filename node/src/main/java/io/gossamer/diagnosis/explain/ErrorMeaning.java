@@ -14,10 +14,10 @@ public enum ErrorMeaning {
             "HttpClosedException|ClientAbort|ClientDisconnect|AsyncRequestNotUsable|context canceled|client (prematurely )?(closed|disconnected|aborted)"),
     /** It does not say which end left. */
     BROKEN_PIPE("broken pipe|EPIPE|connection was closed"),
-    /** A deprecation, a failed health check, a limit that one client exceeds, or a mere effect. */
+    /** A deprecation, a failed health check, a limit that one client exceeds, a mere effect, or a wrapper that hides the error. */
     HARMLESS(
             "(from|to|on) client\\b(?!:)|communication packets|without authentication|deprecat|PHP Notice|Server \\S+/\\S+ is DOWN\\b|no server available|no live upstreams"
-                    + "|transaction is aborted|discarding connection|limiting (requests|connections)"),
+                    + "|transaction is aborted|ExceptionWithTraceback|discarding connection|limiting (requests|connections)"),
     NOT_FOUND(
             "RoutingError|script unknown|(open|stat|realpath)\\(\\) .{1,300} \\((2|20|36): |file does not exist|not found or unable to stat"),
     UNRESOLVED(

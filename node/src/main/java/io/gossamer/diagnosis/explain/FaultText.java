@@ -100,7 +100,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case LOST -> subject + " is unreachable";
             case STOPPED ->
                 subject + " has stopped"
-                        + words().map(last -> " after saying " + quote(last)).orElse("");
+                        + words().filter(last ->
+                                        proof.onsetMillis() - last.lastMillis() < CauseThresholds.AFTERMATH_MILLIS)
+                                .map(last -> " after saying " + quote(last))
+                                .orElse("");
             case BLOCKED ->
                 subject + " is blocked: it listens, but connections from " + name(proof.entity())
                         + (proof.is(Kind.REFUSED) ? " are refused" : " get no reply");
@@ -191,6 +194,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 .or(() -> scene.lastChange(fault.culprit())
                         .filter(change -> scene.inquiry.onsetMillis() - change.onsetMillis()
                                 <= CauseThresholds.CHANGE_NANOS / 1_000_000)
+                        .filter(change -> !fault.mechanism().isHard()
+                                && !fault.mechanism().isWaiting())
                         .map(this::withAge));
     }
 

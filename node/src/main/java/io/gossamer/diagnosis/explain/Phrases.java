@@ -20,6 +20,8 @@ public final class Phrases {
     /** The length of an alert's summary. */
     private static final int SUMMARY_MAX = 240;
 
+    private static final int QUOTATION_MIN = 80;
+
     private static final Pattern ID = Pattern.compile("\\b[0-9a-fA-F]{16,}\\b");
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -33,8 +35,10 @@ public final class Phrases {
     public static CauseSuspect.Builder summarise(CauseSuspect.Builder suspect) {
         boolean unclear = suspect.getKind().equals(Cause.UNKNOWN);
         return suspect.setSummary(summary(
-                suspect.getDescription() + (unclear || !suspect.getMechanism().isEmpty() ? "," : ""),
-                since(Timestamps.toNanos(suspect.getOnset())) + (suspect.getOnsetMayBeEarlier() ? " or earlier" : ""),
+                suspect.getDescription(),
+                (unclear || !suspect.getMechanism().isEmpty() ? "," : "")
+                        + since(Timestamps.toNanos(suspect.getOnset()))
+                        + (suspect.getOnsetMayBeEarlier() ? " or earlier" : ""),
                 suspect.getAffectedSubjectsList(),
                 unclear ? "" : suspect.getLoss()));
     }
@@ -51,7 +55,16 @@ public final class Phrases {
                 break;
             }
         }
-        return shorten(cause, Math.max(SUMMARY_MAX / 3, SUMMARY_MAX - ending.length())) + ending;
+        int room = Math.max(SUMMARY_MAX / 3, SUMMARY_MAX - ending.length());
+        // A quotation that is cut anyway gives up a little more for the clause with the trigger.
+        int cut = cause.indexOf("…\"; ");
+        int kept = cut - (cause.length() - room);
+        return shorten(
+                        kept < cut && kept - cause.indexOf('"') >= QUOTATION_MIN
+                                ? Escape.truncate(cause, kept + 1) + cause.substring(cut + 1)
+                                : cause,
+                        room)
+                + ending;
     }
 
     /** Leaves out the last clauses that do not fit. Only a first clause that is too long by itself is cut. */

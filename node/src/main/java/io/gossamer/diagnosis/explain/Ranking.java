@@ -209,6 +209,9 @@ public final class Ranking {
         Fault fault = faults.get(0);
         Complaint complaint = scene.complaint;
         boolean confident = fault.convinces();
+        boolean stoppedLater = fault.is(Mechanism.STOPPED)
+                && fault.proof().value() <= 1
+                && fault.proof().onsetMillis() - complaint.onsetMillis() > CauseThresholds.AFTERMATH_MILLIS;
         FaultText text = new FaultText(fault, faults, scene);
         CauseSuspect.Builder suspect = CauseSuspect.newBuilder()
                 .setIdentity(text.identity())
@@ -224,7 +227,10 @@ public final class Ranking {
                 .setLossSubject(complaint.entity().label())
                 .setOnset(Timestamps.fromMillis(Math.max(
                         inquiry.onsetMillis(),
-                        Math.min(complaint.onsetMillis(), fault.proof().onsetMillis()))))
+                        stoppedLater
+                                ? fault.proof().onsetMillis()
+                                : Math.min(
+                                        complaint.onsetMillis(), fault.proof().onsetMillis()))))
                 .setConfidence(confident ? Cause.HIGH : Cause.MEDIUM)
                 .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1)
                         + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)
@@ -243,7 +249,7 @@ public final class Ranking {
         }
         long beganMillis = fault.proof().onsetMillis();
         boolean aftermath = beganMillis - inquiry.onsetMillis() > CauseThresholds.AFTERMATH_MILLIS
-                && inquiry.nowMillis() - beganMillis < CauseThresholds.AFTERMATH_MILLIS;
+                && inquiry.nowMillis() - beganMillis < (fault.mechanism().proof == Proof.STATE ? CauseThresholds.QUIET_MILLIS : CauseThresholds.AFTERMATH_MILLIS);
         return new Cause(
                 summarised(Reasoning.addTo(suspect, faults, scene)),
                 complaint.service(),

@@ -22,10 +22,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives each incident of one evaluation its alert, explanation and severity, and links its other alerts to it. */
 final class IncidentAlerts {
+    private static final String LOSS_SIGNAL = "loss";
+    private static final int OTHER_LOSSES_MAX = 3;
+
     final List<Detection> detections = new ArrayList<>();
     final Map<String, String> links = new HashMap<>();
     final Map<String, CauseSuspect> diagnoses = new HashMap<>();
@@ -62,7 +67,7 @@ final class IncidentAlerts {
 
         Optional<AlertRecord> open = incident.lead;
         CauseSuspect explanation = suspect(incident);
-        CauseSuspect suspect = Headline.addTo(withPresentLoss(explanation, incident));
+        CauseSuspect suspect = Headline.addTo(withOtherLosses(withPresentLoss(explanation, incident), incident));
         ServiceId service = incident.cause.map(Cause::service).orElseGet(() -> SymptomAlerts.service(worst(incident)));
         String key = open.map(AlertRecord::getKey).orElseGet(this::newKey);
         // An incident that only a target shows is routed like that target's alerts.
@@ -132,6 +137,28 @@ final class IncidentAlerts {
                 .orElse(suspect);
     }
 
+    /** The headline has room for one site. */
+    private CauseSuspect withOtherLosses(CauseSuspect suspect, OpenIncident incident) {
+        List<Symptom> sites = incident.symptoms.stream()
+                .filter(alert -> !SymptomAlerts.isMuted(alert))
+                .flatMap(alert -> mesh.counts(alert).stream())
+                .filter(symptom -> symptom.entry() && symptom.rule() == ServiceRule.ERRORS)
+                .toList();
+        CauseSuspect.Builder listed = suspect.toBuilder().clearEvidence();
+        suspect.getEvidenceList().stream()
+                .filter(each -> !each.getSignal().equals(LOSS_SIGNAL))
+                .forEach(listed::addEvidence);
+        sites.stream()
+                .filter(site -> sites.size() > 1 && !site.subject().equals(suspect.getLossSubject()))
+                .limit(OTHER_LOSSES_MAX)
+                .forEach(site -> listed.addEvidenceBuilder()
+                        .setSignal(LOSS_SIGNAL)
+                        .setText(Phrases.sentence(Phrases.loss(site))));
+        sites.stream().map(site -> site.service().name()).filter(name -> sites.size() > 1 && !name.equals(suspect.getService()) && !suspect.getAffectedServicesList().contains(name)).distinct()
+.limit(Math.max(0, IncidentText.AFFECTED_MAX - suspect.getAffectedServicesCount())).forEach(listed::addAffectedServices);
+return listed.build();
+    }
+
     private Stream<Symptom> counts(OpenIncident incident) {
         return incident.symptoms.stream().filter(SymptomAlerts::isDue).flatMap(alert -> mesh.counts(alert).stream());
     }
@@ -173,14 +200,16 @@ final class IncidentAlerts {
         }
     }
 
-    /** An explanation that was sent changes only for one that two analyses agree on, and never back to "unclear". */
+    /** An explanation that was sent changes only for one that two analyses agree on, and back to "unclear" only when its own victims are well. */
     private CauseSuspect suspect(OpenIncident incident) {
         Optional<CauseSuspect> earlier =
                 incident.lead.filter(AlertRecord::hasCause).map(AlertRecord::getCause);
         Optional<CauseSuspect> explained =
                 earlier.filter(suspect -> !suspect.getKind().equals(Cause.UNKNOWN));
         if (incident.cause.isEmpty()) {
-            return explained.orElseGet(() -> unclear(incident, earlier));
+            return explained
+                    .filter(suspect -> !hasOutlivedItsCause(incident))
+                    .orElseGet(() -> unclear(incident, earlier.filter(suspect -> explained.isEmpty())));
         }
         Cause cause = incident.cause.get();
         CauseSuspect found = cause.suspect();
@@ -195,16 +224,40 @@ final class IncidentAlerts {
                 || cause.mayFollow(before)
                 || (same && tellsLess(found, before))
                 || (!same && isVictim(found, before))
-                || !(same || findings.isConfirmed(cause))
+                || !(same || findings.isConfirmed(cause) || improvesUnsent(found, incident.lead.orElseThrow()))
                 || (SymptomGroups.isSameTrouble(before, found)
                         && !before.getAttributesMap().isEmpty()
                         && found.getAttributesMap().isEmpty())) {
             return before;
         }
         long laterNanos = Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset());
-        return laterNanos > 0 && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
+        return laterNanos > 0 && (same || (laterNanos < SymptomGroups.CLOSE_NANOS && !found.getMechanism().equals(Mechanism.STOPPED.label())))
                 ? Phrases.withOnset(found, before.getOnset())
                 : found;
+    }
+
+    /** Whether all that it was sent for has resolved, and only later failures keep it open. */
+    private boolean hasOutlivedItsCause(OpenIncident incident) {
+        AlertRecord lead = incident.lead.orElseThrow();
+        Set<ServiceId> late = lead.getLateFailuresList().stream()
+                .flatMap(failure -> mesh.find(failure.getAlertId()).stream())
+                .map(SymptomAlerts::service)
+                .collect(Collectors.toSet());
+        return !late.isEmpty()
+                && incident.symptoms.stream()
+                        .anyMatch(symptom -> mesh.counts(symptom).isPresent())
+                && mesh.oldestFirst(alert -> alert.getCauseId().equals(lead.getId())).stream()
+                        .map(SymptomAlerts::service)
+                        .allMatch(late::contains);
+    }
+
+    /** Better proof needs no second analysis while the first message still waits in its group. */
+    private static boolean improvesUnsent(CauseSuspect found, AlertRecord lead) {
+        return lead.getNotificationsList().stream()
+                        .allMatch(message -> message.getReceiver().equals("log") || !message.hasDoneAt())
+                && Mechanism.of(found)
+                        .flatMap(now -> Mechanism.of(lead.getCause()).map(then -> !then.proof.isAtLeast(now.proof)))
+                        .orElse(false);
     }
 
     /** Evidence fades, and replicas recover one by one. Neither is worth an update. */

@@ -56,7 +56,8 @@ final class LateFailures {
                 .min()
                 .orElse(Long.MAX_VALUE);
         return incident.symptoms.stream()
-                .filter(alert -> isFailure(alert) && onsetMillis(alert) > sentMillis)
+                .filter(alert -> isFailure(alert)
+                        && (onsetMillis(alert) > sentMillis || (sentMillis < Long.MAX_VALUE && wasOverlooked(alert))))
                 .filter(alert -> rising ? !SymptomAlerts.isMuted(alert) : groups.hasWaited(alert))
                 .filter(alert ->
                         !isAnnounced(alert) && incident.symptoms.stream().noneMatch(other -> speaksFor(other, alert)))
@@ -73,6 +74,21 @@ final class LateFailures {
                 || alert.getRule().equals(Rules.TARGET_DOWN)
                 || (alert.getRule().equals(ServiceRule.ABSENT.ruleName)
                         && mesh.counts(alert).filter(Symptom::entry).isPresent());
+    }
+
+    /** A site with few requests may fail with the others, and yet show it only after the page about those was written. */
+    private boolean wasOverlooked(AlertRecord alert) {
+        long writtenNanos = lead.getFiringAt().getStateNanos();
+boolean named = alert.getPendingAt().getStateNanos() < writtenNanos && lead.getCause().getAffectedServicesList().contains(SymptomAlerts.service(alert).name());
+return !named && alert.getFiringAt().getStateNanos() > writtenNanos && isSite(alert)
+                && incident.symptoms.stream()
+                        .anyMatch(other -> isSite(other)
+                                && !other.getSubject().equals(alert.getSubject())
+                                && other.getSubject().equals(lead.getCause().getLossSubject()));
+    }
+
+    private boolean isSite(AlertRecord alert) {
+        return mesh.counts(alert).filter(Symptom::entry).isPresent();
     }
 
     private long onsetMillis(AlertRecord alert) {

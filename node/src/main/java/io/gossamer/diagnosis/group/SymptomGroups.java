@@ -193,6 +193,10 @@ final class SymptomGroups {
         Stream<AlertRecord> aftermath = explained.stream()
                 .flatMap(symptom -> mesh.leadOf(symptom).stream())
                 .filter(lead -> !lead.getRule().equals(CausePlan.RULE))
+                // A fault that begins after that alert has resolved is a new one, also in the same place.
+                .filter(lead -> !lead.hasResolvedAt()
+                        || Timestamps.toMillis(cause.suspect().getOnset())
+                                <= lead.getResolvedAt().getWallUnixMillis())
                 .filter(lead -> mesh.reports(lead, cause)
                         || isAftermath(cause, lead)
                         || (lead.hasResolvedAt()

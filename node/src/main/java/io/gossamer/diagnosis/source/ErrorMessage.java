@@ -26,7 +26,7 @@ final class ErrorMessage {
 
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]{0,20}m");
     private static final Pattern EXCEPTION = Pattern.compile(
-            "(?:Caused by: |\\[[\\w-]{1,40}] )?([\\w.$:\\\\]{0,120}(?:Exception|Error|::[A-Z]\\w+)(?:: | \\().*)");
+            "(?:Caused by: |\\[[\\w-]{1,40}] )?([\\w.$:\\\\]{0,120}(?:Exception|Error|(?:::|[a-z]\\.)[A-Z]\\w+)(?:: | \\().*)");
     private static final Pattern PACKAGE =
             Pattern.compile("\\b(?:[a-z]\\w*+\\.){2,10}(?=[A-Z]\\w*(?:Exception|Error))|ERROR: +|FATAL: +");
 

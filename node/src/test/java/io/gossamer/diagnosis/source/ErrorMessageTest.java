@@ -30,6 +30,7 @@ class ErrorMessageTest {
             | ERROR | `` | NoMethodError (undefined method a):
             dial tcp: lookup pay.test on 10.0.0.53:53: no such host | UNRESOLVED | pay.test | dial tcp: lookup pay.test on 10.0.0.53:53: no such host
             write to 10.0.0.9:51234: broken pipe | WARNING | `` | write to 10.0.0.9:51234: broken pipe
+            Exception on /a [GET]~  File "a.py"~a.errors.UndefinedColumn: no b | ERROR | `` | a.errors.UndefinedColumn: no b
             FATAL: database is down | ERROR | database | database is down
             Connection pool is full, discarding connection: a.test | WARNING | `` | Connection pool is full, discarding connection: a.test
             HTTPSConnectionPool(host='a.b', port=443): timed out | TIMEOUT | a.b:443 | HTTPSConnectionPool(host='a.b', port=443): timed out

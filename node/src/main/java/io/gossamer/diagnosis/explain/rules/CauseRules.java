@@ -23,6 +23,7 @@ public final class CauseRules {
             new ChangedCaller(),
             new NotSampled(),
             new FitsSymptom(),
+            new SharedServer(),
             new TracedRequests());
 
     private CauseRules() {}

@@ -38,12 +38,14 @@ public final class Walk {
         List<Fault> reviewed = new ArrayList<>();
         for (Fault fault : reached) {
             Fault each = walk.review(fault);
+            boolean victim = !reviewed.isEmpty()
+                    && reached.get(0).convinces()
+                    && !reviewed.get(0).convinces()
+                    && reached.get(0).path().contains(fault.culprit());
             reviewed.add(
-                    reviewed.isEmpty()
-                                    || reviewed.get(0).convinces()
-                                    || !reached.get(0).convinces()
-                            ? each
-                            : each.doubted("a better explanation is still in doubt"));
+                    victim && each.convinces()
+                            ? each.doubted("it may be the victim of a fault that is still in doubt")
+                            : each);
         }
         return best(Stream.concat(
                 TracedRequests.standing(reviewed.stream().min(Criterion.BEST_FIRST), scene), reviewed.stream()));
