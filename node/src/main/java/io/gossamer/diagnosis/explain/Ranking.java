@@ -249,7 +249,10 @@ public final class Ranking {
         }
         long beganMillis = fault.proof().onsetMillis();
         boolean aftermath = beganMillis - inquiry.onsetMillis() > CauseThresholds.AFTERMATH_MILLIS
-                && inquiry.nowMillis() - beganMillis < (fault.mechanism().proof == Proof.STATE ? CauseThresholds.QUIET_MILLIS : CauseThresholds.AFTERMATH_MILLIS);
+                && inquiry.nowMillis() - beganMillis
+                        < (fault.mechanism().proof == Proof.STATE
+                                ? CauseThresholds.QUIET_MILLIS
+                                : CauseThresholds.AFTERMATH_MILLIS);
         return new Cause(
                 summarised(Reasoning.addTo(suspect, faults, scene)),
                 complaint.service(),

@@ -154,9 +154,15 @@ final class IncidentAlerts {
                 .forEach(site -> listed.addEvidenceBuilder()
                         .setSignal(LOSS_SIGNAL)
                         .setText(Phrases.sentence(Phrases.loss(site))));
-        sites.stream().map(site -> site.service().name()).filter(name -> sites.size() > 1 && !name.equals(suspect.getService()) && !suspect.getAffectedServicesList().contains(name)).distinct()
-.limit(Math.max(0, IncidentText.AFFECTED_MAX - suspect.getAffectedServicesCount())).forEach(listed::addAffectedServices);
-return listed.build();
+        sites.stream()
+                .map(site -> site.service().name())
+                .filter(name -> sites.size() > 1
+                        && !name.equals(suspect.getService())
+                        && !suspect.getAffectedServicesList().contains(name))
+                .distinct()
+                .limit(Math.max(0, IncidentText.AFFECTED_MAX - suspect.getAffectedServicesCount()))
+                .forEach(listed::addAffectedServices);
+        return listed.build();
     }
 
     private Stream<Symptom> counts(OpenIncident incident) {
@@ -231,7 +237,9 @@ return listed.build();
             return before;
         }
         long laterNanos = Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset());
-        return laterNanos > 0 && (same || (laterNanos < SymptomGroups.CLOSE_NANOS && !found.getMechanism().equals(Mechanism.STOPPED.label())))
+        boolean stoppedSince = found.getMechanism().equals(Mechanism.STOPPED.label())
+                && !(same && found.getMechanism().equals(before.getMechanism()));
+        return laterNanos > 0 && !stoppedSince && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
                 ? Phrases.withOnset(found, before.getOnset())
                 : found;
     }

@@ -79,8 +79,13 @@ final class LateFailures {
     /** A site with few requests may fail with the others, and yet show it only after the page about those was written. */
     private boolean wasOverlooked(AlertRecord alert) {
         long writtenNanos = lead.getFiringAt().getStateNanos();
-boolean named = alert.getPendingAt().getStateNanos() < writtenNanos && lead.getCause().getAffectedServicesList().contains(SymptomAlerts.service(alert).name());
-return !named && alert.getFiringAt().getStateNanos() > writtenNanos && isSite(alert)
+        boolean named = alert.getPendingAt().getStateNanos() < writtenNanos
+                && lead.getCause()
+                        .getAffectedServicesList()
+                        .contains(SymptomAlerts.service(alert).name());
+        return !named
+                && alert.getFiringAt().getStateNanos() > writtenNanos
+                && isSite(alert)
                 && incident.symptoms.stream()
                         .anyMatch(other -> isSite(other)
                                 && !other.getSubject().equals(alert.getSubject())

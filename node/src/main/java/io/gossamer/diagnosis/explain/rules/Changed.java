@@ -4,6 +4,7 @@ import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,8 +22,10 @@ final class Changed implements EntityRule {
         if (trigger.isPresent()) {
             return Stream.of(Fault.of(entity, Mechanism.CHANGED, trigger.get()));
         }
+        // Code can go wrong long after its release, but a proxy's settings take effect at once.
         return scene
                 .lastChange(entity)
+                .filter(change -> entity.role() != Product.Role.PROXY)
                 .filter(change ->
                         scene.inquiry.onsetMillis() - change.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000)
                 .map(change -> Fault.of(entity, Mechanism.CHANGED, change)
