@@ -27,20 +27,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What stock applications really sent during outages, through detection, grouping and explanation. Times are virtual. */
 @Tag("slow")
 class OutageReplayTest {
-    /** Misses of the target, which must not get worse. A request that hangs is logged late, and the last two faults join an earlier incident. */
+    /** Misses of the target, which must not get worse. A request that hangs is logged late. */
     private static final Map<String, Integer> LATE_SECONDS = Map.of(
-            "alter-table-blocks",
+            "redmine-excerpt alter-table-blocks",
+            28,
+            "redmine alter-table-blocks",
             36,
-            "backup-locks-table",
+            "wordpress backup-locks-table",
             27,
-            "partner-api-hangs",
+            "wordpress partner-api-hangs",
             30,
-            "provider-hangs",
+            "workers provider-hangs",
             35,
-            "load-balancer-stopped",
-            44,
-            "role-limit",
-            70);
+            "workers managed-database-locked",
+            28);
 
     private static final Path LIBRARY = Path.of("src/test/recordings");
     private static final long SEED = 1;
@@ -80,13 +80,13 @@ class OutageReplayTest {
         VariationScore score = new VariationScore(Variation.RECORDED);
         score.add(trial, sent);
 
-        assertOnlyKnownMisses(score, "recorded " + recording.truth().application());
+        assertOnlyKnownMisses(score, "recorded " + recording.directory().getFileName());
         assertThat(trial.scored()).hasSizeGreaterThan(1).allSatisfy(scenario -> {
             OutageJudge.Verdict verdict = OutageJudge.judge(scenario, sent);
             if (verdict.isRightAtFirst()) {
                 assertThat(verdict.secondsToPage().orElse(0.0))
                         .as(scenario.name())
-                        .isLessThanOrEqualTo(secondsMax(scenario));
+                        .isLessThanOrEqualTo(secondsMax(recording, scenario));
                 if (scenario.outage() == Truth.Outage.TOTAL) {
                     assertThat(verdict.pages().get(0).alert().getSeverity()).isEqualTo("critical");
                 }
@@ -111,11 +111,13 @@ class OutageReplayTest {
     }
 
     /** A fault that is given minutes, because it is quiet or gradual, must page before it is healed. */
-    private static long secondsMax(Truth.Scenario scenario) {
+    private static long secondsMax(Recording recording, Truth.Scenario scenario) {
         long seconds = (scenario.offMs() - scenario.onMs()) / 1000;
         return seconds >= 120
                 ? seconds
-                : LATE_SECONDS.getOrDefault(scenario.name(), scenario.outage() == Truth.Outage.TOTAL ? 25 : 45);
+                : LATE_SECONDS.getOrDefault(
+                        recording.directory().getFileName() + " " + scenario.name(),
+                        scenario.outage() == Truth.Outage.TOTAL ? 25 : 45);
     }
 
     private List<Notification> replay(Trial trial) throws IOException {
