@@ -50,7 +50,10 @@ public final class FirstStep {
             case "host" -> "Check the host " + subject + ", or move its services to another.";
             case "network" -> "Check the network on " + subject + ", or route around it.";
             case "service" -> flag(cause).orElseGet(() -> ofService(cause));
-            default -> "Open the incident, and compare its example traces with healthy ones.";
+            default ->
+                cause.getExampleTracesCount() > 0
+                        ? "Open the incident, and compare its example traces with healthy ones."
+                        : "Read the latest logs and changes of " + subject + ".";
         };
     }
 

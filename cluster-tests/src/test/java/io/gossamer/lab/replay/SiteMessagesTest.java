@@ -131,7 +131,7 @@ class SiteMessagesTest {
         sites.run(60);
         sites.error = "";
         home.failedShare = 0;
-        assertThat(sites.run(300)).singleElement().satisfies(update -> assertThat(update.getSummary())
+        assertThat(sites.run(70)).singleElement().satisfies(update -> assertThat(update.getSummary())
                 .contains("blog failed; cause unclear")
                 .doesNotContain(ERROR));
     }

@@ -213,7 +213,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         scene.lastChange(culprit).map(change -> change.quoting(withAge(change))).stream(),
                         scene.all(culprit, Kind.STEP),
                         fault.trail().stream(),
-                        words().stream(),
+                        words().filter(said -> !fault.is(Mechanism.FAILING)).stream(),
                         scene.all(Entity.host(culprit.node()), Kind.SHORTAGE),
                         fault.path().stream().flatMap(entity -> scene.all(entity, Kind.FAILING)))
                 .flatMap(each -> each)

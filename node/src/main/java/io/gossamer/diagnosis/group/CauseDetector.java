@@ -131,7 +131,10 @@ public final class CauseDetector implements Detector {
                 names -> NetworkAlerts.pairKey(picture, names),
                 pairsByKey,
                 monitor::servicesOn);
-        onsetsMillis.keySet().retainAll(picture.control().open().keySet());
+        // Trouble that returns has a new onset.
+        onsetsMillis
+                .keySet()
+                .retainAll(symptoms.stream().map(AlertRecord::getId).collect(Collectors.toSet()));
         symptoms.forEach(alert -> mesh.counts(alert)
                 .ifPresent(counts -> onsetsMillis.putIfAbsent(alert.getId(), counts.onsetUnixMillis())));
         IncidentPlan current = new IncidentPlan(mesh, analyst.findings(), config, waitMax);

@@ -126,6 +126,11 @@ final class IncidentAlerts {
                         .isPresent();
         return counts(incident)
                 .filter(symptom -> symptom.entry() && symptom.rule() == ServiceRule.ERRORS)
+                .filter(symptom -> suspect.getKind().equals(Cause.UNKNOWN)
+                        || !lateServices(incident).contains(symptom.service())
+                        || incident.cause
+                                .filter(cause -> cause.share(symptom.id()) > 0)
+                                .isPresent())
                 .filter(symptom -> Severity.staysCritical(symptom)
                         || (outdated && suspect.getSymptom().equals("errors")))
                 .max(Comparator.comparingDouble(Severity::loss)
@@ -244,17 +249,24 @@ final class IncidentAlerts {
                 : found;
     }
 
-    /** Whether all that it was sent for has resolved, and only later failures keep it open. */
-    private boolean hasOutlivedItsCause(OpenIncident incident) {
-        AlertRecord lead = incident.lead.orElseThrow();
-        Set<ServiceId> late = lead.getLateFailuresList().stream()
+    private Set<ServiceId> lateServices(OpenIncident incident) {
+        return incident.lead.stream()
+                .flatMap(lead -> lead.getLateFailuresList().stream())
                 .flatMap(failure -> mesh.find(failure.getAlertId()).stream())
                 .map(SymptomAlerts::service)
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether all that it was sent for has recovered, and only later failures keep it open. */
+    private boolean hasOutlivedItsCause(OpenIncident incident) {
+        AlertRecord lead = incident.lead.orElseThrow();
+        Set<ServiceId> late = lateServices(incident);
         return !late.isEmpty()
-                && incident.symptoms.stream()
-                        .anyMatch(symptom -> mesh.counts(symptom).isPresent())
+                && counts(incident).findAny().isPresent()
                 && mesh.oldestFirst(alert -> alert.getCauseId().equals(lead.getId())).stream()
+                        .filter(alert -> !alert.hasClearSince()
+                                || mesh.stateNanos() - alert.getClearSince().getStateNanos()
+                                        < config.window().toNanos() / 2)
                         .map(SymptomAlerts::service)
                         .allMatch(late::contains);
     }
@@ -297,8 +309,7 @@ final class IncidentAlerts {
                         .findFirst())
                 .orElseGet(() -> worst(incident));
         long onset = earlier.map(suspect -> Timestamps.toMillis(suspect.getOnset()))
-                .or(() -> Optional.ofNullable(mesh.symptoms().get(SymptomAlerts.id(worst)))
-                        .map(Symptom::onsetUnixMillis))
+                .or(() -> Optional.ofNullable(mesh.onsetsMillis().get(worst.getId())))
                 .orElse(worst.getPendingAt().getWallUnixMillis());
         Optional<Cause> likely = findings.explanation().causes().stream()
                 .filter(cause -> incident.symptoms.stream()

@@ -51,7 +51,8 @@ public enum Criterion {
                                 .findFirst()
                                 .orElse(support.proof().isAtLeast(Proof.TIMING) ? assumed : weaker);
                     case FACT, MORE_THAN_TIMING, KIND_OF_PROOF -> weaker;
-                    case FEWER_ASSUMPTIONS -> assumed;
+                    case FEWER_ASSUMPTIONS ->
+                        support.doubts().stream().findFirst().orElse(assumed);
                     case OWN_CHANGE -> "no change is known to be its own";
                     case DEPTH -> "it is closer to the symptom, so it may be an effect";
                     case SPECIFIC -> "it says less about what is wrong";

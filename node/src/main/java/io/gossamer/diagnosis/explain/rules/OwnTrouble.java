@@ -15,7 +15,7 @@ final class OwnTrouble implements EntityRule {
 
     @Override
     public String statement() {
-        return "New trouble that points at nothing else is its own.";
+        return "New errors, limits and queues that name no other component are taken to be this one's.";
     }
 
     @Override
