@@ -382,13 +382,13 @@ metrics:
   # Most samples that a query may hold in this node's memory. Samples that are only aggregated do not count.
   # query_samples_max: 4000000          # a whole number from 1000 to 1000000000
   # Stores that get every sample too, in the form of Prometheus' remote_write.
-  # remote_write: []                    # a list, each a mapping of {name, url, remote_timeout, headers, send_native_histograms, write_relabel_configs, basic_auth, authorization, bearer_token, bearer_token_file, tls_config}
+  # remote_write: []                    # a list, each a mapping of {name, url, remote_timeout, headers, send_native_histograms, write_relabel_configs, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, proxy_url, no_proxy, proxy_from_environment}
   # How often this node records its own /metrics for PromQL, from its first span, sample or query on; 0s for never.
   # own_interval: 15s                   # a duration from 0s to 2m
   # Defaults of the scrape jobs, as in Prometheus' global section.
   # global:                             # a mapping of {scrape_interval, scrape_timeout, sample_limit, evaluation_interval, external_labels}
   # Programs to scrape, in the form of Prometheus' scrape_configs.
-  # scrape_configs: []                  # a list, each a mapping of {job_name, nodes, scrape_interval, scrape_timeout, scheme, metrics_path, params, honor_labels, honor_timestamps, follow_redirects, sample_limit, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, static_configs, relabel_configs, metric_relabel_configs, dns_sd_configs, http_sd_configs, file_sd_configs, kubernetes_sd_configs}
+  # scrape_configs: []                  # a list, each a mapping of {job_name, nodes, scrape_interval, scrape_timeout, scheme, metrics_path, params, honor_labels, honor_timestamps, follow_redirects, sample_limit, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, proxy_url, no_proxy, proxy_from_environment, static_configs, relabel_configs, metric_relabel_configs, dns_sd_configs, http_sd_configs, file_sd_configs, kubernetes_sd_configs}
   # The groups of Prometheus rule files, which `gossamer config apply` also takes as they are.
   # rule_groups: []                     # a list, each a mapping of {name, interval, query_offset, limit, labels, rules}
   # Service objectives, such as {service: checkout, target: 99.9%}.
