@@ -75,8 +75,8 @@ class MetricsUpgradeIT extends ClusterTest {
 
         send(MINUTES);
         send(MINUTES + 1);
-        // The new point, and the 20 repeats of the zero from which its total starts.
-        assertThat(query("count_over_time(mails_bytes_total[4h])")).isEqualTo(MINUTES + 21);
+        // The new point, and the zero from which its total starts.
+        assertThat(query("count_over_time(mails_bytes_total[4h])")).isEqualTo(MINUTES + 2);
     }
 
     private void start(Path launcher) throws IOException {
