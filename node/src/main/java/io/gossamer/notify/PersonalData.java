@@ -10,7 +10,8 @@ import org.jspecify.annotations.NullMarked;
 /** Masks the e-mail addresses and SQL values that error messages repeat, in text that leaves the mesh. A quotation may be cut off anywhere. */
 @NullMarked
 public final class PersonalData {
-    private static final String STRING = "'((?:[^'\"\\\\]++|\\\\.|'')++)(?:'|(?=\"|$))";
+    /** A statement often fails because an apostrophe within a word was not escaped. */
+    private static final String STRING = "'((?:[^'\"\\\\]++|\\\\.|''|'(?=[\\p{L}\\p{N}]))++)(?:'|(?=\"|$))";
 
     /** In each, the first group is masked. */
     private static final List<Pattern> VALUES = Stream.of(

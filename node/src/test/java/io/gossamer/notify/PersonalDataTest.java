@@ -19,6 +19,7 @@ class PersonalDataTest {
                 "\"invalid input syntax for type integer: '«4111 1111»'\"",
                 "\"failed: INSERT INTO users (name, age) VALUES («'Ann', 41»)\"; n=3",
                 "\"slow: select * from users where name = '«Ann Lee»' and pin=«1234» and id = ?\"; loss > 3%",
+                "db.execute(\"SELECT id FROM users WHERE name = '«Ann O'Brien Lee»' AND town = '«Cork»'\")",
                 "E11000 duplicate key error index: name_1 dup key: { «name: 'Ann'» }",
                 "postgresql@15-main.service failed: Access denied for user 'shop'@'10.0.0.7' in api@docker",
                 "Table 'shop.orders' doesn't exist; cannot connect to root@10.0.0.7"

@@ -86,6 +86,8 @@ abstract class AlertsList extends ReadVerb<AlertsReply> {
         }
         if (alert.getInhibited()) {
             notes.add("inhibited by " + alert.getInhibitedBy());
+        } else if (!alert.getCauseId().isEmpty()) {
+            notes.add("part of incident " + alert.getCauseId());
         }
         if (!alert.getResolveReason().isEmpty()) {
             notes.add(alert.getResolveReason());

@@ -99,7 +99,8 @@ public final class PageReview {
                 .thenComparing(PastIncident::getSubject));
         alerts.stream()
                 .sorted(Comparator.comparing(PastIncident::getSilenced)
-                        .thenComparing(alert -> !alert.getRule().startsWith("service_")))
+                        .thenComparing(alert -> !alert.getRule().startsWith("service_"))
+                        .thenComparing(alert -> alert.getRule().equals("error_flood")))
                 .forEachOrdered(alert -> firstByCause.putIfAbsent(alert.getCauseId(), alert));
         boolean delivered = alerts.stream().anyMatch(PastIncident::getNotified);
         Map<AlertReview.Row, List<PastIncident>> groups = new HashMap<>();

@@ -72,4 +72,13 @@ class PageReviewTest {
         assertThat(found.getRows(0).getSetting()).isEqualTo("alerting.rules.link_loss");
         assertThat(found.getNotes(0)).contains("would have paged");
     }
+
+    @Test
+    void aFloodDoesNotHeadTheIncidentThatItJoined() {
+        AlertReview found = of(
+                alert("a", "root_cause", 210, 270, "ops"),
+                alert("af", "error_flood", 195, 270, "log").setCauseId("a"),
+                alert("at", "target_down", 200, 270, "log").setCauseId("a"));
+        assertThat(found.getRowsList()).map(AlertReview.Row::getRule).containsExactly("target_down");
+    }
 }
