@@ -352,7 +352,8 @@ final class ProcessTable {
                 String[] names = proc.list(member.pid + "/fd");
                 open = names == null ? 0 : names.length;
             }
-            if (open > 0 && 2 * open > member.descriptorLimit) {
+            // A limit can also be lowered while the process runs.
+            if (open > 0 && (2 * open > member.descriptorLimit || member.equals(family.root()))) {
                 member.descriptorLimit = ProcFiles.numberAfter(proc.text(member.pid + "/limits"), "Max open files")
                         .orElse(0);
             }

@@ -75,6 +75,7 @@ public final class ProgramWatcher implements AutoCloseable {
     private final Optional<UnitTracker> units;
     private List<ProgramProblem> problems = List.of();
     private volatile List<FailedUnit> failedUnits = List.of();
+    private final WorkerRenewals renewals = new WorkerRenewals();
     private final CallHistory calls = new CallHistory();
     private final long ownPid;
     private final SocketSampler sampler;
@@ -218,6 +219,10 @@ public final class ProgramWatcher implements AutoCloseable {
                             * ProcFiles.numberAfter(proc.text("uptime").replace(".", ""), "")
                                     .orElse(0);
             rememberCalls();
+            renewals.update(
+                    discovery.families(),
+                    (scannedMillis - bootMillis) * ProcessTable.TICKS_PER_SECOND / 1000,
+                    this::recordRenewal);
         }
     }
 
@@ -310,6 +315,20 @@ public final class ProgramWatcher implements AutoCloseable {
                         + (exit.kind() == Exit.Kind.CRASH ? " after a crash (" + exit.detail() + ")" : ""))
                 .putLabels("ports", server.portList())
                 .putLabels("exit", exit.kind().name().toLowerCase(Locale.ROOT))
+                .build());
+    }
+
+    private void recordRenewal(Family family, long startTicks) {
+        long atMillis = bootMillis + startTicks * 1000 / ProcessTable.TICKS_PER_SECOND;
+        changes.accept(Change.newBuilder()
+                .setId("workers/" + node + "/" + family.root().pid + "/" + atMillis / 1000)
+                .setAt(Timestamps.fromMillis(atMillis))
+                .setKind("restart")
+                .setSource("host")
+                .setHost(node)
+                .setProgram(name(family))
+                .setSummary(name(family) + " on " + node + " replaced all of its workers, as in a reload")
+                .putLabels("workers", String.valueOf(family.members().size() - 1))
                 .build());
     }
 
