@@ -13,6 +13,18 @@ final class Refusals {
 
     private static final double DROP_SURPRISE = 3;
 
+    /** The usual gap between successes is that of about this many. */
+    private static final int GAPS = 20;
+
+    /** Refusals have the pace of the successes if their gaps differ by at most this factor. */
+    private static final double PACE_FACTOR = 2.5;
+
+    /** Requests that come more often arrive in batches, which hide their pace. */
+    private static final long QUIET_GAP_MILLIS = 3_000;
+
+    private double gapMillis;
+    private int gaps;
+
     private double successesPerMilli;
     private double refusalsPerMilli;
     private long intervals;
@@ -28,11 +40,16 @@ final class Refusals {
 
     private long successMillis;
     private int inARow;
+    private long firstRefusalMillis;
 
     void addSuccess(long atMillis) {
         fade(atMillis);
         successes++;
         recentSuccesses++;
+        if (successMillis > 0 && inARow < SymptomLimits.REFUSALS_MIN) {
+            gaps = Math.min(GAPS, gaps + 1);
+            gapMillis += (Math.max(0, atMillis - successMillis) - gapMillis) / gaps;
+        }
         successMillis = Math.max(successMillis, atMillis);
         inARow = 0;
     }
@@ -42,9 +59,21 @@ final class Refusals {
         fade(atMillis);
         refusals++;
         recentRefusals++;
+        firstRefusalMillis = inARow == 0 ? atMillis : firstRefusalMillis;
         return (++inARow >= SymptomLimits.REFUSALS_MIN
-                        && (atMillis - successMillis) * successesPerMilli >= SymptomLimits.REFUSALS_MIN)
+                        && ((atMillis - successMillis) * successesPerMilli >= SymptomLimits.REFUSALS_MIN
+                                || keepsPace(atMillis)))
                 || displacesSuccesses();
+    }
+
+    /** The rate of a quiet operation fades between two requests. Its clients show in refusals that go on at the pace of its successes. */
+    private boolean keepsPace(long atMillis) {
+        double expected = (atMillis - firstRefusalMillis) / gapMillis;
+        return gaps == GAPS
+                && gapMillis >= QUIET_GAP_MILLIS
+                && expected >= SymptomLimits.REFUSALS_MIN
+                && inARow <= PACE_FACTOR * expected
+                && atMillis - successMillis <= PACE_FACTOR * inARow * gapMillis;
     }
 
     private boolean displacesSuccesses() {

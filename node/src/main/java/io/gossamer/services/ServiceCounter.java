@@ -346,6 +346,15 @@ final class ServiceCounter implements ShareEvidence.Counts {
         troubledStep = troubled ? Math.floorDiv(nowMillis, stepMillis) : troubledStep;
         Optional<Silence> earlier = silence;
         silence = traffic.check(processes, nowMillis, unixMillis);
+        if (isWorker() && unfinishedJobs.areOverdue(nowMillis)) {
+            silence = Optional.of(silence
+                    .orElseGet(() -> Silence.newBuilder()
+                            .setRequestsPerSecond((float) (1e3 * traffic.volume.rate()))
+                            .build())
+                    .toBuilder()
+                    .setHabit(Silence.Habit.HABIT_BUSY)
+                    .build());
+        }
         return (troubled && steps.sum(Field.COUNT) > 0)
                 || !silence.equals(earlier)
                 || (silence.isPresent() && traffic.idleMillis(nowMillis) < SymptomLimits.WINDOW_STEPS * stepMillis);

@@ -200,4 +200,30 @@ class FollowedProgramsTest {
                 .asString()
                 .contains(ERROR);
     }
+
+    @ParameterizedTest
+    @CsvSource({"mail.send, false, 1", "mail.remind, false, 0", "mail.send, true, 0"})
+    void quickJobsThatPileUpShowTheStallOfAQuietWorker(String held, boolean wasScheduled, int pages) throws Exception {
+        if (wasScheduled) {
+            job(held, 99, "received", 1);
+        }
+        for (int id = 0; id < 8; id++) {
+            job("mail.send", id, "received", 0);
+            assertThat(job("mail.send", id, "succeeded in 0.1s: None", 120)).isEmpty();
+        }
+        job("orders.export", 10, "received", 30);
+        for (int id = 11; id < 14; id++) {
+            assertThat(job(held, id, "received", 100)).isEmpty();
+        }
+        assertThat(host.run(600)).hasSize(pages).allSatisfy(page -> assertThat(page.getSummary())
+                .contains("celery finishes no jobs", "orders.export"));
+    }
+
+    private List<AlertRecord> job(String task, int id, String event, int thenSeconds) throws Exception {
+        host.lines.put("celery", "[2026-01-01 10:00:00,000: INFO/MainProcess] Task " + task + "[" + id + "] " + event);
+        List<AlertRecord> pages = new ArrayList<>(host.run(1));
+        host.lines.clear();
+        pages.addAll(host.run(thenSeconds));
+        return pages;
+    }
 }
