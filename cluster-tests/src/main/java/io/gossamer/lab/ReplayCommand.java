@@ -15,6 +15,7 @@ import io.gossamer.lab.stock.Truth;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.text.Escape;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,24 +106,34 @@ final class ReplayCommand implements Callable<Integer> {
         List<VariationScore> scores = new ArrayList<>();
         for (Variation variation : variations) {
             VariationScore score = new VariationScore(variation);
-            for (Recording recording : recordings) {
-                for (Trial trial : variation.apply(RecordedRun.read(recording), library, seed)) {
-                    System.err.println(String.join(
-                                    " ",
-                                    "Replaying",
-                                    variation.word(),
-                                    trial.run().truth().application(),
-                                    trial.detail())
-                            .strip());
-                    score.add(trial, replay(trial.run()));
-                }
-            }
+            (verbose || !isVaried() ? recordings.stream() : recordings.parallelStream())
+                    .map(recording -> score(variation, recording, library))
+                    .forEachOrdered(score::addAll);
             score.misses().forEach(miss -> System.out.println(miss.name() + " " + miss.text()));
             scores.add(score);
         }
         System.out.println("\n" + VariationScore.HEADER);
         scores.forEach(score -> System.out.println(score.row()));
         return scores.stream().allMatch(score -> score.misses().isEmpty());
+    }
+
+    private VariationScore score(Variation variation, Recording recording, Path library) {
+        VariationScore score = new VariationScore(variation);
+        try {
+            for (Trial trial : variation.apply(RecordedRun.read(recording), library, seed)) {
+                System.err.println(String.join(
+                                " ",
+                                "Replaying",
+                                variation.word(),
+                                trial.run().truth().application(),
+                                trial.detail())
+                        .strip());
+                score.add(trial, replay(trial.run()));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed.getMessage(), failed);
+        }
+        return score;
     }
 
     private List<Notification> replay(RecordedRun run) throws IOException {

@@ -47,6 +47,11 @@ public final class VariationScore {
                         detail + "should not page" + quote("page", page, truth.startMs()))));
     }
 
+    public void addAll(VariationScore other) {
+        verdicts.addAll(other.verdicts);
+        misses.addAll(other.misses);
+    }
+
     /** A fault that grows may raise the severity of its alert, which is then no second page. */
     private Verdict judge(Truth.Scenario scenario, List<Notification> sent) {
         Verdict verdict = OutageJudge.judge(scenario, sent);
