@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.ControlView;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.group.SymptomAlerts;
@@ -49,7 +50,18 @@ final class OnsetTracker {
         long pending = alert.getPendingAt().getWallUnixMillis();
         long latest = pending - 3 * ALERT_LAG_MILLIS;
         if (alert.hasFiringAt() && alert.getFiringAt().getWallUnixMillis() < pending) {
-            return latest;
+            // A flapping alert stays open, so only the incidents tell when its last trouble ended.
+            return Math.min(
+                    latest,
+                    Stream.concat(view.resolved().stream(), view.open().values().stream())
+                            .filter(other -> other.getRule().equals(CausePlan.RULE)
+                                    && other.getPendingAt().getWallUnixMillis() < pending)
+                            .mapToLong(other -> other.hasResolvedAt()
+                                    ? other.getResolvedAt().getWallUnixMillis()
+                                    : latest)
+                            .filter(ended -> ended > alert.getFiringAt().getWallUnixMillis())
+                            .max()
+                            .orElse(latest));
         }
         return Math.min(
                 latest,

@@ -3,11 +3,13 @@ package io.gossamer.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Locus;
 import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.source.ChangeSource;
 import io.gossamer.diagnosis.source.ExporterSource;
 import io.gossamer.diagnosis.source.LinkAlertSource;
 import io.gossamer.diagnosis.source.LogSource;
@@ -19,6 +21,7 @@ import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.Change;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TopologyRequest;
@@ -469,5 +472,52 @@ class SiteFaultsTest {
         assertThat(explain(looping, ""))
                 .map(CauseSuspect::getDescription)
                 .containsExactly("Redis on n1 has stopped; it keeps restarting");
+    }
+
+    @Test
+    void oneWaitingConnectionDoesNotExplainQuickFailures() throws Exception {
+        assertThat(explain(HEALTHY + "flows { callers: 'cart' address: '127.0.0.1' port: 3306 waiting: 1 }", ""))
+                .isEmpty();
+    }
+
+    @Test
+    void theWaitsOfAProgramThatNobodyWaitsForAreNoCause() throws Exception {
+        healthy = WITH_SCANNER;
+        assertThat(explain(WITH_SCANNER + "flows { callers: 'clamd' address: '192.0.2.1' port: 443 waiting: 3 }", ""))
+                .isEmpty();
+    }
+
+    @Test
+    void aChangedNameServerIsWhyANameDoesNotResolve() throws Exception {
+        healthy = HEALTHY + "instances { name: 'unbound' listeners { address: '0.0.0.0' port: 53 } }";
+        addChange(Change.newBuilder().setKind("config").setProgram("unbound").setSummary("unbound.conf changed"));
+        assertCause(
+                healthy,
+                "dial tcp: lookup db.test: no such host",
+                "unbound on n1 does not resolve db.test for cart on n1; unbound.conf changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', cart on n1 is in trouble after a reload",
+        "MySQL error: Unknown column, its workers had just been replaced",
+        "MySQL error: Access denied, MariaDB on n1 fails"
+    })
+    void newWorkersCountAsARelease(String line, String expected) throws Exception {
+        addChange(Change.newBuilder()
+                .setKind("restart")
+                .setProgram("cart")
+                .setSummary("cart replaced its workers")
+                .putLabels("workers", "4"));
+        assertThat(explain(HEALTHY, line))
+                .map(CauseSuspect::getDescription)
+                .singleElement()
+                .asString()
+                .contains(expected);
+    }
+
+    private void addChange(Change.Builder change) {
+        sources.add(new ChangeSource(List.of(
+                change.setHost("n1").setAt(Timestamps.fromMillis(ONSET - 8_000)).build())));
     }
 }

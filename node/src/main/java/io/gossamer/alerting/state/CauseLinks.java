@@ -123,7 +123,12 @@ final class CauseLinks {
             alert.clearDescribedAt();
             return;
         }
+        // When one victim recovers before the others, an unclear incident is renamed, but has nothing new to say.
+        boolean stillUnclear = before.getKind().equals("unknown")
+                && diagnosis.getKind().equals("unknown")
+                && before.getSymptom().equals(diagnosis.getSymptom());
         if (changed
+                && !stillUnclear
                 && (alert.getRule().equals(CausePlan.RULE)
                         ? alert.hasCause()
                         : !diagnosis.getHeadline().isEmpty())

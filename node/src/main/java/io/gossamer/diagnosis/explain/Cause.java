@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.explain;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
@@ -109,7 +110,12 @@ public record Cause(
                 .anyMatch(entity -> entity.label().equals(earlier.getSubject()));
         boolean same = suspect.getIdentity().equals(earlier.getIdentity())
                 && suspect.getMechanism().equals(earlier.getMechanism());
-        return Mechanism.of(earlier)
+        String address = locus.entity().label();
+        boolean named = locus.entity().is(Entity.Kind.ENDPOINT)
+                && earlier.getSubject().endsWith(address)
+                && !suspect.getSubject().endsWith(address);
+        return !named
+                && Mechanism.of(earlier)
                         .filter(mechanism -> mechanism != Mechanism.CHANGED)
                         .isPresent()
                 && weak

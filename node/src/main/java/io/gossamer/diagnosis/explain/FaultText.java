@@ -48,8 +48,13 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         };
     }
 
-    /** The same whichever of a service's replicas are seen to fail. */
+    /** The same whichever of a service's replicas are seen to fail, or whichever ports of a lost outside host. */
     String identity() {
+        if (fault.is(Mechanism.UNREACHABLE, Mechanism.UNRESOLVED)
+                && fault.proof().is(Kind.UNANSWERED, Kind.LOOKS_UP)
+                && nodes().isEmpty()) {
+            return fault.culprit().name();
+        }
         return kind().equals(Cause.PROGRAM)
                 ? Replicas.of(fault.culprit(), scene).get(0).label()
                 : subject();
@@ -117,7 +122,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         ? subject + " does not answer the lookups of " + name(proof.entity())
                         : proof.pointsAt().isEmpty()
                                 ? sentence(proof)
-                                : "the name " + subject + " does not resolve for " + name(proof.entity());
+                                : fault.culprit().is(Entity.Kind.INSTANCE)
+                                        ? subject + " does not resolve "
+                                                + pointedAt().label() + " for " + name(proof.entity())
+                                        : "the name " + subject + " does not resolve for " + name(proof.entity());
             case CERTIFICATE -> "the certificate of " + subject + " is rejected: " + quote(proof);
             case UNREACHABLE -> subject + " takes no connections from " + name(proof.entity());
             case FULL_LINK -> "the link " + subject + " is full: " + sentence(proof);
@@ -140,7 +148,11 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         .map(this::sentence)
                         .orElse(subject + " has too many connections");
             case FAILING -> subject + " answers " + proof.quotation() + ", and no log gives a reason";
-            case CHANGED -> subject + " is in trouble after a " + (proof.is(Kind.STARTED) ? "restart" : "change");
+            case CHANGED ->
+                subject + " is in trouble after a "
+                        + (!proof.is(Kind.STARTED)
+                                ? "change"
+                                : proof.quotation().isEmpty() ? "restart" : "reload");
             case LIMIT, ERROR, WARNING ->
                 !proof.isMessage() || scene.topology.resolve(proof.entity()).contains(fault.culprit())
                         ? sentence(proof, subject)
@@ -187,15 +199,18 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
 
     private Optional<String> trigger() {
         boolean hostWide = List.of(Mechanism.BLOCKED, Mechanism.UNRESOLVED).contains(fault.mechanism());
-        return (hostWide ? scene.trigger(Entity.host(fault.culprit().node())) : scene.trigger(fault.culprit()))
+        return scene.trigger(Entity.host(fault.culprit().node()))
+                .filter(change -> hostWide)
+                .or(() -> scene.trigger(fault.culprit()).filter(change -> !fault.is(Mechanism.BLOCKED)))
                 .map(Observation::quotation)
                 .or(() -> scene.all(fault.culprit(), Kind.STARTED)
                         .filter(start -> fault.mechanism() == Mechanism.ERROR && scene.isTrigger(start))
                         .findFirst()
-                        .map(start -> "it had just restarted"))
+                        .map(start -> start.quotation().isEmpty()
+                                ? "it had just restarted"
+                                : "its workers had just been replaced"))
                 .or(() -> scene.lastChange(fault.culprit())
-                        .filter(change -> scene.inquiry.onsetMillis() - change.onsetMillis()
-                                <= CauseThresholds.CHANGE_NANOS / 1_000_000)
+                        .filter(scene::isRecent)
                         .filter(change -> !fault.mechanism().isHard()
                                 && !fault.is(Mechanism.BAD_LINK)
                                 && !fault.mechanism().isWaiting())
@@ -222,7 +237,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         fault.path().stream().flatMap(entity -> scene.all(entity, Kind.FAILING)))
                 .flatMap(each -> each)
                 .map(each -> CauseSuspect.Evidence.newBuilder()
-                        .setSignal(signal(each))
+                        .setSignal(fault.is(Mechanism.CHANGED) && each.equals(fault.proof()) ? "change" : signal(each))
                         .setText(Phrases.sentence(
                                 each.isMessage()
                                         ? name(each.entity()) + " reports \"" + each.quotation() + '"'
@@ -277,7 +292,9 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case CLOSED ->
                 name + " no longer listens on " + seen.pointsAt().orElseThrow().label();
             case FROZEN -> name + " is frozen: its process is suspended";
-            case STARTED -> name + " restarted" + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
+            case STARTED ->
+                (seen.quotation().isEmpty() ? name + " restarted" : seen.quotation())
+                        + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
             case BUSY ->
                 String.format(Locale.ROOT, "%s uses %.1f CPU cores instead of %.1f", name, seen.value(), seen.usual());
             case QUEUED, QUEUE_FULL -> name + " has yet to accept " + connections(seen);

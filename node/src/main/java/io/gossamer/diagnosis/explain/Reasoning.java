@@ -84,12 +84,12 @@ final class Reasoning {
     /** The culprit's last change of the day, and the recent ones of its victims. */
     private static void addChanges(
             CauseSuspect.Builder suspect, List<Entity> culprits, List<Entity> path, Scene scene) {
-        long recentMillis = scene.inquiry.onsetMillis() - CauseThresholds.CHANGE_NANOS / 1_000_000;
+
         Stream.concat(
                         culprits.stream().flatMap(each -> scene.lastChange(each).stream()),
                         path.stream()
                                 .flatMap(each -> scene.lastChange(each).stream())
-                                .filter(change -> change.onsetMillis() >= recentMillis))
+                                .filter(scene::isRecent))
                 .distinct()
                 .limit(LISTED_MAX)
                 .sorted(Comparator.comparingLong(change -> -change.onsetMillis()))

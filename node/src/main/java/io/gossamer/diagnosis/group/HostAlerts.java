@@ -2,10 +2,12 @@ package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Product;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +56,9 @@ final class HostAlerts {
             // A release or a flag that is known to have set the trouble off is not the host's doing.
             boolean triggered = suspect.getKind().equals(Cause.VERSION)
                     || suspect.getAttributesMap().keySet().stream().anyMatch(key -> key.startsWith(Cause.FLAG));
-            return there && apartMillis <= APART_MILLIS_MAX && (named || (!triggered && fitsShortage(alert, cause)));
+            return there
+                    && ((apartMillis <= APART_MILLIS_MAX && (named || (!triggered && fitsShortage(alert, cause))))
+                            || (apartMillis <= Inquiry.HISTORY_MILLIS && isOwnDisk(alert, cause)));
         }
         if (!alert.getRule().startsWith("program_")) {
             return false;
@@ -99,10 +103,22 @@ final class HostAlerts {
 
     /** Whether a file system is known to hold the files of other programs than the guilty one. */
     private static boolean isDiskOfOthers(AlertRecord alert, Cause cause) {
-        String holders = alert.getLabelsOrDefault(HostRule.PROGRAMS_LABEL, alert.getLabelsOrDefault("program", ""));
-        return alert.containsLabels("mount")
-                && cause.suspect().getKind().equals(Cause.PROGRAM)
-                && !holders.isEmpty()
-                && !List.of(holders.split(", ")).contains(cause.locus().entity().name());
+        return cause.suspect().getKind().equals(Cause.PROGRAM)
+                && !holders(alert).isEmpty()
+                && !holders(alert).contains(cause.locus().entity().name());
+    }
+
+    /** A program runs into its full disk only with its next write, which can be much later. */
+    private static boolean isOwnDisk(AlertRecord alert, Cause cause) {
+        return !alert.hasClearSince()
+                && Mechanism.of(cause.suspect())
+                        .filter(List.of(Mechanism.LIMIT, Mechanism.ERROR)::contains)
+                        .isPresent()
+                && holders(alert).contains(cause.locus().entity().name());
+    }
+
+    private static List<String> holders(AlertRecord alert) {
+        String names = alert.getLabelsOrDefault(HostRule.PROGRAMS_LABEL, alert.getLabelsOrDefault("program", ""));
+        return alert.containsLabels("mount") && !names.isEmpty() ? List.of(names.split(", ")) : List.of();
     }
 }

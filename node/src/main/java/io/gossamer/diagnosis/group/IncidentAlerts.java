@@ -273,7 +273,12 @@ final class IncidentAlerts {
     private boolean hasOutlivedItsCause(OpenIncident incident) {
         AlertRecord lead = incident.lead.orElseThrow();
         Set<ServiceId> late = lateServices(incident);
+        // The site for which it was sent can show a further symptom late, and recover from that last.
+        String site = lead.containsLabels("target")
+                ? lead.getCause().getService()
+                : SymptomAlerts.service(lead).name();
         return !late.isEmpty()
+                && late.stream().noneMatch(service -> service.name().equals(site))
                 && counts(incident).findAny().isPresent()
                 && mesh.oldestFirst(alert -> alert.getCauseId().equals(lead.getId())).stream()
                         .filter(alert -> !alert.hasClearSince()
@@ -330,8 +335,11 @@ final class IncidentAlerts {
                 && Mechanism.of(before)
                         .filter(then -> then.proof.isAtLeast(Proof.WAIT))
                         .isPresent()
-                && before.getChainList().stream().anyMatch(step -> step.getTo()
-                        .equals(found.locus().entity().label()))
+                && before.getChainList().stream()
+                        .anyMatch(step -> step.getTo()
+                                        .equals(found.locus().entity().label())
+                                || step.getTo()
+                                        .startsWith(found.locus().entity().name() + " on "))
                 && Timestamps.toNanos(found.suspect().getOnset()) - Timestamps.toNanos(before.getOnset())
                         <= CauseThresholds.TRIGGER_NANOS;
     }

@@ -191,9 +191,18 @@ final class IncidentPlan {
                 held.add(CausePlan.trouble(finding.kind(), finding.key()));
             }
         } else if (open.isPresent() && lead.isPresent()) {
-            alerts.links.put(open.get().getId(), lead.get().getId());
-        } else if ((fresh && (lead.isPresent() || incident.isPresent() || expected))
-                || RuleAlertLinks.isJustRenewed(finding, mesh)) {
+            // That alert may itself have been withheld behind an incident.
+            alerts.links.put(
+                    open.get().getId(),
+                    mesh.leadOf(lead.get())
+                            .filter(top -> top.getRule().equals(CausePlan.RULE)
+                                    && !top.getCauseId().equals(open.get().getId()))
+                            .orElse(lead.get())
+                            .getId());
+        } else if (fresh && (lead.isPresent() || incident.isPresent() || expected)) {
+            held.add(CausePlan.trouble(finding.kind(), finding.key()));
+        }
+        if (RuleAlertLinks.isJustRenewed(finding, mesh)) {
             held.add(CausePlan.trouble(finding.kind(), finding.key()));
         }
     }

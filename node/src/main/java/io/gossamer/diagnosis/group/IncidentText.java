@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
@@ -72,7 +73,7 @@ final class IncidentText {
         boolean absent = worst.getRule().equals(ServiceRule.ABSENT.ruleName);
         String condition = worst.getDetails().getCondition();
         String known = condition.isEmpty() ? worst.getSummary() : condition;
-        String guess = likely.map(cause -> cause.suspect().getSubject())
+        String guess = likely.map(IncidentText::guess)
                 .filter(subject -> !absent || !subject.equals(worst.getSubject()))
                 .map(subject -> "; most likely " + subject)
                 .orElse("");
@@ -97,6 +98,12 @@ final class IncidentText {
                 .clearAffectedSubjects()
                 .addAllAffectedSubjects(affected);
         return Phrases.summarise(suspect).build();
+    }
+
+    /** That a program has stopped is certain, even if its part in the trouble is not. */
+    private static String guess(Cause likely) {
+        return likely.suspect().getSubject()
+                + (Mechanism.of(likely.suspect()).equals(Optional.of(Mechanism.STOPPED)) ? ", which has stopped" : "");
     }
 
     private static String lastChange(List<CauseSuspect.Evidence> evidence) {

@@ -87,7 +87,10 @@ public final class NetworkAlerts {
             return false;
         }
         return ((isOutage(alert) || DEGRADATIONS.contains(alert.getRule()))
-                        && (nodes(alert).equals(suspect.getNodesList()) || links.contains(link)))
+                        && (nodes(alert).equals(suspect.getNodesList())
+                                || links.contains(link)
+                                || (isDegradation(alert)
+                                        && suspect.getNodesList().contains(alert.getLabelsOrDefault("node", "")))))
                 || suspect.getNodesList().stream().anyMatch(node -> isOutageOf(alert, node));
     }
 

@@ -12,6 +12,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.services.ServiceRule;
+import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.ServiceId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -267,7 +268,7 @@ final class SymptomGroups {
                 || incidents.stream().anyMatch(other -> isConnected(other, cause.service()));
         return explained.stream().anyMatch(SymptomAlerts::isDue)
                 && !explained.stream().allMatch(symptom -> mesh.leadOf(symptom)
-                        .filter(lead -> retells(cause, lead))
+                        .filter(lead -> retells(cause, lead) || outlastsEvidence(cause, symptom, lead))
                         .isPresent())
                 && (!beside || (findings.isConfirmed(cause) && cause.alarming() && cause.ongoing()));
     }
@@ -281,6 +282,17 @@ final class SymptomGroups {
                 && told.getAffectedServicesList().contains(cause.service().name())
                 && Math.abs(Timestamps.toNanos(cause.suspect().getOnset()) - Timestamps.toNanos(told.getOnset()))
                         <= CauseThresholds.SLACK_NANOS;
+    }
+
+    /** Sockets and logs explain a symptom for some minutes only. Its spans then show the same trouble again, under another name. */
+    private boolean outlastsEvidence(Cause cause, AlertRecord symptom, AlertRecord lead) {
+        return !lead.hasClearSince()
+                && !lead.hasResolvedAt()
+                && !lead.getCause().getMechanism().isEmpty()
+                && cause.suspect().getMechanism().isEmpty()
+                && List.of(Cause.DEPENDENCY, Cause.SERVICE)
+                        .contains(cause.suspect().getKind())
+                && mesh.waitedNanos().applyAsLong(symptom.getId()) >= 1_000_000 * Inquiry.AGE_MILLIS_MAX;
     }
 
     private boolean isConnected(OpenIncident incident, ServiceId service) {

@@ -9,12 +9,13 @@ import io.gossamer.topology.Observation;
 import io.gossamer.topology.Source;
 import java.util.List;
 
-/** Observes deploys, upgraded packages and changed settings. A restart is often an effect, so it is left out. */
+/** Observes deploys, upgraded packages and changed settings. A restart is often an effect, so it is no change. Sockets show it, unless only the workers are new. */
 public record ChangeSource(List<Change> changes) implements Source {
     @Override
     public void observe(Inquiry inquiry, Facts facts) {
         for (Change change : changes) {
-            if (!List.of("restart", "scale", "reboot").contains(change.getKind())) {
+            boolean ofWorkers = change.getKind().equals("restart") && change.containsLabels("workers");
+            if (ofWorkers || !List.of("restart", "scale", "reboot").contains(change.getKind())) {
                 long at = Timestamps.toMillis(change.getAt());
                 Entity entity = !change.getService().isEmpty()
                         ? Entity.service(change.getService())
@@ -22,7 +23,8 @@ public record ChangeSource(List<Change> changes) implements Source {
                                 ? Entity.instance(change.getHost(), change.getProgram())
                                 : Entity.host(change.getHost());
                 facts.add(
-                        Observation.of(entity, Observation.Kind.CHANGED, at, at).quoting(change.getSummary()));
+                        Observation.of(entity, ofWorkers ? Observation.Kind.STARTED : Observation.Kind.CHANGED, at, at)
+                                .quoting(change.getSummary()));
             }
         }
     }

@@ -160,8 +160,8 @@ final class ErrorMessage {
                         && FAILURE.matcher(VisitorText.removeFrom(withoutStatus(line)))
                                 .find());
         return meaning.flatMap(ErrorMessage::kindOf)
-                .or(() -> failure && !ofClientError
-                        ? Optional.of(Observation.Kind.ERROR)
+                .or(() -> failure
+                        ? Optional.of(ofClientError ? Observation.Kind.WARNING : Observation.Kind.ERROR)
                         : severity >= Templates.WARNING ? Optional.of(Observation.Kind.DOUBTFUL) : Optional.empty());
     }
 

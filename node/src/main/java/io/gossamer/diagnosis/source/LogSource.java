@@ -192,7 +192,7 @@ public final class LogSource implements Source {
     }
 
     private void count(LogEntry entry, String owner, boolean followed, long nowMillis) {
-        String detail = Stream.of("exception.message", "error", "err", "error.message", "err.message")
+        String detail = Stream.of("exception.message", "error", "err", "error.message", "err.message", "exception.type")
                 .map(key -> Attributes.text(entry.log().getAttributesList(), key))
                 .filter(text -> !text.isEmpty())
                 .findFirst()

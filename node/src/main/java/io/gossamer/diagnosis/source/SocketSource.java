@@ -42,7 +42,14 @@ public final class SocketSource implements Source {
     private static final double RISE_FACTOR = 2;
     private static final double BUSY_CORES_MIN = 0.7;
     private static final double HOGGED_SHARE_MIN = 0.7;
-    private static final double UNSENT_BYTES_MIN = 32_768;
+
+    /** More than a new connection may send before its first acknowledgement. */
+    private static final double UNSENT_BYTES_MIN = 16_384;
+
+    /** Waits that came and went this often, and that fill this share of the samples, are routine. */
+    private static final int ROUTINE_RUNS_MIN = 4;
+
+    private static final double ROUTINE_SHARE_MIN = 0.15;
 
     private record Relation(Entity from, Edge.Kind kind, Entity to) {}
 
@@ -273,7 +280,9 @@ public final class SocketSource implements Source {
                     (gauge.kind() == Observation.Kind.KEEPS_OPEN || gauge.kind() == Observation.Kind.LOOKS_UP)
                             && now.size() == 2;
             double value = median(skipFirst ? now.subList(1, 2) : now, gauge);
-            if (value >= limit && (gauge.kind() != Observation.Kind.KEEPS_OPEN || usual == 0)) {
+            if (value >= limit
+                    && (gauge.kind() != Observation.Kind.KEEPS_OPEN || usual == 0)
+                    && !(gauge.kind() == Observation.Kind.WAITS && isRoutine(before, gauge, value))) {
                 long onset = past.descendingMap().entrySet().stream()
                         .takeWhile(each -> each.getValue().getOrDefault(gauge, 0.0) >= limit)
                         .mapToLong(Map.Entry::getKey)
@@ -282,6 +291,20 @@ public final class SocketSource implements Source {
                         gauge.entity(), gauge.kind(), onset, inquiry.nowMillis(), value, usual, "", gauge.other()));
             }
         }
+    }
+
+    /** A heartbeat waits in too few samples to move their median. */
+    private static boolean isRoutine(Collection<Map<Gauge, Double>> samples, Gauge gauge, double value) {
+        int high = 0;
+        int runs = 0;
+        boolean wasHigh = false;
+        for (Map<Gauge, Double> sample : samples) {
+            boolean isHigh = sample.getOrDefault(gauge, 0.0) >= value;
+            high += isHigh ? 1 : 0;
+            runs += isHigh && !wasHigh ? 1 : 0;
+            wasHigh = isHigh;
+        }
+        return runs >= ROUTINE_RUNS_MIN && high >= ROUTINE_SHARE_MIN * samples.size();
     }
 
     private static double median(Collection<Map<Gauge, Double>> samples, Gauge gauge) {

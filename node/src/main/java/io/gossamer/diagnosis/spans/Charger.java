@@ -70,6 +70,7 @@ final class Charger {
             if (key.signal() == Signal.REQUESTS && baseline.failedShares.getOrDefault(key, 1.0) < 0.5) {
                 findRefusals(all);
                 findDisplacingRefusals(key, all);
+                ignoreScanner(all);
             }
         });
         profile.series.forEach((key, all) -> {
@@ -112,6 +113,26 @@ final class Charger {
                                 * baseline.ratesPerSecond.getOrDefault(key, 0.0)) {
             refused.addAll(declined);
         }
+    }
+
+    /** While users' requests hang, a scanner's seem to replace them. It is one outside client that gets only 404, while others are served. */
+    private void ignoreScanner(List<Observation> requests) {
+        List<SampledSpan> spans = requests.stream().map(Observation::span).toList();
+        List<SampledSpan> declined = spans.stream().filter(refused::contains).toList();
+        String client = declined.isEmpty() ? "" : clientOf(declined.get(0));
+        if (!client.isEmpty()
+                && declined.stream()
+                        .allMatch(span -> !span.hasParent && clientOf(span).equals(client))
+                && spans.stream()
+                        .allMatch(span -> span.status == 404 || !clientOf(span).equals(client))
+                && spans.stream().anyMatch(span -> !SpanOutcome.isRefusal(span.status))) {
+            declined.forEach(refused::remove);
+        }
+    }
+
+    private static String clientOf(SampledSpan request) {
+        int key = request.attributes.indexOf("client.address");
+        return key >= 0 && key % 2 == 0 ? request.attributes.get(key + 1) : "";
     }
 
     private void findHandled(SeriesKey key, List<Observation> calls) {

@@ -779,4 +779,15 @@ class IncidentPlanTest {
         evaluate(20, twice(cause("db", 1, "shop"), cause("php", 1, "blog")));
         assertThat(links.causes()).containsOnlyKeys("shop");
     }
+
+    @Test
+    void spansDoNotPageAgainForAnOutageThatOutlastsItsOtherEvidence() throws Exception {
+        alert("crash", "program_down")
+                .getCauseBuilder()
+                .setIdentity("Redis on n1")
+                .setMechanism("stopped");
+        slow("shop").setCauseId("crash");
+        assertThat(evaluate(700, twice(cause("cache", 1, "shop")))).isEmpty();
+        assertThat(evaluate(700, 20, twice(cause("cache", 1, "shop")))).containsExactly("cache");
+    }
 }

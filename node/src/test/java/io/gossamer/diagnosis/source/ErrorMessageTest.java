@@ -40,7 +40,7 @@ class ErrorMessageTest {
             2026/01/02 03:04:05 auth/oauth2.go:146:(*OAuth2).userID() [E] GetToken: EOF | ERROR | `` | GetToken: EOF
             Upload to https://files.test/a failed with status 503 | ERROR | files.test:443 | Upload to https://files.test/a failed with status 503
             time="2026-01-02T03:04:05Z" level=error msg="not served" err.code=7 err.detail="bad key" http.request.uri=/ECONNREFUSED | ERROR | `` | not served: bad key
-            level=error msg="unknown tag" http.response.status=404 | DOUBTFUL | `` | unknown tag
+            level=error msg="unknown tag" http.response.status=404 | WARNING | `` | unknown tag
             level=error msg="cannot push" addr=10.0.0.2:9009 err="connection refused" | REFUSED | 10.0.0.2:9009 | cannot push: connection refused at 10.0.0.2:9009
             E0102 03:04:05.427913 filer.go:237 cannot insert | ERROR | `` | cannot insert
             Timed out; see https://docs.test/a | TIMEOUT | `` | Timed out; see https://docs.test/a

@@ -9,7 +9,10 @@ import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SocketSourceTest {
     private static SocketSample sample(long atMillis, int open, int lasting) {
@@ -91,5 +94,23 @@ class SocketSourceTest {
     void aProgramWhoseListenerBrieflyOutlivesItHasStillStopped() {
         assertThat(stopped(after(servers(10_000, "Redis@::"), servers(20_000, "port 6379@::"), servers(605_000))))
                 .contains("Redis");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false", "9, true"})
+    void waitsThatComeAndGoAreUsual(int waiting, boolean observed) {
+        SocketSample[] samples = LongStream.concat(
+                        LongStream.range(0, 28).map(i -> 20_000 * i), LongStream.of(605_000, 607_000))
+                .mapToObj(at -> SocketSample.newBuilder()
+                        .setAtMillis(at)
+                        .addFlows(SocketSample.Flow.newBuilder()
+                                .addCallers("php")
+                                .setAddress("192.0.2.1")
+                                .setPort(443)
+                                .setWaiting(at > 600_000 ? waiting : at % 80_000 == 0 ? 2 : 0))
+                        .build())
+                .toArray(SocketSample[]::new);
+        assertThat(after(samples).observations().anyMatch(seen -> seen.is(Observation.Kind.WAITS)))
+                .isEqualTo(observed);
     }
 }

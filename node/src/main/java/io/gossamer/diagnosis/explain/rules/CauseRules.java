@@ -25,6 +25,7 @@ public final class CauseRules {
             new ChangedCaller(),
             new UnnamedCallee(),
             new EndedAlongside(),
+            new BackgroundWait(),
             new NotSampled(),
             new PlatformState(),
             new FitsSymptom(),

@@ -5,6 +5,7 @@ import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,16 +26,15 @@ final class Changed implements EntityRule {
         // Code can go wrong long after its release, but a proxy's settings take effect at once.
         return scene
                 .lastChange(entity)
-                .filter(change -> entity.role() != Product.Role.PROXY)
-                .filter(change ->
-                        scene.inquiry.onsetMillis() - change.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000)
+                .filter(change -> entity.role() != Product.Role.PROXY && scene.isRecent(change))
+                .or(() -> earlierRestart(entity, scene))
                 .map(change -> Fault.of(entity, Mechanism.CHANGED, change)
                         .doubted("requests went well for a while after that change"))
                 .stream();
     }
 
     /** A deploy often leaves no other trace. The failures must begin with the restart, and outlast those that it causes itself. */
-    private static Optional<Observation> restart(Entity entity, Scene scene) {
+    static Optional<Observation> restart(Entity entity, Scene scene) {
         return scene.all(entity, Kind.STARTED)
                 .filter(start -> scene.isTrigger(start)
                         && !scene.topology.isTraced(entity)
@@ -43,5 +43,14 @@ final class Changed implements EntityRule {
                                 <= CauseThresholds.SLACK_NANOS / 1_000_000
                         && scene.inquiry.nowMillis() - start.onsetMillis() > CauseThresholds.QUIET_MILLIS)
                 .findFirst();
+    }
+
+    private static Optional<Observation> earlierRestart(Entity entity, Scene scene) {
+        return scene.all(entity, Kind.STARTED)
+                .filter(start -> Scene.runsCode(entity)
+                        && !scene.topology.isTraced(entity)
+                        && scene.precedes(start)
+                        && scene.isRecent(start))
+                .max(Comparator.comparingLong(Observation::onsetMillis));
     }
 }

@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.explain.ErrorMeaning;
+import io.gossamer.topology.Entity;
 import io.gossamer.topology.Product;
 import java.util.Optional;
 
@@ -19,9 +21,17 @@ final class ChangedCaller implements Review {
                         && fault.culprit().role() == Product.Role.STORE
                         && scene.trigger(fault.culprit()).isEmpty()
                 ? Optional.of(fault.path().get(place - 1))
-                        .filter(caller ->
-                                Scene.runsCode(caller) && scene.trigger(caller).isPresent())
+                        .filter(caller -> Scene.runsCode(caller)
+                                && (scene.trigger(caller).isPresent() || followsRestart(fault, caller, scene)))
                         .map(fault::blaming)
                 : Optional.empty();
+    }
+
+    /** A restart also brings to light a password or a right that the store changed earlier. */
+    private static boolean followsRestart(Fault fault, Entity caller, Scene scene) {
+        return !ErrorMeaning.isAny(fault.proof().quotation(), ErrorMeaning.FATAL, ErrorMeaning.DISCONNECTED)
+                && Changed.restart(caller, scene)
+                        .filter(start -> start.onsetMillis() < fault.proof().onsetMillis())
+                        .isPresent();
     }
 }

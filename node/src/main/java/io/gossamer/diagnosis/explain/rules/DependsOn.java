@@ -16,17 +16,21 @@ final class DependsOn implements EntityRule {
     @Override
     public Stream<? extends Finding> find(Entity entity, Scene scene) {
 
-        boolean relays = entity.is(Entity.Kind.TARGET)
-                || entity.role() == Product.Role.PROXY
-                || !scene.topology.possibleOwners(entity).isEmpty();
         return scene.site.calledBy(entity).stream()
-                .map(callee -> new Lead(
-                        callee,
-                        Optional.empty(),
-                        relays || (entity.role() == Product.Role.WEB_SERVER && callee.role() != Product.Role.STORE)
-                                ? List.of()
-                                : List.of(entity.label() + " needs " + callee.label()),
-                        deeper -> true,
-                        Optional.empty()));
+                .map(callee -> relays(entity, callee, scene)
+                        ? new Lead(callee, Optional.empty(), List.of(), deeper -> true, Optional.empty())
+                        : new Lead(
+                                callee,
+                                Optional.empty(),
+                                List.of(entity.label() + " needs " + callee.label()),
+                                deeper -> !deeper.is(Mechanism.CHANGED) || scene.isNew(deeper.proof()),
+                                Optional.empty()));
+    }
+
+    static boolean relays(Entity caller, Entity callee, Scene scene) {
+        return caller.is(Entity.Kind.TARGET)
+                || caller.role() == Product.Role.PROXY
+                || !scene.topology.possibleOwners(caller).isEmpty()
+                || (caller.role() == Product.Role.WEB_SERVER && callee.role() != Product.Role.STORE);
     }
 }

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation.Kind;
 import java.util.List;
@@ -15,9 +16,7 @@ final class FailsTogether implements EntityRule {
 
     @Override
     public Stream<? extends Finding> find(Entity entity, Scene scene) {
-        if (scene.trigger(entity).isPresent()) {
-            return Stream.empty();
-        }
+
         return scene.signs(entity, Kind.ERROR, Kind.REFUSED, Kind.TIMEOUT)
                 .filter(sign -> sign.assumptions().isEmpty()
                         && scene.callees(entity, sign.seen()).isEmpty())
@@ -27,8 +26,19 @@ final class FailsTogether implements EntityRule {
                                 Optional.of(sign.seen()),
                                 List.of(),
                                 deeper -> deeper.convinces()
+                                        && !changedLast(entity, deeper.culprit(), scene)
                                         && (deeper.is(Mechanism.LIMIT, Mechanism.ERROR)
                                                 || (scene.isOfUnnamedCall(sign.seen()) && !deeper.isOneWait())),
                                 Optional.empty())));
+    }
+
+    /** A rollout changes both within moments, and the caller's change then stays the likelier one. */
+    private static boolean changedLast(Entity caller, Entity callee, Scene scene) {
+        return scene.trigger(caller)
+                .filter(own -> scene.trigger(callee)
+                        .filter(other ->
+                                other.onsetMillis() - own.onsetMillis() > CauseThresholds.TRIGGER_NANOS / 1_000_000)
+                        .isEmpty())
+                .isPresent();
     }
 }

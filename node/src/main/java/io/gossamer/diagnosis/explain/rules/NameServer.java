@@ -1,22 +1,35 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Product;
+import io.gossamer.topology.Topology;
 import java.util.Optional;
 
 /** No connection leads to a name server, because it is called over UDP. */
 final class NameServer implements Review {
     @Override
     public String statement() {
-        return "Names do not resolve while their name server is down.";
+        return "Names do not resolve while their name server is down, or after a wrong change to it.";
     }
 
     @Override
     public Optional<Fault> review(Fault fault, Scene scene) {
 
+        boolean unresolved = fault.is(Mechanism.UNRESOLVED);
+        // Many programs do not log a failed lookup.
+        boolean reasonless = fault.is(Mechanism.FAILING, Mechanism.WARNING)
+                && fault.path().stream()
+                        .allMatch(entity -> scene.trigger(entity).isEmpty());
         return scene.topology.serversAt(Product.DNS_PORT).stream()
-                .filter(server -> fault.is(Mechanism.UNRESOLVED))
-                .flatMap(server -> scene.outage(server).stream())
-                .filter(outage -> scene.isNew(outage.proof()))
+                .filter(server -> unresolved || reasonless)
+                .flatMap(server -> scene
+                        .outage(server)
+                        .filter(outage -> unresolved && scene.isNew(outage.proof()))
+                        .or(() -> scene.trigger(server)
+                                .filter(change -> Topology.isNamed(server, change.entity()))
+                                .map(change -> unresolved
+                                        ? fault.blaming(server)
+                                        : Fault.of(server, Mechanism.CHANGED, change)))
+                        .stream())
                 .findFirst()
                 .map(fault::causedBy);
     }

@@ -1,11 +1,12 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds lost hosts and ended processes. One that ended long ago counts only if a caller still runs into it. */
+/** Finds lost hosts and ended processes. One that ended long ago convinces only if a caller still runs into it. */
 final class Outage implements EntityRule {
     @Override
     public String statement() {
@@ -18,17 +19,36 @@ final class Outage implements EntityRule {
         Optional<Fault> own = scene.outage(entity).filter(fault -> scene.isNew(fault.proof()));
         return own.isPresent()
                 ? own.stream()
-                : scene.pointers(
-                                entity,
-                                Kind.WAITS,
-                                Kind.TIMEOUT,
-                                Kind.KEEPS_OPEN,
-                                Kind.UNANSWERED,
-                                Kind.REFUSED,
-                                Kind.LOOKS_UP,
-                                Kind.ERROR,
-                                Kind.LIMIT,
-                                Kind.FAILING)
-                        .flatMap(pointer -> scene.outage(pointer.callee()).map(pointer::to).stream());
+                : Stream.concat(
+                        earlier(entity, scene).stream(),
+                        scene.pointers(
+                                        entity,
+                                        Kind.WAITS,
+                                        Kind.TIMEOUT,
+                                        Kind.KEEPS_OPEN,
+                                        Kind.UNANSWERED,
+                                        Kind.REFUSED,
+                                        Kind.LOOKS_UP,
+                                        Kind.ERROR,
+                                        Kind.LIMIT,
+                                        Kind.FAILING)
+                                .flatMap(pointer -> scene.outage(pointer.callee()).map(pointer::to).stream()));
+    }
+
+    /** A cache or a queue can hide the loss of a server for a while. */
+    private static Optional<Fault> earlier(Entity entity, Scene scene) {
+        return scene.outage(entity)
+                .filter(fault -> scene.isRecent(fault.proof())
+                        && isLatestEvent(fault.proof(), scene)
+                        && scene.topology.servers().stream()
+                                .noneMatch(other -> other.name().equals(entity.name())
+                                        && scene.outage(other).isEmpty()))
+                .map(fault -> fault.doubted("requests went well for a while after it ended"));
+    }
+
+    private static boolean isLatestEvent(Observation end, Scene scene) {
+        return scene.topology.reach(scene.complaint.entity()).stream()
+                .flatMap(entity -> scene.topology.about(entity).stream())
+                .noneMatch(seen -> seen.is(Kind.CHANGED, Kind.STARTED) && seen.onsetMillis() > end.onsetMillis());
     }
 }

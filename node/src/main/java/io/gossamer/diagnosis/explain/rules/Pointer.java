@@ -22,7 +22,7 @@ record Pointer(Observation seen, Entity callee, List<String> assumptions) {
                 callee,
                 Optional.of(seen),
                 assumptions,
-                accepts.or(deeper -> deeper.mechanism().isHard()),
+                accepts.or(deeper -> deeper.mechanism().isHard() && deeper.convinces()),
                 Optional.of(otherwise));
     }
 }

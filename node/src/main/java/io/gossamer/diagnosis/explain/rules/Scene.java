@@ -33,6 +33,9 @@ public final class Scene {
     /** On a quiet site, a message recurs only with the next failed request. */
     private final long lastFailureMillis;
 
+    /** The counts of a quiet site or of a flood are coarse, and can date the trouble up to a minute before the first failure. */
+    private final long latestOnsetMillis;
+
     private final Map<Observation, Observation> mentioned = new HashMap<>();
 
     public Scene(Topology topology, Inquiry inquiry, Complaint complaint, List<Cause> charged) {
@@ -46,6 +49,19 @@ public final class Scene {
                 .mapToLong(Observation::lastMillis)
                 .max()
                 .orElse(inquiry.nowMillis());
+        Stream<Observation> failed = complaint.entity().is(Entity.Kind.INSTANCE)
+                ? topology.resolve(complaint.entity()).stream()
+                        .flatMap(site::about)
+                        .filter(seen -> seen.isMessage() || seen.is(Kind.QUEUED))
+                : topology.reach(complaint.entity()).stream()
+                        .filter(entity -> inquiry.earliestMillis() < inquiry.onsetMillis()
+                                && complaint.kind().equals("errors"))
+                        .flatMap(entity -> all(entity, Kind.SERVER_ERRORS));
+        long firstFailureMillis =
+                failed.mapToLong(Observation::onsetMillis).min().orElse(0);
+        latestOnsetMillis = Math.max(
+                inquiry.onsetMillis(),
+                Math.min(firstFailureMillis, inquiry.onsetMillis() + CauseThresholds.TRIGGER_NANOS / 1_000_000));
     }
 
     public Stream<Observation> all(Entity entity, Kind kind) {
@@ -188,13 +204,18 @@ public final class Scene {
         return isNew(observation) && precedes(observation);
     }
 
-    private boolean precedes(Observation observation) {
-        return observation.onsetMillis() <= inquiry.onsetMillis() + CauseThresholds.SLACK_NANOS / 1_000_000;
+    boolean precedes(Observation observation) {
+        return observation.onsetMillis() <= latestOnsetMillis + CauseThresholds.SLACK_NANOS / 1_000_000;
     }
 
     /** Whether it began with the trouble, and not in the healthy time. */
     boolean isNew(Observation observation) {
         return observation.onsetMillis() >= inquiry.earliestMillis() - CauseThresholds.TRIGGER_NANOS / 1_000_000;
+    }
+
+    /** Whether it is young enough to have had a delayed effect. */
+    public boolean isRecent(Observation observation) {
+        return inquiry.onsetMillis() - observation.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000;
     }
 
     /** A message must recur at its own pace. Servers say only once that all their workers are busy. */

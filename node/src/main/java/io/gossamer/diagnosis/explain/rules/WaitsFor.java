@@ -40,7 +40,7 @@ final class WaitsFor implements EntityRule {
                 && deeper.steps().get(0).evidence().isEmpty();
     }
 
-    /** An open connection may as well be idle, so its holder must be keeping its own clients waiting. */
+    /** An open connection may as well be idle, so its holder must be keeping its own clients waiting. A proxy pools those to its back ends. */
     private static boolean isHeldUp(Entity caller, Observation open, Scene scene) {
         boolean awaited = scene.has(caller, Kind.QUEUED)
                 || Stream.of(Kind.WAITS, Kind.KEEPS_OPEN)
@@ -48,7 +48,11 @@ final class WaitsFor implements EntityRule {
                                 kind -> !scene.topology.pointingAt(caller, kind).isEmpty());
         return !scene.has(caller, Kind.BUSY)
                 && (open.pointsAt().filter(Entity::isUnixSocket).isPresent()
-                        || (caller.role() != Product.Role.PROXY && awaited));
+                        || (awaited
+                                && (caller.role() != Product.Role.PROXY
+                                        || open.pointsAt()
+                                                .flatMap(scene.topology::hostOf)
+                                                .isEmpty())));
     }
 
     /** A probe that times out at a proxy says nothing of what lies behind that. */
