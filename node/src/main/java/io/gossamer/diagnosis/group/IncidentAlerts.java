@@ -102,14 +102,19 @@ final class IncidentAlerts {
                 Stream.of(
                                 open.stream(),
                                 related.stream(),
-                                signs.stream().filter(sign -> !sent || SymptomAlerts.isFiring(sign)))
+                                signs.stream().filter(sign -> !sent || mayRaise(sign, incident)))
                         .flatMap(each -> each)
                         .map(AlertRecord::getSeverity)
                         .reduce(Severity.of(loss, sent, config), Severity::max));
         signs.forEach(sign -> link(sign, incident));
     }
 
-    /** A sudden rise of the counts may be a second fault, so it counts against an explained incident only once it has lasted. */
+    /** While a part of the requests fails, a few probes in a row fail by chance. */
+private boolean mayRaise(AlertRecord sign, OpenIncident incident) {
+return SymptomAlerts.isFiring(sign) && (!sign.containsLabels("target") || groups.hasLasted(sign) || counts(incident).noneMatch(symptom -> symptom.rule() == ServiceRule.ERRORS));
+}
+
+/** A sudden rise of the counts may be a second fault, so it counts against an explained incident only once it has lasted. */
     private double loss(OpenIncident incident, CauseSuspect explanation) {
         if (counts(incident).anyMatch(Severity::staysCritical)) {
             return 1;
@@ -279,7 +284,7 @@ final class IncidentAlerts {
                 : SymptomAlerts.service(lead).name();
         return !late.isEmpty()
                 && late.stream().noneMatch(service -> service.name().equals(site))
-                && counts(incident).findAny().isPresent()
+                && counts(incident).anyMatch(symptom -> symptom.entry() || symptom.ripe())
                 && mesh.oldestFirst(alert -> alert.getCauseId().equals(lead.getId())).stream()
                         .filter(alert -> !alert.hasClearSince()
                                 || mesh.stateNanos() - alert.getClearSince().getStateNanos()

@@ -7,6 +7,7 @@ import io.gossamer.topology.ServiceId;
  *
  * @param condition completes "SERVICE …"
  * @param gone whether its processes are known to have exited or frozen
+ * @param loss what users lose if it is an entry service
  */
 public record Absent(
-        ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry, boolean partly) {}
+        ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry, String loss) {}

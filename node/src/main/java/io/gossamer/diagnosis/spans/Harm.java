@@ -65,7 +65,7 @@ final class Harm {
             reach = 1;
             if (each.entry()) {
                 loss = each.service().hasRealUsers() ? 1 : loss;
-                lossText = each.partly() ? "few requests are served" : "no requests are served";
+                lossText = each.loss();
                 lossSubject = "";
             }
         }
