@@ -275,6 +275,7 @@ final class Modules implements AutoCloseable {
                 alerting.evaluations(),
                 topology,
                 hostWatch,
+                workloads,
                 telemetry,
                 hosts,
                 changes.log(),

@@ -14,9 +14,11 @@ import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.evidence.EvidenceFrames;
 import io.gossamer.diagnosis.evidence.EvidenceJournal;
 import io.gossamer.diagnosis.evidence.EvidenceReader;
+import io.gossamer.diagnosis.evidence.WorkloadFrames;
 import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.inventory.LocalPrograms;
+import io.gossamer.inventory.Platform;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.EvidencePage;
@@ -68,6 +70,7 @@ public final class EvidenceModule implements NodeModule {
             Topic<MeshPicture> evaluations,
             TopologyModule topology,
             LocalPrograms programs,
+            Platform platform,
             TelemetryModule telemetry,
             HostsModule hosts,
             ChangeLog changes,
@@ -85,8 +88,11 @@ public final class EvidenceModule implements NodeModule {
                 request -> thread.submit(() -> read(reader, request)));
         programs.sockets().subscribe(this::saveSockets);
         evaluations.subscribe(this::saveAlerts);
+        WorkloadFrames workloads = new WorkloadFrames(platform, EvidenceFrames::withoutQuotation);
+        evaluations.subscribe(picture -> saveWorkloads(workloads, picture.wallUnixMillis()));
         EvidenceRecorder.attach(
                 programs,
+                platform,
                 telemetry,
                 changes,
                 hosts.samples(),
@@ -192,6 +198,12 @@ public final class EvidenceModule implements NodeModule {
         }
     }
 
+    private void saveWorkloads(WorkloadFrames workloads, long nowMillis) {
+        if (isConsulted()) {
+            workloads.next(nowMillis).forEach(frame -> save(List.of(EvidenceFrames.at(nowMillis, frame))));
+        }
+    }
+
     /** Quotations are left out, so that the journal holds no log line. */
     private void saveAlerts(MeshPicture picture) {
         if (!isConsulted() || !picture.raft().isLeader()) {
@@ -202,7 +214,7 @@ public final class EvidenceModule implements NodeModule {
                 .collect(Collectors.toSet());
         EvidenceFrame.Leader.Builder alerts = EvidenceFrames.leader(picture, troubled::contains).toBuilder();
         alerts.getHostAlertsBuilderList().forEach(alert -> alert.clearEvidence()
-                .setSummary(alert.getSummary().replaceFirst("\".*", "\"…\"")));
+                .setSummary(EvidenceFrames.withoutQuotation(alert.getSummary())));
         alerts.getNetworkAlertsBuilderList()
                 .forEach(alert -> alert.clearEvidence().getDetailsBuilder().clearLastMinutes());
         if (!alerts.build().equals(savedAlerts)) {

@@ -3,8 +3,10 @@ package io.gossamer.diagnosis;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.core.events.Topic;
 import io.gossamer.diagnosis.evidence.EvidenceFrames;
+import io.gossamer.diagnosis.evidence.WorkloadFrames;
 import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.inventory.LocalPrograms;
+import io.gossamer.inventory.Platform;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ProbeWindow;
@@ -40,6 +42,7 @@ final class EvidenceRecorder {
 
     static void attach(
             LocalPrograms host,
+            Platform platform,
             TelemetryModule telemetry,
             ChangeLog changes,
             Topic<HostSample> samples,
@@ -60,6 +63,9 @@ final class EvidenceRecorder {
                 .hostLogs()
                 .subscribe(logs -> recorder.write(EvidenceFrame.newBuilder().setLogs(EvidenceFrames.logs(logs))));
         evaluations.subscribe(recorder::addLeader);
+        WorkloadFrames workloads = new WorkloadFrames(platform, text -> text);
+        evaluations.subscribe(
+                picture -> workloads.next(picture.wallUnixMillis()).forEach(recorder::write));
     }
 
     private synchronized void addLinks(List<ProbeWindow> windows) {

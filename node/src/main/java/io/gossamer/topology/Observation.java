@@ -46,6 +46,8 @@ public record Observation(
         UNREADY,
         /** Its platform sends the connections of the endpoint to a port on which it does not listen, as quoted. */
         MISROUTED,
+        /** Its platform has made a new container for it, and knows of no fault in it. */
+        REPLACED,
         /** Its process is new. */
         STARTED,
         /** It uses this many cores. */

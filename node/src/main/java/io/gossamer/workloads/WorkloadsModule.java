@@ -15,7 +15,7 @@ import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.WorkloadWatchGrpc;
 import io.gossamer.proto.WorkloadsReply;
 import io.gossamer.proto.WorkloadsRequest;
-import io.gossamer.topology.Source;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.docker.DockerModule;
 import io.gossamer.workloads.kubernetes.KubernetesModule;
 import io.gossamer.workloads.rules.WorkloadDetector;
@@ -106,13 +106,18 @@ public final class WorkloadsModule implements NodeModule, Platform {
     }
 
     @Override
-    public Source source() {
-        return docker.source().orElseGet(kubernetes::source);
+    public WorkloadStates localStates(long nowMillis) {
+        WorkloadStates states = new WorkloadStates(nowMillis);
+        docker.addContainers(states);
+        kubernetes.addPods(states);
+        return states;
     }
 
     @Override
-    public Source clusterSource() {
-        return kubernetes.clusterSource();
+    public WorkloadStates clusterStates(long nowMillis) {
+        WorkloadStates states = new WorkloadStates(nowMillis);
+        kubernetes.addCluster(states);
+        return states;
     }
 
     @Override

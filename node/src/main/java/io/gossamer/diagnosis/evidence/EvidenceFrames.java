@@ -35,10 +35,20 @@ public final class EvidenceFrames {
                 .filter(alert -> RuleNames.BUILT_IN.names().contains(alert.getRule()) && !alert.hasClearSince())
                 .forEach(alert -> leader.addNetworkAlerts(
                         alert.toBuilder().clearNotifications().clearCause()));
+        picture.control().open().values().stream()
+                .filter(alert -> alert.getRule().equals("service_absent")
+                        && !alert.getInhibitedBy().isEmpty()
+                        && !picture.control().open().containsKey(alert.getInhibitedBy()))
+                .forEach(alert -> leader.putExcusedAbsences(alert.getKey(), alert.getInhibitedBy()));
         picture.membership()
                 .members()
                 .forEach(member -> leader.putNodeIds(member.name(), member.id().toString()));
         return leader.build();
+    }
+
+    /** Cuts a text at its first quotation, which may be a log line. */
+    public static String withoutQuotation(String text) {
+        return text.replaceFirst("(?s)\".*", "\"…\"");
     }
 
     /** Keeps the order of the lines. */

@@ -280,6 +280,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case LOOKS_UP -> name + " waits for the replies of " + other + " to its lookups";
             case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED, CHARGED, NAMED -> seen.quotation();
             case HALTED, INTERRUPTED, THROTTLED, UNREADY, MISROUTED -> seen.quotation();
+            case REPLACED -> name + " is being replaced";
             case RESENDS -> name + " keeps having to send packets again";
             case LOGS -> "the log of " + name + " is read";
             case SERVER_ERRORS -> name + " answers with server errors";

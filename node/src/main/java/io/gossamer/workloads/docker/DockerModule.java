@@ -1,8 +1,11 @@
 package io.gossamer.workloads.docker;
 
 import com.google.protobuf.Empty;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.identity.AtomicFile;
+import io.gossamer.core.identity.DataDirectoryException;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
@@ -17,12 +20,13 @@ import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.inventory.Pods;
 import io.gossamer.model.RaftView;
+import io.gossamer.proto.LogPositions;
 import io.gossamer.proto.WorkloadReport;
 import io.gossamer.proto.WorkloadWatchGrpc;
 import io.gossamer.proto.WorkloadsReply;
 import io.gossamer.proto.WorkloadsRequest;
 import io.gossamer.telemetry.TelemetryModule;
-import io.gossamer.topology.Source;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.docker.helper.HelperFiles;
 import io.gossamer.workloads.local.PodEnricher;
 import io.gossamer.workloads.local.WorkloadSource;
@@ -53,6 +57,7 @@ public final class DockerModule implements NodeModule {
     private final TelemetryModule telemetry;
     private final DockerReports reports;
     private final Optional<DockerWatcher> watcher;
+    private final Optional<LostLogs> lostLogs;
     private final RelayedQuery<WorkloadReport, Empty> toLeader;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(Niceness.threads("gossamer-docker"));
@@ -86,8 +91,21 @@ public final class DockerModule implements NodeModule {
                         name(), context.clock(), config, new Cgroups(paths.procfs(), paths.sysfs()), changes::record))
                 : Optional.empty();
         watcher.ifPresent(docker -> host.usePods(docker.pods));
+        lostLogs = watcher.filter(docker -> config.logs())
+                .map(docker -> new LostLogs(new HelperFiles(config.directory()), this::logPositions));
         heardNanos = context.clock().monotonicNanos();
         seenNanos = heardNanos - UNSEEN_NANOS;
+    }
+
+    /** The log follower reports a damaged file. */
+    private LogPositions logPositions() {
+        try {
+            return LogPositions.parseFrom(new AtomicFile(context.dataDirectory().resolve("log-positions"))
+                    .read()
+                    .orElse(new byte[0]));
+        } catch (DataDirectoryException | InvalidProtocolBufferException damaged) {
+            return LogPositions.getDefaultInstance();
+        }
     }
 
     private String name() {
@@ -110,6 +128,8 @@ public final class DockerModule implements NodeModule {
             telemetry.deletedLogs().subscribe(docker.pods::forgetLogs);
             registry.addProblems(docker::problems);
             registry.addProblems(
+                    () -> lostLogs.flatMap(LostLogs::problem).stream().toList());
+            registry.addProblems(
                     () -> isHeard()
                             ? List.of()
                             : List.of(
@@ -128,6 +148,9 @@ public final class DockerModule implements NodeModule {
 
     private void check(DockerWatcher docker) {
         WorkloadReport report = docker.check(context.config());
+        lostLogs.ifPresent(logs -> logs.check(
+                id -> docker.pods.find(id).map(Pods.Identity::name).orElse(id),
+                context.clock().wallMillis()));
         long now = context.clock().monotonicNanos();
         seenNanos = docker.tracker.isCurrent() ? now : seenNanos;
         docker.pods.setWatched(isHeard() && now - seenNanos < UNSEEN_NANOS);
@@ -167,11 +190,11 @@ public final class DockerModule implements NodeModule {
     }
 
     /** This host's containers, for the topology. */
-    public Optional<Source> source() {
-        return watcher.map(docker -> (inquiry, facts) -> {
+    public void addContainers(WorkloadStates states) {
+        watcher.ifPresent(docker -> {
             if (docker.tracker.isCurrent()) {
-                new WorkloadSource(name(), docker.pods, docker.usage).observe(inquiry, facts);
-                docker.tracker.observe(inquiry, facts);
+                new WorkloadSource(name(), docker.pods, docker.usage).addTo(states);
+                docker.tracker.addTo(states);
             }
         });
     }

@@ -20,7 +20,7 @@ import io.gossamer.model.RaftView;
 import io.gossamer.proto.WorkloadsReply;
 import io.gossamer.proto.WorkloadsRequest;
 import io.gossamer.telemetry.TelemetryModule;
-import io.gossamer.topology.Source;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.kubernetes.api.ApiServer;
 import io.gossamer.workloads.kubernetes.api.Feed;
 import io.gossamer.workloads.kubernetes.cluster.ClusterMembers;
@@ -216,13 +216,13 @@ public final class KubernetesModule implements NodeModule {
     }
 
     /** This node's pods, for the topology. */
-    public Source source() {
-        return source;
+    public void addPods(WorkloadStates states) {
+        source.addTo(states);
     }
 
     /** What the leader adds to the topology. */
-    public Source clusterSource() {
-        return (inquiry, facts) -> cluster.ifPresent(watcher -> watcher.source().observe(inquiry, facts));
+    public void addCluster(WorkloadStates states) {
+        cluster.ifPresent(watcher -> watcher.addTo(states));
     }
 
     public Troubles troubles() {

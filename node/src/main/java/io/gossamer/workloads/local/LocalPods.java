@@ -69,6 +69,10 @@ public final class LocalPods implements Pods {
 
     private final AtomicBoolean renamed = new AtomicBoolean();
     private volatile Map<String, Entry> byUid = Map.of();
+
+    /** A container that is stopped afterwards no longer shows its OOM kill. */
+    private volatile long oomMillis;
+
     private volatile boolean listed;
     private volatile boolean watched;
     private volatile boolean apiDown;
@@ -121,6 +125,11 @@ public final class LocalPods implements Pods {
                 .retainAll(next.values().stream()
                         .map(entry -> entry.pod().workload())
                         .collect(Collectors.toSet()));
+        long earlierOomMillis = oomMillis;
+        oomMillis = pods.stream()
+                .flatMap(pod -> pod.containers().stream())
+                .mapToLong(Container::lastOomMillis)
+                .reduce(earlierOomMillis, Math::max);
         byUid = next;
         listed = true;
     }
@@ -276,9 +285,7 @@ public final class LocalPods implements Pods {
     public boolean sawOomKill() {
         // While the API server is down, a container that was being killed lately is taken to go on so.
         long millis = watched ? OOM_MILLIS : Inquiry.HISTORY_MILLIS;
-        return entries().stream()
-                .flatMap(entry -> entry.pod().containers().stream())
-                .anyMatch(container -> clock.wallMillis() - container.lastOomMillis() < millis);
+        return oomMillis > 0 && clock.wallMillis() - oomMillis < millis;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Source;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.model.ClusterService;
 import io.gossamer.workloads.model.ExitText;
 import io.gossamer.workloads.model.Pod;
@@ -42,18 +43,25 @@ public final class WorkloadSource implements Source {
 
     @Override
     public void observe(Inquiry inquiry, Facts facts) {
+        WorkloadStates states = new WorkloadStates(inquiry.nowMillis());
+        addTo(states);
+        states.observe(inquiry, facts);
+    }
+
+    public void addTo(WorkloadStates states) {
         pods.entries().stream()
                 .filter(entry -> !entry.pod().workload().isJob())
                 .collect(Collectors.groupingBy(entry -> entry.identity().service(), TreeMap::new, Collectors.toList()))
                 .forEach((name, entries) -> {
                     Entity instance = Entity.instance(node, name);
-                    addEdges(instance, entries, inquiry.nowMillis(), facts);
-                    addDependencies(instance, entries, inquiry.nowMillis(), facts);
-                    addTrouble(instance, entries, inquiry, facts);
+                    addEdges(instance, entries, states.atMillis(), states.facts);
+                    addDependencies(instance, entries, states.atMillis(), states.facts);
+                    addTrouble(instance, entries, states);
+                    addReplacement(instance, entries, states);
                     entries.stream()
                             .filter(entry -> entry.exists() && entry.pod().serves())
                             .findFirst()
-                            .ifPresent(entry -> addWrongPorts(instance, entry, inquiry, facts));
+                            .ifPresent(entry -> addWrongPorts(instance, entry, states));
                 });
     }
 
@@ -107,8 +115,8 @@ public final class WorkloadSource implements Source {
                 .forEach(backEnd -> facts.add(Entity.service(backEnd), Edge.Kind.CALLS, instance, now));
     }
 
-    private void addTrouble(Entity instance, List<LocalPods.Entry> entries, Inquiry inquiry, Facts facts) {
-        long now = inquiry.nowMillis();
+    private void addTrouble(Entity instance, List<LocalPods.Entry> entries, WorkloadStates states) {
+        long now = states.atMillis();
         List<Pod> live = entries.stream()
                 .filter(LocalPods.Entry::exists)
                 .map(LocalPods.Entry::pod)
@@ -121,32 +129,26 @@ public final class WorkloadSource implements Source {
                                 .isEmpty());
         for (Pod pod : live) {
             String subject = pod.workload().subject();
-            pod.crashed()
-                    .filter(container -> !container.isRunning()
-                            || container.crash().orElseThrow().endedMillis() >= inquiry.sinceMillis())
-                    .ifPresent(container -> {
-                        // Between two restarts, the last crash may be minutes old.
-                        long at = Math.max(
-                                pod.phase().equals(Pod.EXITED) ? 0 : inquiry.sinceMillis(),
-                                container.crash().orElseThrow().endedMillis());
-                        facts.add(Observation.of(
-                                        instance,
-                                        served ? Observation.Kind.INTERRUPTED : Observation.Kind.CRASHED,
-                                        at,
-                                        now)
-                                .quoting(subject
-                                        + (container.exits() > 1 ? " crash-loops: " : " crashed: ")
-                                        + ExitText.of(pod, container)
-                                        + LastLines.ending(pods.lastLines(pod))));
-                    });
+            pod.crashed().ifPresent(container -> {
+                long at = container.crash().orElseThrow().endedMillis();
+                Facts facts = container.isRunning()
+                        ? states.events
+                        : pod.phase().equals(Pod.EXITED) ? states.facts : states.standing;
+                facts.add(Observation.of(
+                                instance, served ? Observation.Kind.INTERRUPTED : Observation.Kind.CRASHED, at, now)
+                        .quoting(subject
+                                + (container.exits() > 1 ? " crash-loops: " : " crashed: ")
+                                + ExitText.of(pod, container)
+                                + LastLines.ending(pods.lastLines(pod))));
+            });
             pod.containers().stream()
-                    .filter(container -> container.childOomMillis() > Math.max(0, inquiry.sinceMillis()))
-                    .forEach(container -> facts.add(Observation.of(
+                    .filter(container -> container.childOomMillis() > 0)
+                    .forEach(container -> states.events.add(Observation.of(
                                     instance, Observation.Kind.INTERRUPTED, container.childOomMillis(), now)
                             .quoting(subject + " had a process " + ExitText.oomKilled(container.memoryLimit()))));
             usage.throttling(pod)
-                    .ifPresent(episode ->
-                            facts.add(Observation.of(instance, Observation.Kind.THROTTLED, episode.sinceMillis(), now)
+                    .ifPresent(episode -> states.facts.add(
+                            Observation.of(instance, Observation.Kind.THROTTLED, episode.sinceMillis(), now)
                                     .quoting(subject + " is " + ExitText.throttled(pod, episode.ratio()))));
         }
         if (live.stream().allMatch(pod -> pod.phase().equals("Pending"))) {
@@ -154,12 +156,32 @@ public final class WorkloadSource implements Source {
                     .filter(entry -> !entry.exists())
                     .mapToLong(LocalPods.Entry::deletedMillis)
                     .max()
-                    .ifPresent(at -> facts.add(Observation.of(instance, Observation.Kind.STOPPED, at, now)));
+                    .ifPresent(at -> states.facts.add(Observation.of(instance, Observation.Kind.STOPPED, at, now)));
+        }
+    }
+
+    /** The old pod may have been on another node, so any new one counts. */
+    private static void addReplacement(Entity instance, List<LocalPods.Entry> entries, WorkloadStates states) {
+        long newest = entries.stream()
+                .filter(LocalPods.Entry::exists)
+                .mapToLong(entry -> entry.pod().createdMillis())
+                .max()
+                .orElse(0);
+        boolean broken = entries.stream()
+                .filter(LocalPods.Entry::exists)
+                .map(LocalPods.Entry::pod)
+                .filter(Pod::isLive)
+                .anyMatch(pod -> pod.crashed().isPresent()
+                        || pod.waiting()
+                                .filter(each -> !each.message().isEmpty())
+                                .isPresent());
+        if (!broken && newest > Math.max(0, states.atMillis() - Inquiry.AGE_MILLIS_MAX)) {
+            states.events.add(Observation.of(instance, Observation.Kind.REPLACED, newest, states.atMillis()));
         }
     }
 
     /** A client calls the Service's port, and an ingress controller the pod's. */
-    private void addWrongPorts(Entity instance, LocalPods.Entry entry, Inquiry inquiry, Facts facts) {
+    private void addWrongPorts(Entity instance, LocalPods.Entry entry, WorkloadStates states) {
         List<Integer> open = sockets.getInstancesList().stream()
                 .filter(each -> each.getName().equals(instance.name()))
                 .flatMap(each -> each.getListenersList().stream())
@@ -171,16 +193,15 @@ public final class WorkloadSource implements Source {
             service.targets().forEach((port, name) -> {
                 int target = service.portsOf(entry.pod()).getOrDefault(port, 0);
                 if (!open.contains(target)) {
-                    Observation wrong = Observation.of(
-                                    instance, Observation.Kind.MISROUTED, inquiry.onsetMillis(), inquiry.nowMillis())
+                    Observation wrong = Observation.of(instance, Observation.Kind.MISROUTED, 0, states.atMillis())
                             .quoting(entry.pod().workload().subject() + " listens on port "
                                     + open.stream().map(String::valueOf).collect(Collectors.joining(", "))
                                     + ", but the service " + service.name() + " has targetPort " + name);
                     Stream.of(port, target)
                             .filter(called -> called > 0)
                             .distinct()
-                            .forEach(called ->
-                                    facts.add(wrong.pointingAt(Entity.endpoint(node, service.name(), called))));
+                            .forEach(called -> states.standing.add(
+                                    wrong.pointingAt(Entity.endpoint(node, service.name(), called))));
                 }
             });
         }

@@ -10,7 +10,7 @@ import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Source;
-import io.gossamer.topology.WorkloadName;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.model.Pod;
 import io.gossamer.workloads.model.WorkloadId;
 import java.util.Collections;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Follows the workloads of one cluster or one Docker host: their trouble, their changes, and what they add to an incident. One thread updates it; any reads. */
 public final class WorkloadTracker implements Source {
@@ -125,24 +124,25 @@ public final class WorkloadTracker implements Source {
         assessor = new Assessor();
     }
 
-    /** Adds to the instances that the facts already have. A span's service name counts only if no other workload has it. */
+    /** Adds to the instances that the facts already have. */
     @Override
     public void observe(Inquiry inquiry, Facts facts) {
+        WorkloadStates states = new WorkloadStates(inquiry.nowMillis());
+        addTo(states);
+        states.observe(inquiry, facts);
+    }
+
+    /** A span's service name counts only if no other workload has it. */
+    public void addTo(WorkloadStates states) {
         if (!current) {
             return;
         }
-        Map<String, List<Entity>> instances = facts.instances().stream()
-                .collect(Collectors.groupingBy(instance -> WorkloadName.labelOf(instance.name())));
         outages.forEach((id, outage) -> {
             String name = serviceNames.getOrDefault(id, id.label());
-            if (outage.kind().isPresent()
-                    && instances.containsKey(name)
-                    && Collections.frequency(serviceNames.values(), name) <= 1) {
-                instances
-                        .get(name)
-                        .forEach(instance -> facts.add(
-                                Observation.of(instance, outage.kind().get(), outage.sinceMillis(), inquiry.nowMillis())
-                                        .quoting(outage.text())));
+            if (outage.kind().isPresent() && Collections.frequency(serviceNames.values(), name) <= 1) {
+                states.outages.add(Observation.of(
+                                Entity.instance("", name), outage.kind().get(), outage.sinceMillis(), states.atMillis())
+                        .quoting(outage.text()));
             }
         });
     }

@@ -104,6 +104,17 @@ class DockerWatcherTest {
     }
 
     @Test
+    void anOomKillStaysTheContainersAfterItIsStopped() throws Exception {
+        alertsWithin(
+                10, container("db", "status: restarting, exitMillis: NOW, exitCode: 137, oomMillis: NOW, restarts: 2"));
+        alertsWithin(10, container("db", "status: exited, exitMillis: NOW, exitPlanned: true"));
+        watcher.pods.setWatched(true);
+        assertThat(watcher.pods.sawOomKill()).isTrue();
+        clock.advance(Duration.ofMinutes(1).toNanos());
+        assertThat(watcher.pods.sawOomKill()).isFalse();
+    }
+
+    @Test
     void aLostReplicaIsNoOutage() throws Exception {
         assertThat(alertsWithin(400, container("web1", "status: paused"), container("web2", "restarts: 0")))
                 .containsExactly("shop/web on h1 has 1 of 2 containers ready: web1 is paused");

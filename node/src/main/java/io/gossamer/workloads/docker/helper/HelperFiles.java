@@ -1,6 +1,10 @@
 package io.gossamer.workloads.docker.helper;
 
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** The directory through which the helper passes everything on, and its limits. */
 public record HelperFiles(Path directory) {
@@ -22,7 +26,8 @@ public record HelperFiles(Path directory) {
     /** A container that outlives a stop signal by this long has ignored it. */
     public static final long STOP_MILLIS_MAX = 600_000;
 
-    static final long SEGMENT_BYTES = 2 << 20;
+    /** A finished log segment has at least this size. */
+    public static final long SEGMENT_BYTES = 2 << 20;
 
     /** Of all finished log segments. The helper cannot know what the daemon has read, so it deletes the oldest. */
     static final long BACKLOG_BYTES_MAX = 256 << 20;
@@ -34,5 +39,15 @@ public record HelperFiles(Path directory) {
     /** Holds {@code CONTAINER_ID/SEGMENT.log}, in the log format of the Container Runtime Interface. */
     public Path logs() {
         return directory.resolve("logs");
+    }
+
+    /** By container id, the numbers of its log segments in ascending order. No list is empty. */
+    public Map<String, List<Long>> segments() {
+        Map<String, List<Long>> byId = new HashMap<>();
+        for (String id : Objects.requireNonNullElse(logs().toFile().list(), new String[0])) {
+            byId.put(id, LogSpool.segments(logs().resolve(id)));
+        }
+        byId.values().removeIf(List::isEmpty);
+        return byId;
     }
 }

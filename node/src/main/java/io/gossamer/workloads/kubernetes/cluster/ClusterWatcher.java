@@ -5,7 +5,7 @@ import io.gossamer.proto.Change;
 import io.gossamer.proto.WorkloadsReply;
 import io.gossamer.proto.WorkloadsRequest;
 import io.gossamer.time.Clock;
-import io.gossamer.topology.Source;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.kubernetes.api.ApiServer;
 import io.gossamer.workloads.kubernetes.api.Feed;
 import io.gossamer.workloads.model.ClusterNode;
@@ -127,8 +127,8 @@ public final class ClusterWatcher implements AutoCloseable {
         retired.removeIf(name -> retired.size() > DELETED_MAX);
     }
 
-    public Source source() {
-        return tracker;
+    public void addTo(WorkloadStates states) {
+        tracker.addTo(states);
     }
 
     public WorkloadsReply list(WorkloadsRequest request) {
