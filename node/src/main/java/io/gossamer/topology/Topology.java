@@ -425,6 +425,11 @@ public final class Topology {
 
     /** Applications call stores, and proxies call the applications of the mesh. */
     public static boolean mayCall(Entity caller, Entity callee) {
+        // Such connections are the kubelet's or Docker's. But a container on the host's network may use a plain store.
+        if (WorkloadName.areApart(caller.name(), callee.name())
+                && (callee.role() != Product.Role.STORE || WorkloadName.areApart(callee.name(), caller.name()))) {
+            return false;
+        }
         boolean store = callee.role() == Product.Role.STORE;
         boolean application = callee.is(Entity.Kind.INSTANCE)
                 && (callee.role() == Product.Role.APPLICATION || callee.role() == Product.Role.WEB_SERVER);

@@ -28,6 +28,11 @@ public final class WorkloadName {
         return program.indexOf('/') > 0 ? program.substring(0, program.indexOf('/')) : DEFAULT_NAMESPACE;
     }
 
+    /** Whether a program is a workload of some namespace, and the other is outside that. */
+    static boolean areApart(String program, String other) {
+        return program.indexOf('/') > 0 && !namespaceOf(program).equals(namespaceOf(other));
+    }
+
     public static String workloadOf(String program) {
         String label = labelOf(program);
         return label.substring(label.indexOf('/') + 1);
