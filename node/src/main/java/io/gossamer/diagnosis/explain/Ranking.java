@@ -60,7 +60,7 @@ public final class Ranking {
                         .thenComparing(each -> -each.loss()))
                 .toList();
         ranking.mergeFallbacks();
-        placed.forEach(ranking::explain);
+        placed.forEach(complaint -> ranking.explain(complaint, placed));
         ranking.causes.sort(Comparator.comparingDouble(cause -> -cause.suspect().getScore()));
         return new Explanation(
                 List.copyOf(ranking.causes), ranking.components(placed, known.components()), known.facts());
@@ -97,7 +97,7 @@ public final class Ranking {
         return cause.locus().nature() == Locus.Nature.SLOW || cause.locus().nature() == Locus.Nature.REPEATING;
     }
 
-    private void explain(Complaint complaint) {
+    private void explain(Complaint complaint, List<Complaint> all) {
         Set<Entity> reach = topology.reach(complaint.entity());
         boolean ownSpans = complaint.entity().isService() && topology.isTraced(complaint.entity());
         List<Cause> charged = causes.stream()
@@ -109,9 +109,11 @@ public final class Ranking {
                                         && !Collections.disjoint(
                                                 reach, topology.resolve(Entity.service(cause.service())))))
                 .toList();
-        Scene scene = new Scene(topology, inquiry, complaint, charged);
+        Scene scene = new Scene(topology, OwnOnset.of(complaint, all, topology, inquiry), complaint, charged);
         List<Fault> faults = Walk.faults(scene, rules);
-        if (faults.isEmpty()) {
+        Optional<Cause> replacement = Replacements.excuse(scene, faults);
+        replacement.ifPresent(cause -> cover(cause, complaint));
+        if (faults.isEmpty() || replacement.isPresent()) {
             return;
         }
         Fault fault = faults.get(0);
@@ -210,6 +212,7 @@ public final class Ranking {
     private Cause describe(List<Fault> faults, Scene scene) {
         Fault fault = faults.get(0);
         Complaint complaint = scene.complaint;
+        Inquiry inquiry = scene.inquiry;
         boolean confident = fault.convinces();
         boolean stoppedLater = fault.is(Mechanism.STOPPED)
                 && fault.proof().value() <= 1

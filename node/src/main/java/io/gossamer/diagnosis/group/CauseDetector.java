@@ -111,6 +111,7 @@ public final class CauseDetector implements Detector {
         // One that outlasts a resolved cause begins to wait for an analysis only when that link ends.
         Set<String> due = symptoms.stream()
                 .filter(SymptomAlerts::isDue)
+                .filter(alert -> !WorkloadAlerts.awaitsReplacement(alert, analyst.findings()))
                 .filter(alert -> !isFading(alert, picture.wallUnixMillis()))
                 .filter(alert ->
                         alert.getCauseId().isEmpty() || picture.control().open().containsKey(alert.getCauseId()))

@@ -311,6 +311,7 @@ final class IncidentAlerts {
                                 ? before.getNodesCount() > found.getNodesCount()
                                         && before.getNodesList().containsAll(found.getNodesList())
                                 : (now == Mechanism.CLOSED && then.proof == Proof.STATE)
+                                        || WorkloadAlerts.isLeftOver(now, then)
                                         || (now == Mechanism.ERROR
                                                 && (then == Mechanism.CROWDED || then.proof.isAtLeast(Proof.LIMIT)))))
                 .orElse(before.getKind().equals(Cause.VERSION)

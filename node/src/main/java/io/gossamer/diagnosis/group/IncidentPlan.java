@@ -52,6 +52,8 @@ final class IncidentPlan {
             if (!linked
                     && (SymptomAlerts.RULES.contains(finding.kind())
                             || isAboutToJoin(finding, open)
+                            || open.filter(alert -> WorkloadAlerts.awaitsReplacement(alert, findings))
+                                    .isPresent()
                             || awaitsAnalysis(finding, open))) {
                 held.add(CausePlan.trouble(finding.kind(), finding.key()));
             }

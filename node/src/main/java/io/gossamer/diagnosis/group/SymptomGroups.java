@@ -50,6 +50,7 @@ final class SymptomGroups {
         this.config = config;
         waitNanos = wait.toNanos();
         symptoms = SymptomAlerts.withSigns(mesh.control(), mesh.wallUnixMillis()).stream()
+                .filter(alert -> !WorkloadAlerts.awaitsReplacement(alert, findings))
                 .filter(alert -> mesh.leadOf(alert).isPresent()
                         || mesh.namesakes(alert).findAny().isEmpty())
                 .filter(alert -> SymptomAlerts.isSymptom(alert)

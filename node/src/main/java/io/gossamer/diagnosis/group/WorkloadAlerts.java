@@ -2,6 +2,8 @@ package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.Replacements;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.WorkloadName;
@@ -14,6 +16,18 @@ final class WorkloadAlerts {
     private static final long APART_MILLIS_MAX = Duration.ofMinutes(6).toMillis();
 
     private WorkloadAlerts() {}
+
+    /** Whether a symptom that has no incident yet waits for a workload's new container. */
+    static boolean awaitsReplacement(AlertRecord symptom, Findings findings) {
+        return symptom.getCauseId().isEmpty()
+                && Replacements.excuses(findings.explanation(), SymptomAlerts.id(symptom));
+    }
+
+    /** Whether a workload merely does not run, as during a rollback, after its platform has stated what is wrong with it. */
+    static boolean isLeftOver(Mechanism now, Mechanism then) {
+        return (now == Mechanism.STOPPED && (then == Mechanism.HALTED || then == Mechanism.UNREADY))
+                || (now == Mechanism.HALTED && (then == Mechanism.UNREADY || then == Mechanism.CRASHED));
+    }
 
     static boolean reports(AlertRecord alert, Cause cause) {
         return isCulprit(alert, cause) || isVictim(alert, cause);

@@ -63,7 +63,7 @@ public enum Mechanism {
     /** Whether it can be a mere effect of the other. A full link also drops packets. */
     public boolean mayFollow(Mechanism earlier) {
         return this == BLOCKED
-                ? (earlier == FULL_LINK || earlier == BAD_LINK)
+                ? (earlier == FULL_LINK || earlier == BAD_LINK || earlier == HALTED || earlier == UNREADY)
                 : !isHard() && this != ERROR && this != LIMIT && this != BAD_LINK && this != HOG;
     }
 

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +34,23 @@ final class PlatformState implements EntityRule, Review {
                 .findFirst()
                 .map(stated -> fault.causedBy(stated.with(Support.of(Collections.max(List.of(
                                 stated.support().proof(), fault.support().proof()))))
-                        .assuming(fault.support().assumptions())));
+                        .assuming(fault.support().assumptions())))
+                .or(() -> deployed(fault, scene));
+    }
+
+    /** A deploy restarts a workload, and may move it to another node. That says no more than the deploy itself. */
+    private static Optional<Fault> deployed(Fault fault, Scene scene) {
+        return scene.topology
+                .observations()
+                .filter(seen -> fault.is(Mechanism.RESTARTED, Mechanism.STOPPED)
+                        && seen.is(Kind.REPLACED)
+                        && seen.entity().name().equals(fault.culprit().name())
+                        && scene.isNew(seen))
+                .map(Observation::entity)
+                .flatMap(successor ->
+                        scene.trigger(successor).map(change -> Fault.of(successor, Mechanism.CHANGED, change)).stream())
+                .findFirst()
+                .map(changed -> fault.causedBy(changed.assuming(fault.support().assumptions())));
     }
 
     /** The most telling first. */
