@@ -3,6 +3,7 @@ package io.gossamer.lab;
 import io.gossamer.lab.stock.OutageScenario;
 import io.gossamer.lab.stock.OutageScoreboard;
 import io.gossamer.lab.stock.Recording;
+import io.gossamer.lab.stock.Site;
 import io.gossamer.lab.stock.StockLab;
 import io.gossamer.text.Durations;
 import java.io.IOException;
@@ -143,6 +144,12 @@ final class OutagesCommand {
                 description = "Deal the scenarios to this many labs that run side by side (default: 1).")
         private int copies = 1;
 
+        @Option(
+                names = "--together",
+                paramLabel = "N",
+                description = "In containers, run this many scenarios at once, each on its own site (default: 1).")
+        private int together = 1;
+
         @Override
         public Integer call() throws Exception {
             List<OutageScenario> scenarios = selection.scenarios();
@@ -184,7 +191,8 @@ final class OutagesCommand {
                     (output == null ? LabMain.logs().resolve("outages-" + now) : output).toAbsolutePath(),
                     Durations.parse(warmUp),
                     Durations.parse(recoveryMin),
-                    Durations.parse(recoveryMax));
+                    Durations.parse(recoveryMax),
+                    Site.checkCount(together));
         }
     }
 

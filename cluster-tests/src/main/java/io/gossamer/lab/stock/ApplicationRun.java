@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 
@@ -28,7 +30,7 @@ final class ApplicationRun {
     private final Progress progress;
     private final String network;
     private final Map<String, String> hosts = new TreeMap<>();
-    private final List<Truth.Scenario> done = new ArrayList<>();
+    private final List<Truth.Scenario> done = new CopyOnWriteArrayList<>();
     private long startMs;
 
     /** The name is that of the recording, and differs between copies of an application. */
@@ -47,9 +49,11 @@ final class ApplicationRun {
      *
      * @param started holds back the warm-up until every application is up, because starting takes all the processors
      */
+    @SuppressWarnings("try")
     void run(List<OutageScenario> scenarios, Phaser started) throws IOException {
         Files.createDirectories(logs);
         try (Recorder recorder = new Recorder(recording, progress);
+                AutoCloseable unused = () -> step("remove_hosts");
                 LoadGenerator load = new LoadGenerator(state.resolve("load"), recording.requests(), progress)) {
             start(recorder);
             started.arriveAndAwaitAdvance();
@@ -62,10 +66,7 @@ final class ApplicationRun {
             sleepUntil(startMs + settings.warmUp().toMillis() / 4);
             step("add_target");
             sleepUntil(startMs + settings.warmUp().toMillis());
-            for (OutageScenario scenario : scenarios) {
-                play(scenario, recorder);
-            }
-            step("remove_hosts");
+            Site.playAll(scenarios, settings.together(), (scenario, site) -> play(scenario, site, recorder));
         } catch (Exception failure) {
             problem("stopped early: " + (failure instanceof StepFailure ? failure.getMessage() : failure));
         } finally {
@@ -80,6 +81,7 @@ final class ApplicationRun {
                 List.of(
                         "application=" + application,
                         "logs=" + logs,
+                        "together=" + settings.together(),
                         "tools=" + settings.tools(),
                         "gossamer=" + settings.distribution().resolve("bin/gossamer"),
                         "java_home=" + System.getProperty("java.home"),
@@ -91,7 +93,9 @@ final class ApplicationRun {
         for (String line : Files.readAllLines(state.resolve("nodes"))) {
             String[] fields = line.split(" ", -1);
             hosts.put(fields[0], fields[1]);
-            recorder.startProxy(fields[0], Long.parseLong(fields[2]));
+            if (fields.length > 2) {
+                recorder.startProxy(fields[0], Long.parseLong(fields[2]));
+            }
             recorder.follow(fields[0], state.resolve("mesh/" + fields[0] + ".evidence"));
         }
         step("start_mesh");
@@ -99,7 +103,7 @@ final class ApplicationRun {
         step("start_application");
     }
 
-    private void play(OutageScenario scenario, Recorder recorder)
+    private void play(OutageScenario scenario, Site site, Recorder recorder)
             throws IOException, InterruptedException, StepFailure {
         progress.say(scenario.name() + ": " + scenario.title());
         Path mark = state.resolve("mark");
@@ -108,22 +112,23 @@ final class ApplicationRun {
         boolean valid = true;
         ProcessorTime before = ProcessorTime.read();
         try {
-            step(scenario.inject());
+            step(site.script(scenario.inject()));
             if (Files.exists(mark)) {
                 onMs = Long.parseLong(Files.readString(mark).strip());
             }
-            writeTruth(scenario.truth(onMs, 0, 0));
+            writeTruth(site.place(scenario.truth(onMs, 0, 0)));
             sleepUntil(onMs + scenario.seconds() * 1000L);
-            step(scenario.verify());
+            step(site.script(scenario.verify()));
         } catch (StepFailure failure) {
             problem(scenario.name() + " is not scored: " + failure.getMessage());
             valid = false;
         }
         step("end_background");
-        step(scenario.heal());
+        step(site.script(scenario.heal()));
         long offMs = System.currentTimeMillis();
-        writeTruth(scenario.truth(onMs, offMs, 0));
-        progress.say("  healed; " + RequestLog.read(recording.requests()).describe(onMs, offMs));
+        writeTruth(site.place(scenario.truth(onMs, offMs, 0)));
+        progress.say("  healed; "
+                + RequestLog.read(recording.requests()).of(site.name()).describe(onMs, offMs));
         sleepUntil(offMs
                 + Math.min(
                         settings.recoveryMin().toMillis(),
@@ -138,14 +143,15 @@ final class ApplicationRun {
                     + "% of the processor time");
         }
         if (valid) {
-            done.add(scenario.truth(onMs, offMs, System.currentTimeMillis()));
+            done.add(site.place(scenario.truth(onMs, offMs, System.currentTimeMillis())));
         }
-        recording.write(new Truth(application, hosts, startMs, done));
+        writeTruth();
     }
 
-    private void writeTruth(Truth.Scenario current) throws IOException {
+    private synchronized void writeTruth(Truth.Scenario... current) throws IOException {
         List<Truth.Scenario> all = new ArrayList<>(done);
-        all.add(current);
+        all.addAll(List.of(current));
+        all.sort(Comparator.comparingLong(Truth.Scenario::onMs));
         recording.write(new Truth(application, hosts, startMs, all));
     }
 

@@ -72,7 +72,7 @@ public final class OutageJudge {
      */
     public static Verdict judge(Truth.Scenario scenario, List<Notification> notifications) {
         List<Notification> pages = pages(notifications).stream()
-                .filter(page -> scenario.covers(page.atMs()))
+                .filter(page -> Site.owns(scenario, page))
                 .toList();
         Optional<Notification> first = pages.stream().findFirst();
         Optional<Notification> last = first.flatMap(page -> notifications.stream()
@@ -87,7 +87,7 @@ public final class OutageJudge {
     /** The pages outside every scenario, such as during the warm-up. */
     public static List<Notification> strayPages(Truth truth, List<Notification> notifications) {
         return pages(notifications).stream()
-                .filter(page -> truth.scenarios().stream().noneMatch(scenario -> scenario.covers(page.atMs())))
+                .filter(page -> truth.scenarios().stream().noneMatch(scenario -> Site.owns(scenario, page)))
                 .toList();
     }
 

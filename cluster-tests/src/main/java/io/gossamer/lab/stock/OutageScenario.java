@@ -47,7 +47,9 @@ public record OutageScenario(
             "mediawiki",
             "mail",
             "forge",
-            "registry");
+            "registry",
+            "compose",
+            "kubernetes");
 
     private static final List<String> KEYS = List.of(
             "application",

@@ -97,7 +97,7 @@ public final class OutageScoreboard {
                 verdict.isRightAtLast() ? "right" : "**wrong**",
                 scenario.trigger().isEmpty() ? "" : namesTrigger(verdict) ? "named" : "missed",
                 text(verdict.last().map(Answer::confidence).orElse("")),
-                text(requests.describe(scenario.onMs(), scenario.offMs())));
+                text(requests.of(scenario.site()).describe(scenario.onMs(), scenario.offMs())));
         tables.append("| ").append(String.join(" | ", cells)).append(" |\n");
         if (verdict.isRightAtLast()) {
             return;

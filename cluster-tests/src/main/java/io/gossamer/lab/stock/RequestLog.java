@@ -39,6 +39,13 @@ record RequestLog(List<Request> requests) {
         return new RequestLog(requests);
     }
 
+    /** The requests to one site, or all if its name is empty. */
+    RequestLog of(String site) {
+        return new RequestLog(requests.stream()
+                .filter(request -> site.isEmpty() || request.stream().equals(site))
+                .toList());
+    }
+
     /** For each stream, its requests that began in the range: how many failed, and the median and 95th percentile of their durations. */
     String describe(long fromMs, long untilMs) {
         Map<String, List<Request>> streams = requests.stream()

@@ -44,6 +44,7 @@ public final class StockLab {
      *
      * @param stock the directory with the applications and the verbs
      * @param tools where the applications' dependencies are installed
+     * @param together how many scenarios of an application in containers run at once
      */
     public record Settings(
             Path stock,
@@ -52,7 +53,8 @@ public final class StockLab {
             Path output,
             Duration warmUp,
             Duration recoveryMin,
-            Duration recoveryMax) {}
+            Duration recoveryMax,
+            int together) {}
 
     private StockLab() {}
 
@@ -116,7 +118,8 @@ public final class StockLab {
                 .filter(name ->
                         scenarios.stream().anyMatch(each -> each.application().equals(name)))
                 .toList();
-        int together = SIDE_BY_SIDE / copies;
+        // The hosts of both platforms have the same addresses.
+        int together = applications.containsAll(Site.PLATFORMS) ? 1 : SIDE_BY_SIDE / copies;
         for (int first = 0; first < applications.size(); first += together) {
             List<String> batch = applications.subList(first, Math.min(applications.size(), first + together));
             runTogether(

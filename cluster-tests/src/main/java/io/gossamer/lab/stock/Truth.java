@@ -50,6 +50,7 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
      * @param onMs when it took effect
      * @param offMs when it was healed; 0 until then
      * @param endMs when the recovery ended; 0 until then
+     * @param site its copy of the application, if others were broken at the same time; otherwise empty
      */
     public record Scenario(
             String name,
@@ -60,9 +61,23 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
             List<String> never,
             long onMs,
             long offMs,
-            long endMs) {
+            long endMs,
+            String site) {
+        public Scenario(
+                String name,
+                Outage outage,
+                List<String> guilty,
+                List<String> trigger,
+                List<String> alike,
+                List<String> never,
+                long onMs,
+                long offMs,
+                long endMs) {
+            this(name, outage, guilty, trigger, alike, never, onMs, offMs, endMs, "");
+        }
+
         public Scenario withAnswer(List<String> guilty, List<String> trigger, List<String> alike, List<String> never) {
-            return new Scenario(name, outage, guilty, trigger, alike, never, onMs, offMs, endMs);
+            return new Scenario(name, outage, guilty, trigger, alike, never, onMs, offMs, endMs, site);
         }
 
         public Scenario withTimes(LongUnaryOperator toMs) {
@@ -75,7 +90,8 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
                     never,
                     toMs.applyAsLong(onMs),
                     toMs.applyAsLong(offMs),
-                    toMs.applyAsLong(endMs));
+                    toMs.applyAsLong(endMs),
+                    site);
         }
 
         public boolean isComplete() {
@@ -108,6 +124,9 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
             each.addProperty("on_ms", scenario.onMs());
             each.addProperty("off_ms", scenario.offMs());
             each.addProperty("end_ms", scenario.endMs());
+            if (!scenario.site().isEmpty()) {
+                each.addProperty("site", scenario.site());
+            }
             list.add(each);
         }
         JsonObject json = new JsonObject();
@@ -134,7 +153,8 @@ public record Truth(String application, Map<String, String> hosts, long startMs,
                     each.has("never") ? strings(each.get("never")) : List.of(),
                     member(each, "on_ms").getAsLong(),
                     member(each, "off_ms").getAsLong(),
-                    member(each, "end_ms").getAsLong()));
+                    member(each, "end_ms").getAsLong(),
+                    each.has("site") ? each.get("site").getAsString() : ""));
         }
         return new Truth(
                 member(json, "application").getAsString(),
