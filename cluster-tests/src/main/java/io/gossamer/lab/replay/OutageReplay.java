@@ -70,6 +70,7 @@ public final class OutageReplay {
             nodes.values().forEach(node -> node.storesHostLogs = traced);
             ReplayedLeader leader =
                     new ReplayedLeader(List.copyOf(nodes.values()), changes.values(), defaults, rules, clock);
+            leader.excuses.read(frames);
             Queue<Reachability> outages = outages(frames);
             long tickMillis = clock.unixMillis;
             for (Recording.Frame frame : frames) {

@@ -36,7 +36,7 @@ public record RecordedRun(Truth truth, List<Recording.Frame> frames, Pauses paus
             throw new IllegalArgumentException(
                     "the recording of " + truth.application() + " holds no complete scenario");
         }
-        long endMs = kept.get(kept.size() - 1).endMs();
+        long endMs = kept.stream().mapToLong(Truth.Scenario::endMs).max().orElseThrow();
         return with(
                 truth.hosts(),
                 kept,

@@ -100,6 +100,16 @@ final class ReplayedEvidence implements Evidence, Sampler.Nodes {
 
     @Override
     public Optional<String> nodeAt(String address) {
-        return new ReplayedShards(nodes).nodeAt(address);
+        boolean ofOneWorkload = nodes.stream()
+                        .flatMap(node -> node.workloadsAt(address))
+                        .distinct()
+                        .count()
+                == 1;
+        return nodes.stream()
+                .filter(node ->
+                        ofOneWorkload && node.workloadsAt(address).findAny().isPresent())
+                .map(node -> node.name)
+                .findFirst()
+                .or(() -> new ReplayedShards(nodes).nodeAt(address));
     }
 }

@@ -59,6 +59,7 @@ final class ReplayedLeader {
     private static final String RECEIVER = "ops";
 
     final ServiceMonitor monitor;
+    final RecordedExcuses excuses = new RecordedExcuses();
     final List<Notification> sent = new ArrayList<>();
 
     private final Clock clock;
@@ -108,6 +109,7 @@ final class ReplayedLeader {
                 Stream.of(HostRule.values())
                         .map(rule -> mesh.detector(rule, settings))
                         .toList());
+        registry.inhibitWith(excuses);
         registry.annotateWith(monitor.hostedServices());
         // Every evaluation runs as if a reload had come in its middle, which must change nothing.
         registry.explainWith(new CauseDetector(incidents, config, Duration.ZERO)::explain);

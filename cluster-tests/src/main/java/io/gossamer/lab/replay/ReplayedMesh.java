@@ -18,6 +18,9 @@ import io.gossamer.proto.Change;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.TopologyPart;
 import io.gossamer.proto.TopologyRequest;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.WorkloadStates;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,12 @@ final class ReplayedMesh implements Neighbourhood {
     @Override
     public Optional<String> nodeAt(String address) {
         return new ReplayedEvidence(nodes, changes).nodeAt(address);
+    }
+
+    @Override
+    public void observeCluster(Inquiry inquiry, Facts facts) {
+        nodes.stream().filter(node -> node.reachable).forEach(node -> WorkloadStates.of(node.cluster)
+                .observe(inquiry, facts));
     }
 
     @Override
@@ -152,8 +161,10 @@ final class ReplayedMesh implements Neighbourhood {
                         .map(alert -> new Detection(
                                 new Finding(
                                         rule(),
-                                        ReplayedNode.idOf(alert.getLabelsOrThrow("node"))
-                                                + alert.getKey().substring(2 * NodeId.BYTES),
+                                        rule.isOfWorkloads()
+                                                ? alert.getKey()
+                                                : ReplayedNode.idOf(alert.getLabelsOrThrow("node"))
+                                                        + alert.getKey().substring(2 * NodeId.BYTES),
                                         alert.getSubject(),
                                         alert.getSummary(),
                                         alert.getLabelsMap(),

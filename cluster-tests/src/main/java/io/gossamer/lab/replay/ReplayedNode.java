@@ -17,6 +17,7 @@ import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ProbeWindow;
 import io.gossamer.proto.ServiceHealthReport;
+import io.gossamer.proto.WorkloadSample;
 import io.gossamer.services.Processes;
 import io.gossamer.services.RequestCounter;
 import io.gossamer.services.ServiceAlertConfig;
@@ -34,6 +35,8 @@ import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.telemetry.clean.Cleaner;
 import io.gossamer.telemetry.config.TracingConfig;
 import io.gossamer.time.Clock;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.WorkloadStates;
 import io.gossamer.tracing.changes.ChangeWatcher;
 import io.gossamer.tracing.query.LocalShard;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
@@ -45,6 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One node of a replay: real stores, and the daemon's own cleaning, counting and watching for changes. */
 final class ReplayedNode implements AutoCloseable {
@@ -65,6 +69,11 @@ final class ReplayedNode implements AutoCloseable {
     final LocalSources sources;
     boolean reachable = true;
     boolean suspected;
+
+    /** What this node last knew of its cluster, as the leader. */
+    WorkloadSample cluster = WorkloadSample.getDefaultInstance();
+
+    private WorkloadSample workloads = WorkloadSample.getDefaultInstance();
 
     /** Only the analysis of spans reads stored logs, and it skips access logs. */
     boolean storesHostLogs;
@@ -105,6 +114,7 @@ final class ReplayedNode implements AutoCloseable {
         watcher = new ChangeWatcher(name, clock, changes);
         access = new AccessLogs(clock);
         sources = new LocalSources(name, clock, LogParser::message);
+        sources.add((inquiry, facts) -> WorkloadStates.of(workloads).observe(inquiry, facts));
     }
 
     static NodeId idOf(String name) {
@@ -118,6 +128,10 @@ final class ReplayedNode implements AutoCloseable {
         } else if (frame.hasLink()) {
             links.add(frame.getLink());
             sources.links.add(frame.getLink());
+        } else if (frame.hasWorkloads()) {
+            workloads = frame.getWorkloads();
+        } else if (frame.hasCluster()) {
+            cluster = frame.getCluster();
         } else if (frame.hasHost()) {
             hostSamples.add(frame.getHost());
         } else if (frame.hasLogs()) {
@@ -191,6 +205,14 @@ final class ReplayedNode implements AutoCloseable {
                 .findFirst();
         suspected = lost.isPresent();
         reachable = lost.filter(AlertRecord::hasFiringAt).isEmpty();
+    }
+
+    /** The names of this node's workloads that a pod's or a Service's address leads to. */
+    Stream<String> workloadsAt(String called) {
+        return workloads.getFacts().getEdgesList().stream()
+                .filter(edge -> edge.getKind().equals(Edge.Kind.LISTENS_ON.name())
+                        && edge.getTo().getName().equals(called))
+                .map(edge -> edge.getFrom().getName());
     }
 
     /** The samples that overlap any of these ranges. */
