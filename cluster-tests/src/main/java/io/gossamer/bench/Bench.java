@@ -11,6 +11,7 @@ import io.gossamer.bench.blame.BlameBench;
 import io.gossamer.bench.daemon.AgedBench;
 import io.gossamer.bench.daemon.ConnectBench;
 import io.gossamer.bench.daemon.DepartureBench;
+import io.gossamer.bench.daemon.DockerHelperBench;
 import io.gossamer.bench.daemon.FailoverBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.HostWatchBench;
@@ -118,6 +119,7 @@ public final class Bench {
         all.put("host-watch", HostWatchBench::discovery);
         all.put("host-logs", HostWatchBench::logs);
         all.put("kubernetes", KubernetesBench::run);
+        all.put("docker-helper", DockerHelperBench::run);
         all.put("aged", AgedBench::run);
         all.put("log-search", LogSearchBench::run);
         all.put("program-crash", ProgramCrashBench::run);
