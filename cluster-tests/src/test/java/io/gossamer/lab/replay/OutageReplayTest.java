@@ -28,26 +28,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What stock applications really sent during outages, through detection, grouping and explanation. Times are virtual. */
 @Tag("slow")
 class OutageReplayTest {
-    /** Misses of the target, which must not get worse. A request that hangs is logged late, and a primary without etcd serves for another 30 s. */
-    private static final Map<String, Integer> LATE_SECONDS = Map.of(
-            "redmine-excerpt alter-table-blocks",
-            28,
-            "redmine alter-table-blocks",
-            36,
-            "wordpress backup-locks-table",
-            27,
-            "wordpress partner-api-hangs",
-            30,
-            "forge-1 forge-01",
-            48,
-            "keycloak-2 blocked-back-end",
-            26,
-            "registry-1 registry-01",
-            26,
-            "workers provider-hangs",
-            35,
-            "workers managed-database-locked",
-            28);
+    /** Misses of the target, which must not get worse. A request that hangs is logged late, and a primary without etcd serves for another 30 s. A new container gets 25 s to start. */
+    private static final Map<String, Integer> LATE_SECONDS = Map.ofEntries(
+            Map.entry("redmine-excerpt alter-table-blocks", 28),
+            Map.entry("redmine alter-table-blocks", 36),
+            Map.entry("wordpress backup-locks-table", 27),
+            Map.entry("wordpress partner-api-hangs", 30),
+            Map.entry("forge-1 forge-01", 48),
+            Map.entry("keycloak-2 blocked-back-end", 26),
+            Map.entry("registry-1 registry-01", 26),
+            Map.entry("workers provider-hangs", 35),
+            Map.entry("workers managed-database-locked", 28),
+            Map.entry("compose compose-port-taken", 27),
+            Map.entry("compose compose-wrong-host", 37),
+            Map.entry("kubernetes-1 kubernetes-probe-port", 39));
 
     private static final Path LIBRARY = Path.of("src/test/recordings");
     private static final long SEED = 1;

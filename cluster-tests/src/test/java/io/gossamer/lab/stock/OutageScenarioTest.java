@@ -59,6 +59,7 @@ class OutageScenarioTest {
     void everyApplicationHasFaultsAndHarmlessEvents() throws IOException {
         List<OutageScenario> all = new ArrayList<>(OutageScenario.readAll(Path.of("stock/scenarios")));
         all.addAll(OutageScenario.readAll(Path.of("stock/first-try")));
+        all.addAll(OutageScenario.readAll(Path.of("containers/scenarios")));
 
         for (String application : OutageScenario.APPLICATIONS) {
             assertThat(all)
