@@ -316,6 +316,7 @@ return SymptomAlerts.isFiring(sign) && (!sign.containsLabels("target") || groups
                                 ? before.getNodesCount() > found.getNodesCount()
                                         && before.getNodesList().containsAll(found.getNodesList())
                                 : (now == Mechanism.CLOSED && then.proof == Proof.STATE)
+                                        || WorkloadAlerts.isLeftOver(now, then)
                                         || (now == Mechanism.ERROR
                                                 && (then == Mechanism.CROWDED || then.proof.isAtLeast(Proof.LIMIT)))))
                 .orElse(before.getKind().equals(Cause.VERSION)
