@@ -50,11 +50,11 @@ public final class LogQueryModule implements NodeModule {
         routes.add(
                 "logs",
                 TraceQueryGrpc.getSearchLogsMethod(),
-                request -> request.getTraceId().isEmpty() ? ReadMemory.Lane.SCAN : ReadMemory.Lane.LOOKUP,
+                request -> request.getTraceId().isEmpty() ? ReadMemory.Lane.LOG_SCAN : ReadMemory.Lane.LOOKUP,
                 queries::search);
-        routes.addScan("log-summary", TraceQueryGrpc.getSummarizeLogsMethod(), queries::summarize);
-        routes.addScan("log-values", LogQlGrpc.getTopLogValuesMethod(), queries::topValues);
-        routes.addScan(
+        routes.addLogScan("log-summary", TraceQueryGrpc.getSummarizeLogsMethod(), queries::summarize);
+        routes.addLogScan("log-values", LogQlGrpc.getTopLogValuesMethod(), queries::topValues);
+        routes.addLogScan(
                 "logql",
                 LogQlGrpc.getRunLogQlMethod(),
                 request -> QueryMessages.toReply(

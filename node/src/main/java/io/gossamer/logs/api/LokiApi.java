@@ -71,7 +71,7 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
     private void add(HttpRoutes routes, String path, Function<LokiRequest, HttpReply> endpoint) {
         for (HttpMethod method : List.of(HttpMethod.GET, HttpMethod.POST)) {
             routes.add(method, PREFIX + path, Permission.READ, call -> pool.submit(
-                                    ReadMemory.Lane.SCAN, budget -> endpoint.apply(new LokiRequest(call, clock)))
+                                    ReadMemory.Lane.LOG_SCAN, budget -> endpoint.apply(new LokiRequest(call, clock)))
                             .exceptionally(thrown -> failed(call, thrown)))
                     .endsWithClient()
                     .admit(BodyAdmission.upTo(4 * LogLimits.LENGTH_MAX));
@@ -127,7 +127,7 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
     private WebSocketFeeds.Feed tail(HttpCall call) {
         try {
             LokiTail tail = new LokiTail(queries, new LokiRequest(call, clock));
-            return () -> pool.submit(ReadMemory.Lane.SCAN, budget -> tail.next());
+            return () -> pool.submit(ReadMemory.Lane.LOG_SCAN, budget -> tail.next());
         } catch (QueryException refused) {
             throw QueryMessages.failure(refused);
         }

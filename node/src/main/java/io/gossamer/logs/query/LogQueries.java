@@ -189,7 +189,9 @@ public final class LogQueries {
     /** Runs a metric query. In a rule, a fresh line with a wrong time counts when it was read. */
     public QueryResult metric(String text, Steps steps, boolean forRule) {
         return queries.memory()
-                .with(forRule ? ReadMemory.Lane.RULE : ReadMemory.Lane.SCAN, budget -> evaluate(text, steps, forRule));
+                .with(
+                        forRule ? ReadMemory.Lane.RULE : ReadMemory.Lane.LOG_SCAN,
+                        budget -> evaluate(text, steps, forRule));
     }
 
     private QueryResult evaluate(String text, Steps steps, boolean forRule) {

@@ -41,14 +41,17 @@ public final class QueryRoutes {
 
     private final Registry registry;
     private final WorkerPool lookups;
-    private final WorkerPool scans;
+    private final WorkerPool spanScans;
+    private final WorkerPool logScans;
     private final ReadMemory memory;
 
-    public QueryRoutes(Registry registry, WorkerPool lookups, WorkerPool scans, ReadMemory memory) {
+    public QueryRoutes(
+            Registry registry, WorkerPool lookups, WorkerPool spanScans, WorkerPool logScans, ReadMemory memory) {
         this.registry = registry;
         this.memory = memory;
         this.lookups = lookups;
-        this.scans = scans;
+        this.spanScans = spanScans;
+        this.logScans = logScans;
     }
 
     public <Q extends Message, A extends Message> void add(
@@ -56,9 +59,14 @@ public final class QueryRoutes {
         add(path, method, request -> ReadMemory.Lane.LOOKUP, handler);
     }
 
-    public <Q extends Message, A extends Message> void addScan(
+    public <Q extends Message, A extends Message> void addSpanScan(
             String path, MethodDescriptor<Q, A> method, Function<Q, A> handler) {
-        add(path, method, request -> ReadMemory.Lane.SCAN, handler);
+        add(path, method, request -> ReadMemory.Lane.SPAN_SCAN, handler);
+    }
+
+    public <Q extends Message, A extends Message> void addLogScan(
+            String path, MethodDescriptor<Q, A> method, Function<Q, A> handler) {
+        add(path, method, request -> ReadMemory.Lane.LOG_SCAN, handler);
     }
 
     public <Q extends Message, A extends Message> void add(
@@ -87,11 +95,18 @@ public final class QueryRoutes {
 
     /** A scan ends with its caller. A lookup may start work that others share, so it does not. */
     private static Context contextOf(ReadMemory.Lane lane) {
-        return lane == ReadMemory.Lane.SCAN ? Context.current() : Context.ROOT;
+        return switch (lane) {
+            case SPAN_SCAN, LOG_SCAN -> Context.current();
+            case LOOKUP, RULE -> Context.ROOT;
+        };
     }
 
     private WorkerPool poolOf(ReadMemory.Lane lane) {
-        return lane == ReadMemory.Lane.SCAN ? scans : lookups;
+        return switch (lane) {
+            case SPAN_SCAN -> spanScans;
+            case LOG_SCAN -> logScans;
+            case LOOKUP, RULE -> lookups;
+        };
     }
 
     /** Adds a GET route of another product's API. */

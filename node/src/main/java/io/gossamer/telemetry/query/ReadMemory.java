@@ -27,8 +27,10 @@ public final class ReadMemory {
     /** Reads wait for a place only behind those of their own lane. */
     public enum Lane {
         LOOKUP(SMALL_READS_MAX),
-        /** Of the queries that may read all logs or spans of their range. */
-        SCAN(3),
+        /** Of the queries that may read all spans of their range. */
+        SPAN_SCAN(3),
+        /** Of those that may read all logs of their range. */
+        LOG_SCAN(3),
         RULE(2);
 
         private final int readsMax;

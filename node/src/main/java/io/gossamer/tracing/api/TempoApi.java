@@ -83,7 +83,7 @@ final class TempoApi {
         endpoints.put("v2/search/tag/{tag...}/values", this::values);
         endpoints.put("metrics/query_range", call -> metrics(call, false));
         endpoints.put("metrics/query", call -> metrics(call, true));
-        endpoints.forEach((path, endpoint) -> reads.addHttp("/tempo/api/" + path, ReadMemory.Lane.SCAN, endpoint));
+        endpoints.forEach((path, endpoint) -> reads.addHttp("/tempo/api/" + path, ReadMemory.Lane.SPAN_SCAN, endpoint));
         reads.addHttp("/tempo/api/traces/{id}", ReadMemory.Lane.LOOKUP, call -> trace(call, false));
         reads.addHttp("/tempo/api/v2/traces/{id}", ReadMemory.Lane.LOOKUP, call -> trace(call, true));
         routes.get("/tempo/api/echo", Permission.READ, call -> HttpReply.text("echo"));

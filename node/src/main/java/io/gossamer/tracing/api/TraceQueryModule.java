@@ -72,11 +72,14 @@ public final class TraceQueryModule implements NodeModule {
     /** Large shard reads queue here, so that they hold up no small ones. */
     private final WorkerPool largeReader;
 
-    /** Scans of logs and spans can take seconds, and would hold up the reads of traces. */
-    private final WorkerPool scanReaders;
+    /** Scans of logs and spans can take seconds, and would hold up each other and the reads of traces. */
+    private final WorkerPool spanReaders;
+
+    private final WorkerPool logReaders;
 
     private final WorkerPool ruleReaders;
-    private final WorkerPool scanCoordinators;
+    private final WorkerPool spanCoordinators;
+    private final WorkerPool logCoordinators;
 
     public TraceQueryModule(
             NodeContext context,
@@ -110,10 +113,13 @@ public final class TraceQueryModule implements NodeModule {
         coordinators =
                 new WorkerPool(Niceness.threads("gossamer-trace-query"), ReadMemory.READS_MAX, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-trace-shard"), 3, context.apiTally());
-        scanCoordinators =
+        spanCoordinators =
+                new WorkerPool(Niceness.bulkThreads("gossamer-span-query"), ReadMemory.READS_MAX, context.apiTally());
+        logCoordinators =
                 new WorkerPool(Niceness.bulkThreads("gossamer-scan-query"), ReadMemory.READS_MAX, context.apiTally());
         ruleReaders = new WorkerPool(Niceness.threads("gossamer-rule-shard"), 2, context.apiTally());
-        scanReaders = new WorkerPool(Niceness.bulkThreads("gossamer-scan-shard"), 3, context.apiTally());
+        spanReaders = new WorkerPool(Niceness.bulkThreads("gossamer-span-shard"), 3, context.apiTally());
+        logReaders = new WorkerPool(Niceness.bulkThreads("gossamer-scan-shard"), 3, context.apiTally());
         largeReader = new WorkerPool(Niceness.threads("gossamer-trace-scan"), 1, context.apiTally());
     }
 
@@ -144,7 +150,7 @@ public final class TraceQueryModule implements NodeModule {
     public void register(Registry registry) {
         QueryRoutes routes = routes(registry);
         routes.add("trace", TraceQueryGrpc.getGetTraceMethod(), queries::getTrace);
-        routes.addScan("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
+        routes.addSpanScan("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
         routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);
         routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), queries::serviceStats);
         routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), this::dependencies);
@@ -154,9 +160,9 @@ public final class TraceQueryModule implements NodeModule {
                 TraceLinksGrpc.getLinkedTracesMethod(),
                 request -> LinkedTraces.find(queries, request));
         routes.add("app-metrics", TraceQueryGrpc.getAppMetricsMethod(), queries::appMetrics);
-        routes.addScan("traceql", TraceQlGrpc.getRunTraceQlMethod(), traceQl::run);
-        routes.addScan("traceql-fields", TraceQlGrpc.getTraceQlFieldsMethod(), traceQl::fields);
-        routes.addScan("traceql-values", TraceQlGrpc.getTraceQlValuesMethod(), traceQl::values);
+        routes.addSpanScan("traceql", TraceQlGrpc.getRunTraceQlMethod(), traceQl::run);
+        routes.addSpanScan("traceql-fields", TraceQlGrpc.getTraceQlFieldsMethod(), traceQl::fields);
+        routes.addSpanScan("traceql-values", TraceQlGrpc.getTraceQlValuesMethod(), traceQl::values);
         new TempoApi(queries, traceQl, context.clock()::wallMillis).register(registry.http(), routes);
         registry.rpcs()
                 .grpcOnly(
@@ -224,17 +230,17 @@ public final class TraceQueryModule implements NodeModule {
     }
 
     private WorkerPool readersOf(ShardRequest request) {
-        if (LogReader.scansLogs(request) || request.hasAggregation()) {
-            return request.getLogRange().getForRule()
-                            || request.getAggregation().getForRule()
-                    ? ruleReaders
-                    : scanReaders;
+        if (LogReader.scansLogs(request)) {
+            return request.getLogRange().getForRule() ? ruleReaders : logReaders;
+        }
+        if (request.hasAggregation()) {
+            return request.getAggregation().getForRule() ? ruleReaders : spanReaders;
         }
         return LocalShard.isLarge(request) ? largeReader : readers;
     }
 
     public QueryRoutes routes(Registry registry) {
-        return new QueryRoutes(registry, coordinators, scanCoordinators, queries.memory());
+        return new QueryRoutes(registry, coordinators, spanCoordinators, logCoordinators, queries.memory());
     }
 
     /** Sets what reads the copied logs of the node with a given name. */
@@ -270,8 +276,10 @@ public final class TraceQueryModule implements NodeModule {
         coordinators.close();
         readers.close();
         largeReader.close();
-        scanReaders.close();
+        spanReaders.close();
+        logReaders.close();
         ruleReaders.close();
-        scanCoordinators.close();
+        spanCoordinators.close();
+        logCoordinators.close();
     }
 }

@@ -88,7 +88,7 @@ final class ZipkinApi {
         for (String prefix : List.of("/api/v2/", "/zipkin/api/v2/")) {
             endpoints.forEach((path, endpoint) -> reads.addHttp(
                     prefix + path,
-                    path.equals("traces") ? ReadMemory.Lane.SCAN : ReadMemory.Lane.LOOKUP,
+                    path.equals("traces") ? ReadMemory.Lane.SPAN_SCAN : ReadMemory.Lane.LOOKUP,
                     call -> queries.run(
                             run -> reply(call, QueryRoutes.JSON, endpoint.apply(run, call), run.coverage()))));
         }
