@@ -16,7 +16,6 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -38,10 +37,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class AgedBench {
-    private static final Duration TRIAL = Duration.ofSeconds(2);
-    /** A daemon that uses less of a core has finished compacting what it was sent. */
-    private static final double IDLE_CORES = 0.1;
-
     private static final int HEAVY_QUERIES = 6;
     private static final int LATENCY_ROUNDS = 101;
     private static final Map<String, Integer> SAVINGS =
@@ -57,21 +52,17 @@ public final class AgedBench {
                 logql: 'sum(count_over_time({service_name="shop"} |= "timed out" [5m])) > 0'
         """;
 
-    /** The answer is empty if the query was cut off. Its cost is then a lower bound. */
-    private record Cost(double value, String answer) {}
-
     private final AgedSite site;
-    private final Path directory;
+    private final AgedNode released;
+    private final AgedNode current;
     private final Figures figures;
+    private final long startedNanos = System.nanoTime();
 
-    /** The series that the release has stored. Sending them takes longer than all logs, so this version inherits them, as in an upgrade. */
-    private final Path series;
-
-    private AgedBench(AgedSite site, Path directory) {
+    private AgedBench(AgedSite site, AgedNode released, AgedNode current) {
         this.site = site;
-        this.directory = directory;
+        this.released = released;
+        this.current = current;
         figures = new Figures("aged-" + site.lines());
-        series = directory.resolve("released-series");
     }
 
     /** True if the targets are met. */
@@ -80,20 +71,20 @@ public final class AgedBench {
         if (!List.of("json", "logfmt").contains(format)) {
             throw new IllegalArgumentException("--how takes logfmt or json");
         }
+        Path release = Releases.launcher(call.options().getOrDefault("against", "0.5.0"));
         boolean met = true;
         for (int lines : call.options().containsKey("n")
                 ? List.of(call.number("n", 0))
                 : List.of(AgedSite.THREE_DAYS_LINES / 10, AgedSite.THREE_DAYS_LINES)) {
             Path directory = Files.createTempDirectory("gossamer-bench");
-            try {
+            try (AgedNode released = new AgedNode("released", release, directory, "journal: never");
+                    AgedNode current =
+                            new AgedNode("current", call.launcher(), directory, "journal: never, cpu_percent: 100")) {
                 AgedSite site = new AgedSite(
                         lines,
                         format.equals("json"),
                         Instant.now().truncatedTo(ChronoUnit.MINUTES).toEpochMilli());
-                met &= new AgedBench(site, directory)
-                        .compare(
-                                call.launcher(),
-                                Releases.launcher(call.options().getOrDefault("against", "0.5.0")));
+                met &= new AgedBench(site, released, current).compare();
             } finally {
                 DaemonProcess.deleteTree(directory);
             }
@@ -101,116 +92,94 @@ public final class AgedBench {
         return met;
     }
 
-    private boolean compare(Path current, Path released) throws Exception {
-        Map<String, Cost> before = measure(released, "released");
-        measure(current, "current").forEach((name, now) -> {
-            Cost then = Objects.requireNonNull(before.get(name));
-            if (!then.answer().isEmpty() && !then.answer().equals(now.answer())) {
-                System.out.println("The two versions answer " + name + " differently:");
-                System.out.println(fromDifference(then.answer(), now.answer()));
-                System.out.println(fromDifference(now.answer(), then.answer()));
-                figures.atMost(name + "_differing_answers", 1, 0);
+    private boolean compare() throws Exception {
+        fill();
+        // Both answer after a restart, with the same code still to compile.
+        released.start();
+        current.start();
+        released.awaitIdle();
+        current.awaitIdle();
+        noteTime("idle");
+        for (Map.Entry<String, String> query : queries().entrySet()) {
+            try {
+                compareQuery(query.getKey(), query.getValue());
+            } catch (IOException failed) {
+                System.out.println("Failed to measure " + query.getKey() + ": " + failed.getMessage());
+                figures.atMost(query.getKey() + "_failures", 1, 0);
             }
-            if (name.startsWith("ingest")) {
-                figures.atMost(name + "_ratio", now.value() / then.value(), 0.6);
-            } else if (SAVINGS.containsKey(name) && site.lines() >= AgedSite.THREE_DAYS_LINES) {
-                figures.atLeast(name + "_saving", then.value() / now.value(), SAVINGS.get(name));
-            } else {
-                figures.put(name + "_saving", then.value() / now.value());
-            }
-        });
+        }
+        released.close();
+        measureBesideScans(current.client);
+        noteTime("done");
         return figures.end();
+    }
+
+    private void noteTime(String stage) {
+        figures.put(stage + "_after_seconds", (System.nanoTime() - startedNanos) / 1e9);
+    }
+
+    /** Fills both side by side, and leaves them stopped. This version inherits the release's series, as in an upgrade. */
+    private void fill() throws Exception {
+        ExecutorService beside = Executors.newSingleThreadExecutor();
+        try {
+            Future<AgedNode.Ingest> following = beside.submit(() -> current.follow(site));
+            compareIngest(released.follow(site), following.get());
+            noteTime("logs_stored");
+            Future<Boolean> sending = beside.submit(() -> {
+                site.sendSpans(current.start());
+                return true;
+            });
+            site.sendSpans(released.start());
+            sending.get();
+        } finally {
+            beside.shutdownNow();
+        }
+        noteTime("spans_stored");
+        site.sendSeries(released.client);
+        released.stop();
+        current.stop();
+        current.copySeriesOf(released);
+        noteTime("series_stored");
+    }
+
+    private void compareIngest(AgedNode.Ingest then, AgedNode.Ingest now) {
+        figures.put("released_ingest_cpu_seconds", then.cpuSeconds());
+        figures.put("current_ingest_cpu_seconds", now.cpuSeconds());
+        figures.atMost("ingest_cpu_ratio", now.cpuSeconds() / then.cpuSeconds(), 0.6);
+        figures.put("released_bytes_per_line", then.bytesPerLine());
+        figures.put("current_bytes_per_line", now.bytesPerLine());
+        figures.atMost("ingest_disk_ratio", now.bytesPerLine() / then.bytesPerLine(), 0.6);
+    }
+
+    private void compareQuery(String name, String path) throws IOException, InterruptedException {
+        AgedNode.Cost then = measure(released, name, path);
+        AgedNode.Cost now = measure(current, name, path);
+        if (now.cutOff()) {
+            throw new IOException("this version cut it off");
+        }
+        if (!then.cutOff() && !then.answer().equals(now.answer())) {
+            System.out.println("The two versions answer " + name + " differently:");
+            System.out.println(fromDifference(then.answer(), now.answer()));
+            System.out.println(fromDifference(now.answer(), then.answer()));
+            figures.atMost(name + "_differing_answers", 1, 0);
+        }
+        double saving = then.cpuMillis() / now.cpuMillis();
+        if (SAVINGS.containsKey(name) && site.lines() >= AgedSite.THREE_DAYS_LINES) {
+            figures.atLeast(name + "_saving", saving, SAVINGS.get(name));
+        } else {
+            figures.put(name + "_saving", saving);
+        }
+    }
+
+    private AgedNode.Cost measure(AgedNode node, String name, String path) throws IOException, InterruptedException {
+        AgedNode.Cost cost = node.costOf(path);
+        figures.put(node.name + "_" + name + (cost.cutOff() ? "_cut_off" : "") + "_cpu_ms", cost.cpuMillis());
+        return cost;
     }
 
     private static String fromDifference(String answer, String other) {
         int start = Math.max(0, Arrays.mismatch(answer.toCharArray(), other.toCharArray()) - 100);
         return answer.substring(start, Math.min(answer.length(), start + 400));
-    }
-
-    private Map<String, Cost> measure(Path launcher, String name) throws Exception {
-        boolean current = name.equals("current");
-        Map<String, Cost> costs = new LinkedHashMap<>();
-        try (DaemonProcess daemon = new DaemonProcess(
-                launcher, directory.resolve(name), "aged", List.of(), Map.of("tracing.disk_max", "4GiB"))) {
-            NodeClient node = new NodeClient(daemon);
-            costs.put(
-                    "ingest_cpu", new Cost(figures.put(name + "_ingest_cpu_seconds", followLogs(daemon, current)), ""));
-            stop(daemon);
-            double bytes = bytesIn(daemon.dataDir().resolve("traces"));
-            costs.put("ingest_disk", new Cost(figures.put(name + "_bytes_per_line", bytes / site.lines()), ""));
-            if (current) {
-                DaemonProcess.deleteTree(daemon.dataDir().resolve("series"));
-                Files.move(series, daemon.dataDir().resolve("series"));
-            }
-            daemon.start();
-            site.sendSpans(node.awaitReady());
-            if (!current) {
-                site.sendSeries(node);
-            }
-            // Both answer after a restart, with the same code still to compile.
-            stop(daemon);
-            daemon.start();
-            awaitIdle(node.awaitReady());
-            measureQueries(node, name, costs);
-            if (current) {
-                measureBesideScans(node);
-            } else {
-                stop(daemon);
-                Files.move(daemon.dataDir().resolve("series"), series);
-            }
-        }
-        return costs;
-    }
-
-    private static void stop(DaemonProcess daemon) throws InterruptedException {
-        daemon.terminate();
-        daemon.exitCode(60);
-    }
-
-    private static long bytesIn(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
-        }
-    }
-
-    /** The CPU time of a query is that of the whole daemon, so nothing else may run. */
-    private static void awaitIdle(NodeClient node) {
-        Await.until("the daemon is idle", 600, () -> {
-            ThreadCpu before = ThreadCpu.of(node.node().pid());
-            Thread.sleep(TRIAL.toMillis());
-            return ThreadCpu.of(node.node().pid()).cores(before) < IDLE_CORES;
-        });
-    }
-
-    private void measureQueries(NodeClient node, String name, Map<String, Cost> costs) throws Exception {
-        for (Map.Entry<String, String> query : queries().entrySet()) {
-            Cost warmUp = repeat(node, query.getValue());
-            Cost cost = warmUp.answer().isEmpty() ? warmUp : repeat(node, query.getValue());
-            figures.put(
-                    name + "_" + query.getKey() + (cost.answer().isEmpty() ? "_cut_off" : "") + "_cpu_ms",
-                    cost.value());
-            costs.put(query.getKey(), cost);
-        }
-    }
-
-    private double followLogs(DaemonProcess daemon, boolean current) throws Exception {
-        for (String service : AgedSite.SERVICES) {
-            Files.write(directory.resolve(service + ".log"), new byte[0]);
-        }
-        Path config = Files.writeString(
-                directory.resolve("aged.yaml"), """
-        host: {logs: {journal: never, %sfiles: [{path: '%s/*.log'}]}}
-        """.formatted(current ? "cpu_percent: 100, " : "", directory));
-        daemon.addVariable("GOSSAMER_CONFIG", config.toString());
-        daemon.start();
-        new NodeClient(daemon).awaitReady();
-        Await.until(
-                "the daemon follows the files",
-                60,
-                () -> Files.exists(daemon.dataDir().resolve("log-positions")));
-        ThreadCpu before = ThreadCpu.of(daemon.pid());
-        site.writeLogs(directory, daemon);
-        return ThreadCpu.of(daemon.pid()).cpuSecondsSince(before);
     }
 
     private Map<String, String> queries() {
@@ -263,29 +232,9 @@ public final class AgedBench {
                 + (site.endMillis() / 1000 - 60 * minutes) + "&end=" + site.endMillis() / 1000;
     }
 
-    /** The daemon's CPU milliseconds for one request. */
-    private static Cost repeat(NodeClient node, String path) throws Exception {
-        ThreadCpu before = ThreadCpu.of(node.node().pid());
-        int rounds = 0;
-        HttpResponse<String> reply;
-        do {
-            reply = node.http().send(path);
-            rounds++;
-        } while (System.nanoTime() - before.atNanos() < TRIAL.toNanos());
-        String body = reply.body();
-        boolean cutOff = body.contains("took too long") || body.contains("the query timed out");
-        if (!cutOff && reply.statusCode() != 200) {
-            throw new IOException(path + ": " + reply.body());
-        }
-        // A release may show a JSON line as its message, so lines are compared by their times.
-        String answer = reply.body().replaceAll("(\\[\"\\d{19}\"),\"(?:[^\"\\\\]++|\\\\.)*+\"", "$1");
-        return new Cost(1e3 * ThreadCpu.of(node.node().pid()).cpuSecondsSince(before) / rounds, cutOff ? "" : answer);
-    }
-
     private void measureBesideScans(NodeClient node) throws Exception {
         // A rule counts a line when it was read, so it needs five more minutes of the site.
-        new AgedSite(AgedSite.FIVE_MINUTES_LINES, site.json(), System.currentTimeMillis())
-                .writeLogs(directory, node.node());
+        current.append(new AgedSite(AgedSite.FIVE_MINUTES_LINES, site.json(), System.currentTimeMillis()));
         long time = System.currentTimeMillis() + 60_000;
         TestRulesRequest rule = TestRulesRequest.newBuilder()
                 .setDocument(RULE)
@@ -299,7 +248,7 @@ public final class AgedBench {
                                 .getFiringsCount()
                         == 1;
         Await.until("the rule fires", 50, fires);
-        awaitIdle(node);
+        current.awaitIdle();
         Map<String, LogSearchBench.Trial> calls =
                 new TreeMap<>(Map.of("lookup", round -> node.http().get(lookup()), "rule", round -> {
                     if (!fires.call()) {
@@ -318,7 +267,7 @@ public final class AgedBench {
             List<Future<?>> panels = Stream.<Future<?>>generate(() -> threads.submit(() -> scanForEver(node)))
                     .limit(HEAVY_QUERIES)
                     .toList();
-            Thread.sleep(TRIAL.toMillis());
+            Thread.sleep(AgedNode.TRIAL.toMillis());
             for (Map.Entry<String, LogSearchBench.Trial> call : calls.entrySet()) {
                 figures.atMost(
                         call.getKey() + "_slowdown",
