@@ -99,7 +99,8 @@ class FollowedLinesTest {
                 ZoneOffset.UTC,
                 Instant.ofEpochMilli(TestMesh.NOW_MILLIS));
         assertThat(mesh.stores.get("n1").appendLogs(followed)).isEqualTo(count);
-        assertThat(mesh.stores.get("n1").logs(new LogFilter("followed", 0, "", null), 0, Long.MAX_VALUE, 1))
+        assertThat(mesh.stores.get("n1").logs(new LogFilter("followed", 0, "", null), 0, Long.MAX_VALUE, 200))
+                .hasSize(Math.min(200, count))
                 .isSubsetOf(followed);
         push(
                 mesh,

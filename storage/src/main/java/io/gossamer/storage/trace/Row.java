@@ -21,6 +21,12 @@ final class Row {
     /** The row only holds the place of a deleted log entry, so that the positions of the others stay valid. */
     static final int ERASED = 32;
 
+    /**
+     * The line was observed a nanosecond after the row before, as followed lines of one batch are, and zero is stored for its duration. Releases
+     * before 0.6 ignore the flag, and so give its own time as the observed one.
+     */
+    static final int OBSERVED_NEXT = 64;
+
     private static final EncodedAttribute[] NO_ATTRIBUTES = {};
 
     /** Earlier releases do not know the flag. They see an empty line in 1970. */

@@ -94,8 +94,10 @@ final class Segment implements StoredSpan {
             }
         }
         long unit = (flags & Row.MICROS) != 0 ? 1000 : 1;
-        start += times.signed() * unit;
-        duration = times.signed() * unit;
+        long delta = times.signed() * unit;
+        long stored = times.signed() * unit;
+        start += delta;
+        duration = (flags & Row.OBSERVED_NEXT) != 0 ? duration + 1 - delta : stored;
         return true;
     }
 

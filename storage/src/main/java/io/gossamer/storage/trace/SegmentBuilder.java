@@ -41,6 +41,7 @@ final class SegmentBuilder {
     private ByteSink seekPoints = new ByteSink();
     private FieldWriter fields = new FieldWriter();
     private long previousStart;
+    private long previousDuration;
     private int[] shapeBytes = new int[256];
     private int bytes;
     private long[] terms = new long[2 * ROWS_MAX];
@@ -63,6 +64,7 @@ final class SegmentBuilder {
         Arrays.fill(journaled, 0);
         Arrays.fill(previousIds, 0);
         previousStart = 0;
+        previousDuration = 0;
         Arrays.fill(shapeBytes, 0);
         bytes = 0;
         termCount = 0;
@@ -80,14 +82,9 @@ final class SegmentBuilder {
             fields.add(info.rows(), row.line, row.fields, columns[Part.OPEN_FIELDS]);
         }
         info.add(row);
-        long delta = row.indexNanos - previousStart;
-        previousStart = row.indexNanos;
-        boolean micros = delta % 1000 == 0 && row.durationNanos % 1000 == 0;
-        columns[Part.TIMES]
-                .signed(micros ? delta / 1000 : delta)
-                .signed(micros ? row.durationNanos / 1000 : row.durationNanos);
+        int timeFlags = addTimes(row);
         int shape = shape(row);
-        columns[Part.ROWS].varint(shape).varint(row.flags | (micros ? Row.MICROS : 0));
+        columns[Part.ROWS].varint(shape).varint(row.flags | timeFlags);
         addId(0, row.traceId.high());
         addId(1, row.traceId.low());
         addId(2, row.spanId);
@@ -115,6 +112,19 @@ final class SegmentBuilder {
             NestedTerms.ofEventsAndLinks(row.nested, nestedTerms);
         }
         countBytes(shape);
+    }
+
+    /** Returns the flags that say how they are stored. */
+    private int addTimes(Row row) {
+        long delta = row.indexNanos - previousStart;
+        long step = delta + row.durationNanos - previousDuration;
+        previousStart = row.indexNanos;
+        previousDuration = row.durationNanos;
+        boolean stepped = step == 1 && !row.line.isEmpty() && (row.flags & Row.UNTIMED) == 0;
+        long duration = stepped ? 0 : row.durationNanos;
+        boolean micros = delta % 1000 == 0 && duration % 1000 == 0;
+        columns[Part.TIMES].signed(micros ? delta / 1000 : delta).signed(micros ? duration / 1000 : duration);
+        return (micros ? Row.MICROS : 0) | (stepped ? Row.OBSERVED_NEXT : 0);
     }
 
     private void endBlock(ByteSink part) {
