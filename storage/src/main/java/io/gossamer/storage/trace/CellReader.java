@@ -110,7 +110,7 @@ final class CellReader<S> {
         for (int code = 0; code < parts.sizes.length; code++) {
             if (parts.sizes[code] > 0) {
                 RowGroup part = new RowGroup(
-                        cell, cursor, shared, parts.sizes[code], rows[parts.heads[code]], parts.members(code));
+                        cell, cursor, shared, parts.sizes[code], parts.firstRows[code], parts.members(code));
                 if (code == FieldColumn.IN_LINE) {
                     leave(part);
                 } else {
@@ -130,31 +130,47 @@ final class CellReader<S> {
         return new Partition(rows, codes, numbers.size());
     }
 
-    /** For each code, a linked list of indexes into the rows. */
+    /** Rows by their code. A count needs only the size and the first row of each part, so the others are found on demand. */
     private static final class Partition {
         final int[] sizes;
-        final char[] heads;
-        private final char[] next;
+        final char[] firstRows;
         private final char[] rows;
+        private final char[] codes;
+
+        /** By row, the next one with the same code. */
+        private char[] next = {};
 
         Partition(char[] rows, char[] codes, int values) {
             this.rows = rows;
+            this.codes = codes;
             sizes = new int[FieldColumn.FIRST_VALUE + values];
-            heads = new char[sizes.length];
-            next = new char[rows.length];
+            firstRows = new char[sizes.length];
+            for (char row : rows) {
+                if (sizes[codes[row]]++ == 0) {
+                    firstRows[codes[row]] = row;
+                }
+            }
+        }
+
+        private void link() {
+            next = new char[rows[rows.length - 1] + 1];
+            char[] later = new char[sizes.length];
             for (int at = rows.length - 1; at >= 0; at--) {
-                int code = codes[rows[at]];
-                sizes[code]++;
-                next[at] = heads[code];
-                heads[code] = (char) at;
+                char row = rows[at];
+                next[row] = later[codes[row]];
+                later[codes[row]] = row;
             }
         }
 
         Supplier<char[]> members(int code) {
             return () -> {
+                if (next.length == 0) {
+                    link();
+                }
                 char[] members = new char[sizes[code]];
-                for (int i = 0, at = heads[code]; i < members.length; i++, at = next[at]) {
-                    members[i] = rows[at];
+                members[0] = firstRows[code];
+                for (int i = 1; i < members.length; i++) {
+                    members[i] = next[members[i - 1]];
                 }
                 return members;
             };

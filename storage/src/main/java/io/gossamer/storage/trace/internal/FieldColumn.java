@@ -116,9 +116,24 @@ public final class FieldColumn {
                 row += in.varint32();
             } else {
                 decoded[row++] = (char) (code == NEW_VALUE ? next++ : code);
+                row += copyShortCodes(in, decoded, row);
             }
         }
         return decoded;
+    }
+
+    /** Copies a run of known values whose codes have one byte, which is most of a column with few values. Returns its length. */
+    private static int copyShortCodes(ByteSource in, char[] decoded, int row) throws IOException {
+        byte[] bytes = in.array();
+        int start = in.position();
+        int lengthMax = Math.min(in.remaining(), decoded.length - row);
+        int length = 0;
+        while (length < lengthMax && bytes[start + length] >= FIRST_VALUE) {
+            decoded[row + length] = (char) bytes[start + length];
+            length++;
+        }
+        in.skip(length);
+        return length;
     }
 
     /** The dictionary, in the order of its codes. */

@@ -24,6 +24,15 @@ public final class LogCells {
 
     private static final long MINUTE_NANOS = 60_000_000_000L;
 
+    /** Of a full segment. A run of rows is copied from here. */
+    private static final char[] ROW_NUMBERS = new char[4_096];
+
+    static {
+        for (int row = 0; row < ROW_NUMBERS.length; row++) {
+            ROW_NUMBERS[row] = (char) row;
+        }
+    }
+
     /** Writes the summary, and a second part with the rows of each cell. */
     public static final class Builder {
         private record Key(int origin, int severity, int flags, long period) {}
@@ -155,9 +164,10 @@ public final class LogCells {
         char[] rows = new char[lines];
         for (int at = 0, row = 0; at < rows.length; ) {
             row += runs.varint32();
-            for (int end = at + runs.varint32(); at < end; at++) {
-                rows[at] = (char) row++;
-            }
+            int length = runs.varint32();
+            System.arraycopy(ROW_NUMBERS, row, rows, at, length);
+            at += length;
+            row += length;
         }
         return rows;
     }
