@@ -25,8 +25,15 @@ public final class CredentialMasker {
     /** A bit for each trigram. */
     private static final long[] IS_TRIGGER = new long[(1 << 15) / Long.SIZE];
 
+    /** A bit for the {@link #ending} of each trigger. It rules out the digits and punctuation that share a trigram with letters. */
+    private static final BitSet ENDINGS = new BitSet();
+
     static {
         TRIGGERS.keySet().forEach(trigram -> IS_TRIGGER[trigram >>> 6] |= 1L << trigram);
+        TRIGGERS.values().stream()
+                .flatMap(List::stream)
+                .forEach(trigger -> ENDINGS.set(ending(
+                        trigger.word() + trigger.follower(), trigger.word().length())));
     }
 
     private static final int STATEMENT_LENGTH_MAX = 4_096;
@@ -74,7 +81,7 @@ public final class CredentialMasker {
         int trigram = 0;
         for (int at = 0; at < text.length(); at++) {
             trigram = nextTrigram(trigram, text.charAt(at));
-            if ((IS_TRIGGER[trigram >>> 6] & (1L << trigram)) != 0) {
+            if ((IS_TRIGGER[trigram >>> 6] & (1L << trigram)) != 0 && at >= 2 && ENDINGS.get(ending(text, at))) {
                 masker = masker == null ? new CredentialMasker(text) : masker;
                 masker.tryRules(trigram, at);
             }
@@ -127,6 +134,12 @@ public final class CredentialMasker {
     /** The low five bits of each character, which ignores the case of letters. */
     private static int nextTrigram(int trigram, int next) {
         return (trigram & 1023) << 5 | next & 31;
+    }
+
+    /** A hash of the three characters up to an index, which ignores the case of letters. */
+    private static int ending(String text, int last) {
+        int three = text.charAt(last - 2) << 16 | text.charAt(last - 1) << 8 | text.charAt(last) | 0x202020;
+        return three * 0x9E3779B1 >>> 17;
     }
 
     private void tryRules(int trigram, int wordEnd) {

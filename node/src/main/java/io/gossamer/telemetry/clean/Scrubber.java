@@ -293,10 +293,17 @@ final class Scrubber implements SpanProcessor {
     }
 
     private @Nullable KeyValue attribute(KeyValue attribute) {
+        // A number has no text to search, so remembering it would cost more than checking its key.
+        if (!attribute.getValue().hasStringValue()
+                && !attribute.getValue().hasArrayValue()
+                && !attribute.getValue().hasKvlistValue()) {
+            return scrubAttribute(attribute);
+        }
         int hash = Attributes.quickHash(attribute);
         int slot = hash & (knownClean.length - 1);
         if (attribute == knownClean[slot]
                 || (hash == knownHashes[slot] && KeyValues.same(attribute, knownClean[slot]))) {
+            knownClean[slot] = attribute;
             return attribute;
         }
         KeyValue scrubbed = scrubAttribute(attribute);

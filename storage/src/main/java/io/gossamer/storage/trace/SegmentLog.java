@@ -45,6 +45,9 @@ final class SegmentLog {
     /** The summaries of about a hundred million log lines. Only queries fill this cache. */
     private static final int RECENT_CELL_BYTES_MAX = 12 << 20;
 
+    /** Room in a write batch for the key of a part, and for its share of the small entries that follow. */
+    private static final int PART_OVERHEAD_BYTES = 32;
+
     /** Selects the rows of a segment that are to be moved. */
     interface RowSelector {
         List<Row> select(Segment.Source segment) throws IOException;
@@ -289,7 +292,10 @@ final class SegmentLog {
         parts.put(Part.INFO, open.info.encode());
         parts.put(Part.USAGE, usage.encode());
         SealedSegment segment = new SealedSegment(table, id);
-        database.write(batch -> {
+        int batchBytes = parts.values().stream()
+                .mapToInt(part -> part.length + PART_OVERHEAD_BYTES)
+                .sum();
+        database.write(batchBytes, batch -> {
             segment.put(batch, parts);
             for (int bucket = 0; endsGroup && bucket < TraceIndex.BUCKETS; bucket++) {
                 batch.put(family, Part.key(id, Part.TRACE_INDEX + bucket), traceIndex.encode(bucket));

@@ -208,8 +208,13 @@ final class TraceDatabase implements AutoCloseable {
     }
 
     void write(Writes writes) throws IOException {
+        write(0, writes);
+    }
+
+    /** A batch that outgrows its reserve is copied. */
+    void write(int reservedBytes, Writes writes) throws IOException {
         change(() -> {
-            try (WriteBatch batch = new WriteBatch()) {
+            try (WriteBatch batch = new WriteBatch(reservedBytes)) {
                 writes.addTo(batch);
                 db.write(writeOptions, batch);
                 writtenBytes.addAndGet(batch.getDataSize());
