@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,13 +21,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Quotations {
     private static final String ERASED = "[deleted]";
-
-    /** An alert about a crash ends so, and has the lines before that one as its evidence, without quotation marks. */
-    private static final String LAST_LINE = "last line: \"";
-
-    /** A last line may have quotation marks of its own, and any text may have been cut short. */
-    private static final Pattern QUOTED =
-            Pattern.compile("\"((?<=" + LAST_LINE + ").*?(?=\"(?:$|[;.] |\\.$)|$)|[^\"]*+)(\"?)");
 
     /** A shorter text is a name. */
     private static final int LENGTH_MIN = 8;
@@ -43,8 +35,8 @@ public final class Quotations {
             return text;
         });
         Set<String> found = new TreeSet<>();
-        texts.forEach(text -> QUOTED.matcher(text).results().forEach(quoted -> found.add(quoted.group(1))));
-        if (texts.stream().anyMatch(text -> text.contains(LAST_LINE))) {
+        texts.forEach(text -> found.addAll(QuotedTexts.in(text)));
+        if (texts.stream().anyMatch(text -> text.contains(QuotedTexts.LAST_LINE))) {
             found.addAll(statements(alert));
         }
         found.removeIf(text -> !mayBeLine(text));
@@ -55,9 +47,7 @@ public final class Quotations {
     public static Set<String> in(Event event) {
         return !isOfAlert(event)
                 ? Set.of()
-                : QUOTED.matcher(event.getText())
-                        .results()
-                        .map(quoted -> quoted.group(1))
+                : QuotedTexts.in(event.getText()).stream()
                         .filter(Quotations::mayBeLine)
                         .collect(Collectors.toSet());
     }
@@ -97,9 +87,7 @@ public final class Quotations {
                         alert,
                         text -> hashes.contains(hash(text))
                                 ? ERASED
-                                : QUOTED.matcher(text)
-                                        .replaceAll(quoted ->
-                                                hashes.contains(hash(quoted.group(1))) ? '"' + ERASED + "$2" : "$0"));
+                                : QuotedTexts.replace(text, quoted -> hashes.contains(hash(quoted)) ? ERASED : quoted));
     }
 
     /** An event repeats its alert's summary as of a decision, which a node that catches up records much later. */
