@@ -109,8 +109,9 @@ final class ArchiveService implements AutoCloseable {
     }
 
     private RestoreReply restore(BackupPage page) throws StorageException {
-        int rows = new Backups(store.requireArchive()).restore(page);
-        if (page.getNextCursor().isEmpty()) {
+        Backups backups = new Backups(store.requireArchive());
+        int rows = backups.restore(page);
+        if (backups.endsHistory(page)) {
             onRestore.run();
         }
         return RestoreReply.newBuilder().setRows(rows).build();

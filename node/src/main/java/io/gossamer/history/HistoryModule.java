@@ -5,6 +5,7 @@ import io.gossamer.alerting.AlertingModule;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.Quotations;
 import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MemberDirectory;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -41,6 +42,7 @@ public final class HistoryModule implements NodeModule {
     private final MeshNodes nodes;
     private final ArchiveService archiveService;
     private final Optional<Archiver> archiver;
+    private final Topic<HistoryStore> restored = new Topic<>("restored history");
 
     public HistoryModule(
             NodeContext context,
@@ -89,7 +91,10 @@ public final class HistoryModule implements NodeModule {
                 membership.relays(),
                 context.config().api().fanoutTimeout(),
                 readers);
-        this.archiveService = new ArchiveService(context, store, nodes, () -> archiver.ifPresent(Archiver::onRestore));
+        this.archiveService = new ArchiveService(context, store, nodes, () -> {
+            archiver.ifPresent(Archiver::onRestore);
+            restored.publish(store);
+        });
     }
 
     @Override
@@ -147,6 +152,11 @@ public final class HistoryModule implements NodeModule {
         } catch (ExecutionException e) {
             throw new StorageException(String.valueOf(Throwables.getRootCause(e).getMessage()), e);
         }
+    }
+
+    /** The store, each time that a backup has been merged into it. */
+    public Topic<HistoryStore> restored() {
+        return restored;
     }
 
     public HistoryStore store() {

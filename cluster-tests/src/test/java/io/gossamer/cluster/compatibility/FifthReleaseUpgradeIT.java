@@ -14,6 +14,8 @@ import io.gossamer.cluster.PreviousRelease;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +101,43 @@ class FifthReleaseUpgradeIT extends StoredAnswersUpgradeBase {
             assertThat(holder.exported("gossamer_remote_write_rejected_samples"))
                     .isZero();
         }
+    }
+
+    @Test
+    @Tag("soak")
+    void aBackupOfTheReleaseIsRestoredWithoutDeletedLines() throws Exception {
+        Path log = Files.createFile(work.resolve("shop.log"));
+        Path backup = work.resolve("n1.backup");
+        DaemonProcess node = mesh.add("n1", List.of(), Map.of("host.logs.files", "[{path: " + log + "}]"))
+                .useLauncher(released)
+                .start();
+        Await.until(
+                "the release follows the log",
+                60,
+                () -> Files.exists(node.dataDir().resolve("log-positions")));
+        Files.write(
+                log,
+                List.of(
+                        "{\"msg\":\"declined\",\"card\":\"4111-1\"}",
+                        "msg=declined card=4111-2",
+                        "{\"msg\":\"paid\",\"status\":200}",
+                        "msg=shipped status=200"));
+        Cli.awaitOutput(node, "logs", "shipped");
+        oldCli(node, "backup --traces --out " + backup);
+        node.kill();
+        node.wipe();
+        node.useLauncher(launcher()).start();
+        Cli.awaitWrite(node);
+
+        Cli.ok(node, "restore " + backup);
+        assertThat(Cli.ok(node, "logs --top card")).contains("4111-1", "4111-2");
+        assertThat(Cli.ok(node, "logs delete declined --yes")).contains("Deleted 2 lines");
+        // After a restart, the store no longer takes the deleted lines for duplicates.
+        node.terminate();
+        Cli.awaitWrite(node.start());
+        Cli.ok(node, "restore " + backup);
+        assertThat(Cli.ok(node, "logs -o json")).contains("paid", "shipped").doesNotContain("4111-");
+        assertThat(Cli.ok(node, "logs --top status -o csv")).contains("200,2");
     }
 
     private static void awaitAdoption(NodeClient holder, String origin) {

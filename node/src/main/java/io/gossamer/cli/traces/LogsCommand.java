@@ -186,6 +186,10 @@ public final class LogsCommand extends QueryCommand<Message> {
                     .getMissingList()
                     .forEach(
                             missing -> warn("the count lacks " + missing.getNode() + " (" + missing.getReason() + ")"));
+            counted.getCoverage().getWarningsList().forEach(this::warn);
+            if (counted.getCoverage().getMissingCount() + counted.getCoverage().getWarningsCount() > 0) {
+                warn("the deletion also removes the matching lines that could not be counted");
+            }
             if (printsTable() || !confirmed) {
                 print(counted, true);
             }

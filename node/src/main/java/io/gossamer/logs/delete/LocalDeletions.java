@@ -57,10 +57,18 @@ final class LocalDeletions implements AutoCloseable {
         }
     }
 
-    /** Goes over everything once more, because a crash may have interrupted it. */
+    /** Goes over everything once more, because a crash may have interrupted it, and again after a backup has brought quotations back. */
     void start() {
+        history.restored().subscribe(store -> repeat());
+        repeat();
+    }
+
+    private void repeat() {
         if (!known.isEmpty()) {
-            eraseAfter(Duration.ZERO);
+            context.scheduler().after(thread, Duration.ZERO, "Deleting logs", () -> {
+                completed = List.of();
+                erase();
+            });
         }
     }
 

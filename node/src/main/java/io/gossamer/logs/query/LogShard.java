@@ -104,7 +104,7 @@ public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier na
         for (Map.Entry<Long, Long> range : ranges.entrySet()) {
             scan.run(store, range.getKey(), range.getValue());
         }
-        scan.gaps(store, whole.fromNanos(), whole.toNanos()).forEach(warnings);
+        scan.uncounted(store, whole.fromNanos(), whole.toNanos()).forEach(warnings);
         return tally;
     }
 

@@ -144,7 +144,7 @@ final class LogSummary {
         scan.run(store, request.getFromNanos(), request.getToNanos(), scan::add);
         reply.setLogSummary(sum.reply(request.getLimit()))
                 .setTruncated(!filter.getVolumeOnly() && sum.records > RECORDS_MAX)
-                .addAllWarnings(scan.gaps(store, request.getFromNanos(), request.getToNanos()));
+                .addAllWarnings(scan.uncounted(store, request.getFromNanos(), request.getToNanos()));
     }
 
     /** Reads the newest lines for their patterns, and counts the others in groups. */

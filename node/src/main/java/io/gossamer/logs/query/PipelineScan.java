@@ -10,7 +10,10 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogScan;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,9 @@ class PipelineScan extends LogScan<LogStream> {
     private final BooleanSupplier expired;
     private Predicate<LogLine> visitor = line -> false;
     private int rows;
+
+    /** The other nodes whose streams the pipeline selects, but {@link #origins} does not. */
+    private final Set<String> leftOut = new TreeSet<>();
 
     /** By default, copies of other nodes' records do not count. */
     Predicate<Origin> origins = origin -> origin.node().isEmpty();
@@ -52,7 +58,14 @@ class PipelineScan extends LogScan<LogStream> {
     @Override
     public @Nullable LogStream select(Origin origin) {
         LogStream stream = LogStream.of(origin, node);
-        return origins.test(origin) && pipeline.selects(stream) ? stream : null;
+        if (!pipeline.selects(stream)) {
+            return null;
+        }
+        if (origins.test(origin)) {
+            return stream;
+        }
+        leftOut.add(origin.node());
+        return null;
     }
 
     @Override
@@ -70,6 +83,17 @@ class PipelineScan extends LogScan<LogStream> {
             checkDeadline();
         }
         return new LogLine(stream, row, wanted);
+    }
+
+    /** After a count, says what it lacks: the gaps, and the lines that came with a hand-over, an adoption or a backup, which may be elsewhere too. */
+    final List<String> uncounted(TraceStore store, long from, long to) {
+        List<String> warnings = new ArrayList<>();
+        if (!leftOut.isEmpty()) {
+            warnings.add("Lines that " + node + " has taken over from " + String.join(", ", leftOut)
+                    + " are not counted. Searches and deletions include them.");
+        }
+        warnings.addAll(gaps(store, from, to));
+        return warnings;
     }
 
     /** Says what retention has deleted of the selected streams in a range. */

@@ -58,6 +58,10 @@ class LogDeletionTest {
     Path directory;
 
     private static String logs(EmbeddedNode node, String... words) {
+        return run(node, "logs", words);
+    }
+
+    private static String run(EmbeddedNode node, String command, String... words) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(text, true, UTF_8);
         Main.run(
@@ -67,7 +71,7 @@ class LogDeletionTest {
                         Map.of("GOSSAMER_AT", "127.0.0.1:" + node.ports().grpc()),
                         false,
                         Instant::now),
-                Stream.concat(Stream.of("logs"), Stream.of(words)).toArray(String[]::new));
+                Stream.concat(Stream.of(command), Stream.of(words)).toArray(String[]::new));
         return text.toString(UTF_8);
     }
 
@@ -184,7 +188,12 @@ class LogDeletionTest {
             // The plain line fails the parser, which must not select it.
             String query = "{service_name=`shop`} | json | user=``";
             assertThat(logs(n1, "delete", query, "--yes", "--service", "db")).contains("takes only a query");
-            assertThat(logs(n1, "delete", query)).contains("selects 1 line and 3 quotations", "nothing was deleted");
+            assertThat(logs(n1, "delete", query))
+                    .contains(
+                            "selects 1 line and 3 quotations",
+                            "nothing was deleted",
+                            "Its copy",
+                            "could not be counted");
             assertThat(copiedErrors()).contains(QUOTE);
 
             assertThat(logs(n1, "delete", query, "--yes")).contains("Deleted 1 line", "are upgraded: n2");
@@ -236,6 +245,35 @@ class LogDeletionTest {
                 assertThat(lines.of("shop")).containsExactly("later");
                 assertThat(lines.of("db")).containsExactly(QUOTE);
             });
+        }
+    }
+
+    @Test
+    void aBackupBringsBackNeitherLinesNorQuotations() throws Exception {
+        Path file = Files.createFile(directory.resolve("shop.log"));
+        String backup = directory.resolve("old.backup").toString();
+        try (EmbeddedNode old =
+                EmbeddedNode.start(directory, "old", Map.of("host.logs.files", "[{path: '" + file + "'}]"))) {
+            await().until(() -> Files.exists(directory.resolve("old/log-positions")));
+            Files.write(file, List.of("ERROR " + QUOTE, "ERROR disk is full"));
+            await().until(() -> logs(old).contains("disk is full"));
+            quoteInIncidents(old);
+            run(old, "backup", "--traces", "--out", backup);
+        }
+        try (EmbeddedNode n1 = EmbeddedNode.start(directory, "n1", Map.of())) {
+            await().until(() -> n1.module(ReplicationModule.class)
+                    .decisions()
+                    .decide(stamp -> Commands.alerts(stamp, List.of()))
+                    .handle((view, failure) -> failure == null)
+                    .get());
+            quoteInIncidents(n1);
+            assertThat(logs(n1, "delete", "declined", "--yes")).contains("Deleted");
+            assertThat(archived(n1)).doesNotContain("4111-");
+
+            assertThat(run(n1, "restore", backup)).startsWith("Restored");
+            assertThat(logs(n1)).contains("disk is full").doesNotContain("4111-");
+            await().untilAsserted(() -> assertThat(archived(n1) + events(n1)).doesNotContain("4111-"));
+            assertThat(logs(n1, "--top", "node")).contains("n1 has taken over from old are not counted");
         }
     }
 }

@@ -58,6 +58,11 @@ public final class Backups {
         return page.build();
     }
 
+    /** Whether no page of the history follows this one. The cursors of the spans and series that may follow begin with a letter. */
+    public boolean endsHistory(BackupPage page) {
+        return page.getNextCursor().isEmpty() || page.getNextCursor().byteAt(0) >= tables.size();
+    }
+
     private static ByteString cursor(int tableIndex) {
         return ByteString.copyFrom(new byte[] {(byte) tableIndex});
     }
