@@ -102,6 +102,9 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             // Assignments, JSON and YAML.
             of(ALL_SECRETS + "|pwd|_pass|signature|accesskeyid|?sig|&sig", " =", AFTER_WORD, " ?=" + ASSIGNED),
             of(ALL_SECRETS, "\"'", AFTER_WORD, ". ?(?::|=>)(?= ?[\"'])" + ASSIGNED),
+            of(PASSWORDS, "\"'\\", AFTER_WORD, "\\\\?[\"'] ?(?::|=>) ?(-?\\d[\\d.]*+)"),
+            // An ampersand that begins no parameter is part of the password.
+            of(PASSWORDS, "=", AFTER_WORD, "=([^\\s&;\"']{1,256}+(?:&[^\\s&;\"'=]{1,256}+(?![=;]))++)"),
             of(SECRETS, ":", AFTER_WORD, ":" + ASSIGNED),
             of("-token", ":", AFTER_WORD, ":" + ASSIGNED),
             of(SESSIONS, "=", AFTER_WORD, "=" + ASSIGNED),

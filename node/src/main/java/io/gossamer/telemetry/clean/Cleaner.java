@@ -7,8 +7,10 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.RecordBudget;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.Telemetry;
+import io.gossamer.storage.trace.internal.FollowedLines;
 import io.gossamer.tracing.clean.SpanProcessor;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.DataPointFlags;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.util.ArrayList;
@@ -102,10 +104,15 @@ public final class Cleaner {
         Validator validator = new Validator(nowNanos);
         Batch batch = new Batch(listener, enrich);
         List<LogEntry> cleaned = new ArrayList<>(logs.size());
+        MaskedRepeats repeats = new MaskedRepeats();
         for (LogEntry received : logs) {
-            LogEntry entry = new LogEntry(
-                    batch.select(received.origin()),
-                    logScrubber.scrub(received.origin(), validator.repair(received.log(), batch), batch));
+            Origin origin = batch.select(received.origin());
+            LogRecord valid = validator.repair(received.log(), batch);
+            LogEntry entry = new LogEntry(origin, logScrubber.scrub(received.origin(), valid, batch));
+            // Followed lines already differ in their observed time.
+            if (entry.log() != valid && !FollowedLines.areFrom(origin)) {
+                entry = repeats.distinct(entry, valid);
+            }
             if (batch.fits(entry, entry.log().getSerializedSize())) {
                 cleaned.add(entry);
             }

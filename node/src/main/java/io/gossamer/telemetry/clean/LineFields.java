@@ -27,6 +27,16 @@ final class LineFields {
     private static final Pattern VALUE = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|\\S++");
     private static final Pattern PARAMETER_VALUE = Pattern.compile("[^\\s&\"]++");
 
+    /** As Python, Ruby and PHP print a dictionary, and as JSON within a quoted string has it. */
+    private static final Pattern QUOTED_KEY =
+            Pattern.compile("(?:[\"']([\\w.@/-]++)\\\\?[\"'] ?(?::|=>)|:(\\w++) ?=>) ?");
+
+    /** One of the groups is the value. A list or dictionary counts up to its first closing bracket. */
+    private static final Pattern PRINTED_VALUE = Pattern.compile(
+            "\"((?:[^\"\\\\]++|\\\\.)*+)|'((?:[^'\\\\]++|\\\\.)*+)|\\\\\"((?:[^\"\\\\]++|\\\\\\\\\\\\.|\\\\[^\"])*+)|\\[([^\\]]*+)|\\{([^}]*+)|([^\\s,}\\]]++)");
+
+    private static final Pattern JSON_SCALAR = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|[\\w.+-]++");
+
     private final String line;
     private final BinaryOperator<String> replacer;
     private final StringBuilder result = new StringBuilder();
@@ -99,7 +109,7 @@ final class LineFields {
         StringBuilder masked = new StringBuilder();
         int end = 0;
         for (Matcher key = KEY.matcher(text); key.find(); ) {
-            if (key.start() >= end && keys.test(key.group(1))) {
+            if (key.start() >= end && !isSymbol(text, key) && keys.test(key.group(1))) {
                 boolean inUrl = key.start() > 0 && "?&".indexOf(text.charAt(key.start() - 1)) >= 0;
                 Matcher value = (inUrl ? PARAMETER_VALUE : VALUE).matcher(text).region(key.end(), text.length());
                 if (value.lookingAt()) {
@@ -112,6 +122,43 @@ final class LineFields {
             }
         }
         return end == 0 ? text : masked.append(text, end, text.length()).toString();
+    }
+
+    /** Ruby's {@code :key=>value} is left to {@link #maskPrinted}. */
+    private static boolean isSymbol(String text, Matcher key) {
+        return text.startsWith(":", key.start() - 1) && text.startsWith(">", key.end());
+    }
+
+    /** Masks {@code 'key': value} and {@code "key"=>value}. */
+    static String maskPrinted(String text, Predicate<String> keys) {
+        StringBuilder masked = new StringBuilder();
+        int end = 0;
+        for (Matcher key = QUOTED_KEY.matcher(text); key.find(); ) {
+            if (key.start() >= end && keys.test(key.group(matchedGroup(key)))) {
+                Matcher value = PRINTED_VALUE.matcher(text).region(key.end(), text.length());
+                if (value.lookingAt()) {
+                    masked.append(text, end, value.start(matchedGroup(value))).append(Redactor.MASK);
+                    end = value.end();
+                }
+            }
+        }
+        return end == 0 ? text : masked.append(text, end, text.length()).toString();
+    }
+
+    private static int matchedGroup(Matcher match) {
+        int group = 1;
+        while (match.start(group) < 0) {
+            group++;
+        }
+        return group;
+    }
+
+    /** Turns the masked numbers of a JSON object into strings, so that it can still be parsed. */
+    static String quoteMasks(String json) {
+        return JSON_SCALAR
+                .matcher(json)
+                .replaceAll(scalar ->
+                        scalar.group().startsWith("\"") || !scalar.group().contains(Redactor.MASK) ? "$0" : "\"$0\"");
     }
 
     /** Masks a value, which must not be empty, wherever no letter or digit adjoins it. */

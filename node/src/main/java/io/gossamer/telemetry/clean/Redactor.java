@@ -26,6 +26,10 @@ final class Redactor {
     }
 
     private static final int CACHED_KEYS_MAX = 4096;
+
+    /** A listed name with more parts matches only a whole path. */
+    private static final int NESTED_KEYS_MAX = 4;
+
     private static final Pattern INDEX = Pattern.compile("(?:\\.\\d{1,9}){1,4}$");
 
     private final boolean credentials;
@@ -68,6 +72,19 @@ final class Redactor {
     boolean isListed(String key) {
         String name = action(key) == Action.KEEP ? "" : withoutIndex(key);
         return !name.isEmpty() && Stream.of(key, name).anyMatch(masked.or(dropped));
+    }
+
+    /** Whether the configuration names a JSON field or an object around it, at any depth. The path has dots between its keys. */
+    boolean isListedWithin(String path) {
+        List<String> keys = path.indexOf('.') < 0 ? List.of() : List.of(path.split("\\.", -1));
+        for (int from = 0; from < keys.size(); from++) {
+            for (int to = from + 1; to <= Math.min(keys.size(), from + NESTED_KEYS_MAX); to++) {
+                if (isListed(String.join(".", keys.subList(from, to)))) {
+                    return true;
+                }
+            }
+        }
+        return isListed(path);
     }
 
     /** The elements of a JSON array become fields such as {@code X-Api-Key.0}. */
