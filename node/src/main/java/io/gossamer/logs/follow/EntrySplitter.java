@@ -18,7 +18,7 @@ final class EntrySplitter {
     private static final int ENTRY_CHARS_MAX = 64 << 10;
     private static final JsonFields DOCKER_FIELDS = new JsonFields(64);
 
-    private final BiPredicate<ParsedLine, ParsedLine> continues;
+    private final BiPredicate<List<ParsedLine>, ParsedLine> continues;
     private final LogParser parser;
 
     /**
@@ -49,7 +49,7 @@ final class EntrySplitter {
         com.google.re2j.Pattern start = com.google.re2j.Pattern.compile(firstLine);
         continues = firstLine.isEmpty()
                 ? LogParser::continues
-                : (first, next) -> !start.matcher(next.text()).lookingAt();
+                : (entry, next) -> !start.matcher(next.text()).lookingAt();
     }
 
     /**
@@ -100,7 +100,7 @@ final class EntrySplitter {
             while (next < last
                     && chars < ENTRY_CHARS_MAX
                     && lines.get(next).stream().equals(first.stream())
-                    && continues.test(head, parseUpTo(next, lines, parsed))) {
+                    && continuesAt(start, next, lines, parsed)) {
                 chars += 1 + lines.get(next++).text().length();
             }
             LogRecord.Builder log = parser.record(parsed.subList(start, next), latest);
@@ -109,7 +109,7 @@ final class EntrySplitter {
                     && first.start() < skimmedBytes
                     && UrgentLines.isUrgent(log)
                     && UrgentLines.hasMarker(bytes, first.start(), ofLines.lineEnd(bytes, first.start(), whole))
-                    && !continues.test(head, head)) {
+                    && !continues.test(List.of(head), head)) {
                 urgent.set(entries.size());
             }
             latest = latest.after(log.getTimeUnixNano());
@@ -121,6 +121,11 @@ final class EntrySplitter {
                 ? new Split(entries, formats, urgent, end)
                 : new Split(
                         entries.subList(0, complete), formats.subList(0, complete), urgent.get(0, complete), consumed);
+    }
+
+    private boolean continuesAt(int start, int next, List<Line> lines, List<ParsedLine> parsed) {
+        ParsedLine line = parseUpTo(next, lines, parsed);
+        return continues.test(parsed.subList(start, next), line);
     }
 
     private ParsedLine parseUpTo(int index, List<Line> lines, List<ParsedLine> parsed) {

@@ -92,7 +92,7 @@ final class JournalEntries {
                 || time - group.timeNanos > ENTRY_NANOS
                 || group.lines.size() >= LINES_MAX
                 || group.chars >= CHARS_MAX
-                || !LogParser.continues(group.lines.get(0), line)) {
+                || !LogParser.continues(group.lines, line)) {
             group = new Group(fields, cursor, time);
             groups.add(group);
             // Only standard output is cut into lines.

@@ -11,8 +11,8 @@ import java.util.Set;
 final class UrgentLines {
     /** Parts of the names of levels, of a request line and of a status field, and the levels of pino and MongoDB. Case is ignored. */
     static final List<String> MARKERS = List.of(
-            "erro", " err", "=err", "\"err", "[err", "fata", "crit", "emer", "aler", "pani", "vere", "xcep", "ttp/",
-            "tus\"", "tus\\", "\":50", "\":60", ":\"e\"", ":\"f\"");
+            "erro", "eror", "ail:", " err", "=err", "\"err", "[err", "fata", "crit", "emer", "aler", "pani", "vere",
+            "xcep", "ttp/", "tus\"", "tus\\", "\":50", "\":60", ":\"e\"", ":\"f\"");
 
     private static final int CASE = 0x20202020;
     private static final int SLOT_BITS = 14;

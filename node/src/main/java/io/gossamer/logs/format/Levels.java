@@ -17,12 +17,12 @@ public final class Levels {
             List.of("emerg", "alert", "crit", "error", "warning", "notice", "info", "debug");
 
     static {
-        add(1, "trace", "trc", "verbose", "finest", "finer");
-        add(5, "debug", "dbg", "fine");
+        add(1, "trace", "trc", "trce", "verbose", "finest", "finer");
+        add(5, "debug", "dbg", "dbug", "fine");
         add(9, "info", "inf", "information", "log", "note");
         add(10, "notice");
         add(WARN, "warn", "wrn", "warning");
-        add(ERROR, "error", "err", "severe");
+        add(ERROR, "error", "err", "eror", "severe");
         add(21, "fatal", "ftl", "crit", "critical");
         add(22, "alert");
         add(23, "emerg", "emergency", "panic", "pnc");

@@ -156,9 +156,9 @@ public final class LogParser {
         return line;
     }
 
-    /** Whether {@code next} belongs to the entry that {@code first} began. */
-    public static boolean continues(ParsedLine first, ParsedLine next) {
-        return first.format.continues(first, next);
+    /** Whether {@code next} belongs to the entry that has these lines so far. */
+    public static boolean continues(List<ParsedLine> entry, ParsedLine next) {
+        return entry.get(0).format.continues(entry.get(0), next) || TraceLines.continues(entry, next);
     }
 
     /** Makes the record of an entry's lines, which it uses up. */

@@ -52,6 +52,11 @@ final class TextFormat implements LogFormat {
      */
     static int findLevel(ParsedLine line, int from) {
         String text = line.text;
+        // .NET's name for an error is too common a word to count anywhere else.
+        int first = text.startsWith(" ", from) ? from + 1 : from;
+        if (text.startsWith("fail: ", first) && line.setLevel("error")) {
+            return first + "fail".length();
+        }
         int limit = Math.min(from + LEVEL_WITHIN, text.length());
         boolean inUrl = false;
         for (int start = from; start < limit; start++) {

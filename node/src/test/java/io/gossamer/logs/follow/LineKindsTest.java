@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.logs.query.LogMapper;
 import io.gossamer.proto.AppLog;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.telemetry.clean.Cleaner;
 import io.gossamer.telemetry.clean.RedactionRules;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,19 +40,30 @@ class LineKindsTest {
                 FileSource.ofProgram("", ""),
                 ZoneOffset.UTC,
                 NOW);
-        return new Cleaner(new RedactionRules(true, List.of(maskedKeys), List.of(), List.of()), List.of())
-                        .logs(entries, NOW.toEpochMilli() * 1_000_000, new Cleaner.Listener() {
-                            @Override
-                            public void repaired(String service, String reason) {}
+        return clean(entries, maskedKeys).stream().map(LogMapper::describe).toList();
+    }
 
-                            @Override
-                            public void rejected(String service, String reason) {
-                                throw new AssertionError(reason);
-                            }
-                        })
-                        .stream()
-                        .map(LogMapper::describe)
-                        .toList();
+    private static LogEntry sent(String line) {
+        return new LogEntry(
+                Origin.of("shop"),
+                LogRecord.newBuilder()
+                        .setTimeUnixNano(NOW.toEpochMilli() * 1_000_000)
+                        .setBody(AnyValue.newBuilder().setStringValue(line))
+                        .build());
+    }
+
+    private static List<LogEntry> clean(List<LogEntry> entries, String... maskedKeys) {
+        return new Cleaner(
+                        new RedactionRules(true, List.of(maskedKeys), List.of(), List.of("\\b\\d{16}\\b")), List.of())
+                .logs(entries, NOW.toEpochMilli() * 1_000_000, new Cleaner.Listener() {
+                    @Override
+                    public void repaired(String service, String reason) {}
+
+                    @Override
+                    public void rejected(String service, String reason) {
+                        throw new AssertionError(reason);
+                    }
+                });
     }
 
     @ParameterizedTest
@@ -127,7 +141,9 @@ class LineKindsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"""
+    @ValueSource(
+            strings = {
+                """
         panic: runtime error: invalid memory address or nil pointer dereference
         [signal SIGSEGV: segmentation violation code=0x1 addr=0x0 pc=0x47e5b6]
 
@@ -135,13 +151,19 @@ class LineKindsTest {
         main.(*Shop).pay(0x0, {0x4b1a20?, 0xc000012345})
         \t/src/shop.go:12 +0x16
         created by main.main in goroutine 1
-        \t/src/main.go:8 +0x1a""", """
+        \t/src/main.go:8 +0x1a""",
+                """
         [2026-03-01 10:00:00] production.ERROR: No cart {"exception":"[object] (RuntimeException(code: 0): No cart at /app/Cart.php:9)
         [stacktrace]
         #0 /app/vendor/Route.php(238): Cart->load()
         #1 [internal function]: Route->run()
         #2 {main}
-        "}"""})
+        "}""",
+                "2026-03-01 10:00:00 ERROR bad statement:\nselect x\njava.sql.SQLException: bad\nselect x\nfrom y\n\tat a.B.c(B.java:1)",
+                "2026-03-01 10:00:00 | ERROR | boom\nTraceback (most recent call last):\n\n> File \"b.py\", line 2, in g\n    x()\n\nTimeout",
+                "Traceback (most recent call last):\n  File \"a.py\", line 3, in f\napp.DoesNotExist: no",
+                "Error: connect ECONNREFUSED\n    at f (node:net:1:1) {\n  errno: -111\n}"
+            })
     void aTraceIsOneRecord(String trace) throws IOException {
         assertThat(read(trace + "\nlistening again\n"))
                 .extracting(AppLog::getBody)
@@ -155,5 +177,43 @@ class LineKindsTest {
                         .collect(Collectors.joining())))
                 .extracting(log -> log.getAttributesOrDefault(LogAttributes.DURATION_SECONDS, ""))
                 .containsExactly("", "", "0.25", "0.125");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {"password":4111,"n":1} | {"password":"REDACTED","n":1}
+        {"card":4111111111111111,"n":1} | {"card":"REDACTED","n":1}
+        {"log":"{\\"email\\":\\"4111\\"}"} | {"log":"{\\"email\\":\\"REDACTED\\"}"}
+        {"user":{"email":"4111","id":7}} | {"user":{"email":"REDACTED","id":7}}
+        {"to":[{"address":{"street":"4111"}}]} | {"to":[{"address":{"street":"REDACTED"}}]}
+        got {'email': 'a 4111', 'address': {'zip': 4111}, 'n': 1} | got {'email': 'REDACTED', 'address': {REDACTED}, 'n': 1}
+        got {"email"=>"4111", :email=>"4111", "n"=>1} | got {"email"=>"REDACTED", :email=>"REDACTED", "n"=>1}
+        n=1 body="{\\"email\\":\\"4111\\"}" | n=1 body="{\\"email\\":\\"REDACTED\\"}"
+        sent \033[36memail\033[0m=4111 | sent email=REDACTED
+        sent \033[36mpassword\033[0m=4111 | sent password=REDACTED
+        password=ab&4111 n=1 | password=REDACTED n=1
+        """)
+    void followedAndSentLinesAreMaskedAlike(String line, String masked) throws IOException {
+        assertThat(List.of(
+                        read(line, "email", "address").get(0),
+                        LogMapper.describe(
+                                clean(List.of(sent(line)), "email", "address").get(0))))
+                .allSatisfy(log -> {
+                    assertThat(LogMapper.line(log)).isEqualTo(masked);
+                    assertThat(log.getBody() + log.getAttributesMap()).doesNotContain("4111");
+                });
+    }
+
+    @Test
+    void linesThatDifferOnlyInASecretStayDistinctAndRepeatsDoNot() {
+        List<LogEntry> request = List.of(sent("email=a"), sent("email=b"), sent("email=a"), sent("email=c"));
+        assertThat(clean(request, "email").stream().distinct()).hasSize(3).containsAll(clean(request, "email"));
+    }
+
+    @Test
+    void theErrorsOfDotNetAndLog15HaveTheirLevel() throws IOException {
+        assertThat(read("fail: Microsoft.Hosting[1]\nlvl=eror msg=a\nPASS 3 FAIL 0\n"))
+                .extracting(log -> log.getSeverity().equals("ERROR"))
+                .containsExactly(true, true, false);
     }
 }

@@ -67,7 +67,7 @@ class LogParserTest {
     @Test
     void anExceptionWithTrailingSpacesContinuesItsRecord() {
         LogParser parser = LogParser.forMessages(ZoneId.of("UTC"));
-        assertThat(LogParser.continues(parser.parse("ERROR failed"), parser.parse("java.io.EOFException  ")))
+        assertThat(LogParser.continues(List.of(parser.parse("ERROR failed")), parser.parse("java.io.EOFException  ")))
                 .isTrue();
     }
 
