@@ -117,6 +117,10 @@ record LokiListings(LogQueries queries) {
         long time = request.range(USUAL_RANGE).endMillis();
         List<QueryResult.Series> series = new ArrayList<>();
         for (Map.Entry<Labels, Long> size : sizes.largestFirst()) {
+            if (request.parameters().text("targetLabels").isPresent()
+                    && by.stream().anyMatch(name -> size.getKey().get(name).isEmpty())) {
+                continue;
+            }
             Samples sample = new Samples();
             sample.add(time, size.getValue().doubleValue());
             series.add(new QueryResult.Series(size.getKey(), sample));

@@ -170,7 +170,7 @@ public final class RulesConfig {
         String expr = telemetry.isEmpty()
                 ? entry.get(EXPR)
                 : entry.find(EXPR).orElse(records || entry.isSet(LOGQL) ? RESULT : RESULT + " > 0");
-        RuleQuery query = checked(entry, EXPR, () -> new RuleQuery(expr));
+        RuleQuery query = promQl(entry, expr, syntax);
         if (telemetry.isPresent() && !query.readsOnly(RESULT)) {
             throw entry.error(
                     EXPR, "can only read the instant vector '" + RESULT + "' in a rule with traceql, logql or logs");
@@ -242,6 +242,28 @@ public final class RulesConfig {
             check.run();
             return true;
         });
+    }
+
+    private static RuleQuery promQl(ConfigValues entry, String expr, Syntax syntax) throws WrongValueException {
+        try {
+            return new RuleQuery(expr);
+        } catch (IllegalArgumentException | CallFailure invalid) {
+            throw entry.error(
+                    EXPR,
+                    invalid.getMessage()
+                            + (isLogQl(expr, syntax)
+                                    ? "; this is LogQL, so rename expr to logql, or convert Loki's rules with `gossamer config import`"
+                                    : ""));
+        }
+    }
+
+    private static boolean isLogQl(String expr, Syntax syntax) {
+        try {
+            syntax.logQl().accept(expr);
+            return true;
+        } catch (IllegalArgumentException | CallFailure invalid) {
+            return false;
+        }
     }
 
     private static <T> T checked(ConfigValues entry, ConfigKey<?> key, Supplier<T> parse) throws WrongValueException {

@@ -161,6 +161,7 @@ class LokiApiTest {
         assertThat(get("series", "")).contains("{'job':'shop','node':'n1','service_name':'shop'}");
         assertThat(get("index/stats", "{job=`shop`}")).contains("'entries':4,'bytes':51");
         assertThat(get("index/volume", "{job=`shop`}")).contains("{'job':'shop'}", "'51'");
+        assertThat(get("index/volume?targetLabels=absent", "{job=`shop`}")).contains("'result':[]");
         assertThat(get("detected_fields", "{job=`shop`}"))
                 .contains("{'label':'status','type':'int','cardinality':1,'parsers':['logfmt']}");
         assertThat(get("detected_field/status/values", "{job=`shop`}")).contains("['502']");
@@ -268,7 +269,7 @@ class LokiApiTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void scansHoldUpNeitherALookupNorARuleAndEndWithTheirClients() throws Exception {
+    void scansHoldUpNoLookupTraceSearchOrRuleAndEndWithTheirClients() throws Exception {
         push(
                 "heavy",
                 IntStream.range(0, 20_000).mapToObj(n -> n + "ab".repeat(50)).toArray(String[]::new));
@@ -285,6 +286,10 @@ class LokiApiTest {
             }
             await().until(() -> runningScans() == 3);
             assertThat(logs("--trace", "abc")).contains("No matching logs");
+            for (String search : List.of("/api/v1/traces", "/api/v2/traces", "/tempo/api/search?q=%7B%7D")) {
+                assertThat(send(HttpRequest.newBuilder(endless.resolve(search))))
+                        .startsWith("200 ");
+            }
             assertThat(node.module(LogQueryModule.class)
                             .queries()
                             .metric(

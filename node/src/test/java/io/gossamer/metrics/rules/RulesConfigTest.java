@@ -95,6 +95,13 @@ class RulesConfigTest {
     }
 
     @Test
+    void aRuleOfLokiIsRefusedWithWhatToChange() {
+        assertThatThrownBy(
+                        () -> read("groups: [{name: a, rules: [{alert: A, expr: 'rate({job=`a`} |= `b` [5m]) > 0'}]}]"))
+                .hasMessageContaining("rename expr to logql");
+    }
+
+    @Test
     void mutatedFilesAreRefusedOrRead() throws Exception {
         Random random = new Random(57);
         GossamerConfig host = ConfigLoader.load(Optional.empty(), Map.of(), Map.of("node.name", "n"));
