@@ -131,11 +131,12 @@ public final class AgedBench {
             });
             site.sendSpans(released.start());
             sending.get();
+            noteTime("spans_stored");
+            site.sendSeries(released.client, beside);
         } finally {
             beside.shutdownNow();
         }
-        noteTime("spans_stored");
-        site.sendSeries(released.client);
+
         released.stop();
         current.stop();
         current.copySeriesOf(released);

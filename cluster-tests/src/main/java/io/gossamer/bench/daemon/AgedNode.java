@@ -125,7 +125,8 @@ final class AgedNode implements AutoCloseable {
             rounds++;
         } while (System.nanoTime() - before.atNanos() < TRIAL.toNanos());
         double cpuMillis = 1e3 * ThreadCpu.of(daemon.pid()).cpuSecondsSince(before) / rounds;
-        String body = reply.body();
+        // Each daemon follows files of its own.
+        String body = reply.body().replace(logs.toString(), "");
         boolean cutOff = body.contains("took too long") || body.contains("the query timed out");
         if (!cutOff && reply.statusCode() != 200) {
             throw new IOException("the " + name + " daemon answered " + body);

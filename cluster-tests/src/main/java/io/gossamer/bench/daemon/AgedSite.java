@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -142,8 +145,9 @@ record AgedSite(int lines, boolean json, long endMillis) {
         }
     }
 
-    /** 3,000 series for five times as long as the logs. Half of them are replaced daily. */
-    void sendSeries(NodeClient node) throws IOException {
+    /** 3,000 series for five times as long as the logs. Half of them are replaced daily, and the other half are sent by the executor. */
+    void sendSeries(NodeClient node, ExecutorService beside)
+            throws IOException, InterruptedException, ExecutionException {
         long start = endMillis - 5 * lengthMillis() + Duration.ofHours(1).toMillis();
         int samples = 120;
         CounterLoad lasting = node.counters(0, 1_500, start);
@@ -154,8 +158,12 @@ record AgedSite(int lines, boolean json, long endMillis) {
             if ((millis - start) % DAY_MILLIS == 0) {
                 daily = node.counters(1_500 * (int) (1 + (millis - start) / DAY_MILLIS), 1_500, millis);
             }
-            lasting.send(samples);
+            Future<Boolean> sending = beside.submit(() -> {
+                lasting.send(samples);
+                return true;
+            });
             daily.send(samples);
+            sending.get();
         }
     }
 }
