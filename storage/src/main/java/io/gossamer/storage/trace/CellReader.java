@@ -132,6 +132,9 @@ final class CellReader<S> {
 
     /** Rows by their code. A count needs only the size and the first row of each part, so the others are found on demand. */
     private static final class Partition {
+        /** Counters for each code. With one, each row of the most common value would wait for the row before. */
+        private static final int LANES = 4;
+
         final int[] sizes;
         final char[] firstRows;
         private final char[] rows;
@@ -145,9 +148,31 @@ final class CellReader<S> {
             this.codes = codes;
             sizes = new int[FieldColumn.FIRST_VALUE + values];
             firstRows = new char[sizes.length];
-            for (char row : rows) {
-                if (sizes[codes[row]]++ == 0) {
-                    firstRows[codes[row]] = row;
+            int[] counts = count(rows, codes, sizes.length);
+            int parts = 0;
+            for (int at = 0; at < counts.length; at++) {
+                parts += counts[at] > 0 && sizes[at / LANES] == 0 ? 1 : 0;
+                sizes[at / LANES] += counts[at];
+            }
+            findFirstRows(parts);
+        }
+
+        private static int[] count(char[] rows, char[] codes, int codesMax) {
+            int[] counts = new int[LANES * codesMax];
+            for (int at = 0; at < rows.length; at++) {
+                counts[LANES * codes[rows[at]] + (at & LANES - 1)]++;
+            }
+            return counts;
+        }
+
+        private void findFirstRows(int parts) {
+            boolean[] found = new boolean[sizes.length];
+            for (int at = 0, left = parts; left > 0; at++) {
+                int code = codes[rows[at]];
+                if (!found[code]) {
+                    found[code] = true;
+                    firstRows[code] = rows[at];
+                    left--;
                 }
             }
         }

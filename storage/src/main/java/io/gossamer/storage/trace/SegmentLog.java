@@ -45,6 +45,9 @@ final class SegmentLog {
     /** The summaries of about a hundred million log lines. Only queries fill this cache. */
     private static final int RECENT_CELL_BYTES_MAX = 12 << 20;
 
+    /** The rows of those cells, for some tens of millions of lines. Only queries on fields fill this cache. */
+    private static final int RECENT_CELL_ROW_BYTES_MAX = 2 << 20;
+
     /** Room in a write batch for the key of a part, and for its share of the small entries that follow. */
     private static final int PART_OVERHEAD_BYTES = 32;
 
@@ -111,6 +114,8 @@ final class SegmentLog {
                         terms,
                         Part.WORDS,
                         new TermCache(tier == Tier.RECENT ? RECENT_WORD_BYTES_MAX : KEPT_TERM_BYTES_MAX),
+                        Part.CELL_ROWS,
+                        new TermCache(tier == Tier.RECENT ? RECENT_CELL_ROW_BYTES_MAX : KEPT_TERM_BYTES_MAX),
                         Part.CELLS,
                         new TermCache(tier == Tier.RECENT ? RECENT_CELL_BYTES_MAX : KEPT_TERM_BYTES_MAX)));
         ByteBuffer range =

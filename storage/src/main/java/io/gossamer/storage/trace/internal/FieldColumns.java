@@ -106,14 +106,36 @@ public final class FieldColumns {
     private int[][] readOrder(ByteSource in) throws IOException {
         int[][] order = new int[in.hasMore() ? rowsMax : 0][];
         Arrays.fill(order, NO_COLUMNS);
+        int[] previous = NO_COLUMNS;
+        byte[] encoded = {};
         for (int row = 0; in.hasMore(); ) {
             row += in.varint32();
-            order[row] = new int[in.varint32()];
-            for (int field = 0; field < order[row].length; field++) {
-                order[row][field] = in.varint32();
+            int start = in.position();
+            // Most rows have the fields of the row before, and share its array.
+            if (encoded.length > 0
+                    && Arrays.equals(
+                            encoded,
+                            0,
+                            encoded.length,
+                            in.array(),
+                            start,
+                            start + Math.min(encoded.length, in.remaining()))) {
+                in.skip(encoded.length);
+            } else {
+                previous = readColumns(in);
+                encoded = Arrays.copyOfRange(in.array(), start, in.position());
             }
+            order[row] = previous;
         }
         return order;
+    }
+
+    private static int[] readColumns(ByteSource in) throws IOException {
+        int[] indexes = new int[in.varint32()];
+        for (int field = 0; field < indexes.length; field++) {
+            indexes[field] = in.varint32();
+        }
+        return indexes;
     }
 
     /** Completes a row's record, whose body is its line so far. */
