@@ -74,16 +74,23 @@ public final class ConnectionOptions {
         }
     }
 
-    /** The port in this host's configuration, unless the default one is open. Loading the file would slow every command. */
+    /** The port in this host's configuration, unless the default one is open and no file is named. Loading the file would slow every command. */
     private static int localPort(Terminal terminal) {
         Optional<Path> file = ConfigLoader.find(terminal.environment());
+        boolean named =
+                !terminal.environment().getOrDefault("GOSSAMER_CONFIG", "").isEmpty();
+        if (file.isEmpty() || (!named && Loopback.isOpen(PORT_DEFAULT))) {
+            return PORT_DEFAULT;
+        }
         try {
-            return file.isEmpty() || Loopback.isOpen(PORT_DEFAULT)
+            int port = ConfigLoader.load(file, terminal.environment(), Map.of())
+                    .network()
+                    .ports()
+                    .grpc();
+            // A daemon keeps its port until it restarts, whatever its file says by now.
+            return named && port != PORT_DEFAULT && Loopback.isOpen(PORT_DEFAULT) && !Loopback.isOpen(port)
                     ? PORT_DEFAULT
-                    : ConfigLoader.load(file, terminal.environment(), Map.of())
-                            .network()
-                            .ports()
-                            .grpc();
+                    : port;
         } catch (ConfigException unusable) {
             return PORT_DEFAULT;
         }
