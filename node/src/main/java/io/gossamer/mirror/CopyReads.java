@@ -44,7 +44,7 @@ import java.util.function.BiConsumer;
 public final class CopyReads implements AutoCloseable {
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration SEARCH_VALID = Duration.ofSeconds(5);
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+    public static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
 
     /** Answers from a copy. It may wait for the disk, and throws {@link CallFailure} if the copy cannot answer. */
     public interface Reader<Q, A> {

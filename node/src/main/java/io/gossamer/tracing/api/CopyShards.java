@@ -142,6 +142,9 @@ public final class CopyShards {
             if (reply.isPresent()) {
                 replies.failures().remove(member.name());
                 replies.answers().put(member.name(), reply.get());
+            } else if (!needsSpans(request) && clock.monotonicNanos() - now >= CopyReads.READ_TIMEOUT.toNanos()) {
+                replies.failures()
+                        .merge(member.name(), ", and its copy is still being read; try again", String::concat);
             } else if (needsSpans(request)) {
                 withoutSpansNanos.put(member.id().toString(), now);
             }
