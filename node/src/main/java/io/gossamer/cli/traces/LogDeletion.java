@@ -39,6 +39,9 @@ record LogDeletion(MeshClient mesh, Duration timeout) {
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(SERVICES_LISTED_MAX)
                 .forEach(each -> page.line("  " + Escape.line(each.getKey()) + ": " + count(each.getValue(), "line")));
+        if (reply.getRecordsByServiceCount() > SERVICES_LISTED_MAX) {
+            page.line("  and " + count(reply.getRecordsByServiceCount() - SERVICES_LISTED_MAX, "more service"));
+        }
     }
 
     private static String count(long number, String noun) {

@@ -144,6 +144,10 @@ public final class LogsCommand extends QueryCommand<Message> {
         if (confirmed) {
             throw new CommandException(ExitCode.USAGE, "--yes belongs to `gossamer logs delete QUERY`");
         }
+        if (text.equals("delete")) {
+            warn(
+                    "this searches for the text 'delete'; to delete lines, put the query directly after it: gossamer logs delete QUERY");
+        }
         if (file.isEmpty() && !fileOptions.isAnySet()) {
             return super.call();
         }
@@ -195,7 +199,10 @@ public final class LogsCommand extends QueryCommand<Message> {
             }
             if (!confirmed) {
                 throw new CommandException(
-                        ExitCode.USAGE, "nothing was deleted; a deletion cannot be undone, so pass --yes to confirm");
+                        ExitCode.USAGE,
+                        counted.getRecords() + counted.getQuotations() == 0
+                                ? "nothing was deleted; check the query, or pass --yes to refuse such lines if they turn up"
+                                : "nothing was deleted; a deletion cannot be undone, so pass --yes to confirm");
             }
             DeleteLogsReply deleted =
                     deletion.send(request.setUntil(counted.getUntil()).setConfirmed(true));

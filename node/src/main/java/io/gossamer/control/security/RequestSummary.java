@@ -9,6 +9,7 @@ import com.google.protobuf.Value;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.MeshJson;
+import io.gossamer.proto.DeleteLogsRequest;
 import io.gossamer.proto.Redaction;
 import io.gossamer.text.Escape;
 import java.net.URL;
@@ -34,6 +35,9 @@ final class RequestSummary {
     static String of(Message request) {
         StringBuilder text = new StringBuilder();
         append(text, "", request);
+        if (request instanceof DeleteLogsRequest deletion && !deletion.getConfirmed()) {
+            text.append(" confirmed=false");
+        }
         return Escape.truncate(text.toString().strip(), LENGTH_MAX);
     }
 

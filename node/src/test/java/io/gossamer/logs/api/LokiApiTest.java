@@ -259,6 +259,16 @@ class LokiApiTest {
         await().until(() -> get("delete", "").contains("'status':'processed'"));
     }
 
+    @Test
+    void thePreviewOfADeletionHidesNothing() throws Exception {
+        for (int service = 0; service < 12; service++) {
+            push("many" + service, "started");
+        }
+        assertThat(logs("delete", "{job=~`many.*`}")).contains("selects 12 lines", "and 2 more services");
+        assertThat(logs("delete", "{job=`none`}")).contains("check the query");
+        assertThat(logs("delete", "-q", "{job=~`many.*`}")).contains("this searches for the text 'delete'");
+    }
+
     private static long runningScans() {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> thread.getKey().getName().startsWith("gossamer-scan-query")

@@ -213,7 +213,7 @@ class LogDeletionTest {
             await().untilAsserted(() -> assertThat(SecurityGrpc.newBlockingStub(n1.channel())
                             .audit(AuditRequest.getDefaultInstance())
                             .toString())
-                    .contains("delete-logs", "confirmed=true")
+                    .contains("delete-logs", "confirmed=false", "confirmed=true")
                     .doesNotContain("service_name"));
             try (EmbeddedNode n2 = EmbeddedNode.start(directory, "n2", settings)) {
                 await().until(() -> !n2.module(TelemetryModule.class)
