@@ -190,8 +190,9 @@ final class Modules implements AutoCloseable {
         HostAlertsModule hostAlerts = add(new HostAlertsModule(context, membership, replication, alerting.detectors()));
         HostWatchModule hostWatch =
                 add(new HostWatchModule(context, membership, links, hosts, hostAlerts, changes.log()));
-        add(new HostLogsModule(
+        HostLogsModule hostLogs = add(new HostLogsModule(
                 context, hostWatch, telemetry::storeHostLogs, telemetry::acceptsFrom, telemetry::isEnabled));
+        logQuery.warnOf(hostLogs::backlogs);
         telemetry.hostLogs().subscribe(hostWatch.journal()::add);
         telemetry.deletedLogs().subscribe(hostWatch.journal()::forget);
         traceQuery.showPrograms(hostWatch.directory());

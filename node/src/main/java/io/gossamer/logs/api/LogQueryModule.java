@@ -12,11 +12,13 @@ import io.gossamer.promql.api.QueryMessages;
 import io.gossamer.proto.LogQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.telemetry.query.LogReader;
 import io.gossamer.telemetry.query.QueryRoutes;
 import io.gossamer.telemetry.query.ReadMemory;
 import io.gossamer.telemetry.query.StoreQueries;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -28,6 +30,7 @@ public final class LogQueryModule implements NodeModule {
     private final Function<Registry, QueryRoutes> queryRoutes;
     private final LogShard shard;
     private final LogQueries queries;
+    private volatile Supplier<List<LogBacklog>> backlogs = List::of;
 
     public LogQueryModule(
             NodeContext context,
@@ -40,7 +43,7 @@ public final class LogQueryModule implements NodeModule {
         this.membership = membership;
         this.telemetry = telemetry;
         this.queryRoutes = queryRoutes;
-        shard = new LogShard(nodeName, telemetry.skewedLogs(), context.clock()::monotonicNanos);
+        shard = new LogShard(nodeName, telemetry.skewedLogs(), context.clock()::monotonicNanos, () -> backlogs.get());
         queries = new LogQueries(store, context.clock()::wallMillis);
     }
 
@@ -65,6 +68,11 @@ public final class LogQueryModule implements NodeModule {
                 .httpReceiver()
                 .registerLoki(
                         registry.http(), (body, json) -> PushedLogs.withLevelsAndTraces(LokiPush.read(body, json)));
+    }
+
+    /** Has replies name the unread lines that they may lack. */
+    public void warnOf(Supplier<List<LogBacklog>> source) {
+        backlogs = source;
     }
 
     public LogShard shard() {

@@ -30,7 +30,7 @@ final class FileRecords {
     private final String node;
     private final String service;
     private final ProgramLogs programs;
-    private final Origin origin;
+    final Origin origin;
 
     /** Empty unless a container writes the file. */
     private final Optional<Pods.LogWriter> container;

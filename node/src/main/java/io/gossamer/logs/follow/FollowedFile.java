@@ -33,6 +33,8 @@ final class FollowedFile implements Closeable {
     /** Redaction masks the lines that follow such a one, so it must come in its place even if that stores it twice. */
     private static final String PRIVATE_KEY = "PRIVATE KEY";
 
+    private static final long LAG_NANOS = Duration.ofSeconds(5).toNanos();
+
     final LogFilePosition.Builder position;
     final LookAhead ahead;
     private final FileChannel channel;
@@ -46,6 +48,10 @@ final class FollowedFile implements Closeable {
     private boolean wasAtEnd;
     private long size;
     private long grownNanos;
+
+    // A size that reading has not reached yet, and when the file had it.
+    private long markedSize;
+    private long markedNanos;
 
     /** The last time that a pending entry names, or zero. */
     private long pendingLastNanos;
@@ -114,6 +120,10 @@ final class FollowedFile implements Closeable {
         if (position.getHeadLength() == 0) {
             position.setOffset(Math.min(now, position.getOffset()));
         }
+        if (position.getOffset() >= markedSize || wasAtEnd) {
+            markedSize = now;
+            markedNanos = nowNanos;
+        }
         if (now != size) {
             size = now;
             grownNanos = nowNanos;
@@ -160,6 +170,7 @@ final class FollowedFile implements Closeable {
                 .clearTailChecksum();
         ahead.clear();
         size = 0;
+        markedSize = 0;
     }
 
     /**
@@ -333,5 +344,10 @@ final class FollowedFile implements Closeable {
 
     long unreadBytes() {
         return Math.max(0, size - position.getOffset());
+    }
+
+    /** Whether lines have waited for seconds. On a busy host that happens within the budget, because reading has a low priority. */
+    boolean lags(long nowNanos) {
+        return position.getOffset() < markedSize && nowNanos - markedNanos >= LAG_NANOS;
     }
 }

@@ -16,6 +16,7 @@ import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.telemetry.ingest.HostLogBatch;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -181,6 +182,10 @@ public final class HostLogsModule implements NodeModule {
         if (needed && started && followerThread == null && stop.getCount() > 0) {
             followerThread = run("gossamer-logs", this::follow);
         }
+    }
+
+    public List<LogBacklog> backlogs() {
+        return Optional.ofNullable(follower).map(LogFollower::backlogs).orElse(List.of());
     }
 
     private HostLogBatch observed(List<LogEntry> fromSyslog) {

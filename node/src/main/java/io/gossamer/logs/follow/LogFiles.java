@@ -4,6 +4,7 @@ import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.LogFilePosition;
 import io.gossamer.proto.LogPositions;
 import io.gossamer.telemetry.ingest.HostLogBatch;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.text.Escape;
 import java.io.Closeable;
 import java.io.IOException;
@@ -262,15 +263,14 @@ final class LogFiles implements Closeable {
     }
 
     /** The files in which to look ahead now. A batch that was not confirmed, of either kind, is repeated before any other. */
-    List<FollowedFile> toReadAhead(boolean overBudget) {
+    List<FollowedFile> toReadAhead(boolean overBudget, long nowNanos) {
         List<FollowedFile> unconfirmed =
                 files.values().stream().filter(file -> file.ahead.isPending()).toList();
-        if (!unconfirmed.isEmpty()
-                || !overBudget
-                || files.values().stream().anyMatch(file -> file.position.getPendingLength() > 0)) {
+        if (!unconfirmed.isEmpty() || files.values().stream().anyMatch(file -> file.position.getPendingLength() > 0)) {
             return unconfirmed;
         }
         return files.values().stream()
+                .filter(file -> overBudget || file.lags(nowNanos))
                 .filter(file -> file.unreadBytes() >= LOOK_AHEAD_BYTES_MIN && file.unskimmedBytes() > 0)
                 .toList();
     }
@@ -319,14 +319,16 @@ final class LogFiles implements Closeable {
                         > READ_BYTES / 2;
     }
 
-    /** Names the files that are furthest behind. */
-    List<String> backlogs() {
+    /** Of the files that are far behind, the largest first. */
+    List<LogBacklog> backlogs() {
         return files.values().stream()
                 .filter(file -> file.unreadBytes() >= BACKLOG_BYTES_MIN)
                 .sorted(Comparator.comparingLong(file -> -file.unreadBytes()))
-                .limit(3)
-                .map(file ->
-                        Escape.line(file.position.getPath()) + " has " + (file.unreadBytes() >> 20) + " MiB unread")
+                .map(file -> new LogBacklog(
+                        Optional.of(file.records.origin),
+                        file.position.getPreviousNanos(),
+                        (file.isSuperseded() ? "the rotated " : "") + Escape.line(file.position.getPath()) + " has "
+                                + (file.unreadBytes() >> 20) + " MiB unread"))
                 .toList();
     }
 

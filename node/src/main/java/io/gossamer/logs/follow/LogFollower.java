@@ -6,6 +6,7 @@ import io.gossamer.core.identity.DataDirectoryException;
 import io.gossamer.proto.LogPositions;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.telemetry.ingest.HostLogBatch;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.io.Closeable;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -57,6 +57,7 @@ final class LogFollower implements Closeable {
     private long journalLagNanos;
     private String journalWriter = "";
     private volatile List<String> problems = List.of();
+    private volatile List<LogBacklog> backlogs = List.of();
 
     LogFollower(
             String node,
@@ -139,6 +140,8 @@ final class LogFollower implements Closeable {
         } catch (IOException e) {
             refusal = "Host logs are waiting to be stored: " + e.getMessage();
         }
+        backlogs = Stream.concat(journalBacklog().stream(), files.backlogs().stream())
+                .toList();
         problems = Stream.of(
                         // Nobody asked for a discovered file, so only the list of programs reports it.
                         files.failures().stream()
@@ -148,7 +151,7 @@ final class LogFollower implements Closeable {
                                 .distinct()
                                 .limit(5),
                         journal.flatMap(Journal::problem).stream(),
-                        Stream.of(refusal, saveProblem, backlog()))
+                        Stream.of(refusal, saveProblem, backlogProblem()))
                 .flatMap(each -> each)
                 .filter(text -> !text.isEmpty())
                 .toList();
@@ -157,7 +160,7 @@ final class LogFollower implements Closeable {
     }
 
     private void readAhead(boolean overBudget, long now) throws IOException, InterruptedException {
-        Deque<FollowedFile> waiting = new ArrayDeque<>(files.toReadAhead(overBudget));
+        Deque<FollowedFile> waiting = new ArrayDeque<>(files.toReadAhead(overBudget, now));
         for (int left = Math.max(READS_AHEAD, waiting.size()); left > 0 && !waiting.isEmpty(); left--) {
             FollowedFile next = waiting.remove();
             Optional<HostLogBatch> batch = files.readAhead(next, clock.wallNanos(), now);
@@ -167,7 +170,7 @@ final class LogFollower implements Closeable {
                 }
                 store(batch.get());
                 next.ahead.commit();
-                if (overBudget && next.unskimmedBytes() > 0) {
+                if ((overBudget || next.lags(now)) && next.unskimmedBytes() > 0) {
                     waiting.add(next);
                 }
             }
@@ -194,17 +197,25 @@ final class LogFollower implements Closeable {
         }
     }
 
-    private String backlog() {
-        List<String> sources = new ArrayList<>(files.backlogs());
-        long lagSeconds =
-                journal.filter(Journal::isBehind).isPresent() ? TimeUnit.NANOSECONDS.toSeconds(journalLagNanos) : 0;
-        if (lagSeconds >= JOURNAL_LAG_SECONDS_MIN) {
-            sources.add("the journal has " + lagSeconds + " s unread, mostly from " + Escape.line(journalWriter));
-        }
-        return sources.isEmpty()
+    private Optional<LogBacklog> journalBacklog() {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(journalLagNanos);
+        return journal.filter(open -> open.isBehind() && seconds >= JOURNAL_LAG_SECONDS_MIN)
+                .map(open -> new LogBacklog(
+                        Optional.empty(),
+                        clock.wallNanos() - journalLagNanos,
+                        "the journal has " + seconds + " s unread, mostly from " + Escape.line(journalWriter)));
+    }
+
+    private String backlogProblem() {
+        return backlogs.isEmpty()
                 ? ""
-                : "Logs are written faster than they are read: " + String.join("; ", sources)
-                        + ". Log less, or raise host.logs.cpu_percent.";
+                : "Logs are written faster than they are read: " + LogBacklog.describe(backlogs)
+                        + ". Log less, drop lines with host.logs.drop, or raise host.logs.cpu_percent.";
+    }
+
+    /** Any thread. */
+    List<LogBacklog> backlogs() {
+        return backlogs;
     }
 
     private void noteJournalLag(List<LogEntry> entries) {

@@ -21,12 +21,14 @@ import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.FirstLogs;
 import io.gossamer.storage.trace.internal.LogScan;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.telemetry.query.LogReader;
 import io.gossamer.telemetry.query.TraceIdParser;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,8 +39,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** This node's part of a log query. Thread-safe. */
-public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime) implements LogReader {
+public record LogShard(
+        Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime, Supplier<List<LogBacklog>> backlogs)
+        implements LogReader {
     private static final long CONTEXT_NANOS = Duration.ofDays(1).toNanos();
+
+    /** For a store that no follower fills. */
+    public LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime) {
+        this(node, skewed, nanoTime, List::of);
+    }
 
     @Override
     public void read(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
@@ -51,7 +60,7 @@ public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier na
                 reply.setLogRange(tally(store, request.getLogRange(), expired, reply::addWarnings)
                         .toPart());
             } else if (request.hasLogSummary()) {
-                LogSummary.read(store, request, node.get(), expired, reply);
+                LogSummary.read(store, backlogs.get(), request, node.get(), expired, reply);
             } else if (!request.getLogs().getAround().isEmpty()) {
                 around(store, request, expired, reply);
             } else if (LogTail.continues(request.getLogs())) {
@@ -104,7 +113,8 @@ public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier na
         for (Map.Entry<Long, Long> range : ranges.entrySet()) {
             scan.run(store, range.getKey(), range.getValue());
         }
-        scan.uncounted(store, whole.fromNanos(), whole.toNanos()).forEach(warnings);
+        scan.uncounted(store, backlogs.get(), whole.fromNanos(), whole.toNanos())
+                .forEach(warnings);
         return tally;
     }
 
@@ -116,7 +126,7 @@ public record LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier na
         FirstLogs<AppLog> found = first(store, scan, request, scan::matches);
         reply.addAllLogs(found.values()).setTruncated(found.isFull()).setLogPosition(scan.position);
         // A full page has narrowed the range to what it covers.
-        reply.addAllWarnings(scan.gaps(store, scan.fromNanos, scan.toNanos));
+        reply.addAllWarnings(scan.gaps(store, backlogs.get(), scan.fromNanos, scan.toNanos));
     }
 
     private FirstLogs<AppLog> first(TraceStore store, PipelineScan scan, ShardRequest request, Predicate<LogLine> test)

@@ -18,6 +18,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogScan;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.query.PageTokens;
 import io.gossamer.telemetry.query.QueryRun;
 import io.gossamer.telemetry.query.Templates;
@@ -133,7 +134,12 @@ final class LogSummary {
 
     /** Counts this node's records. Copies of other nodes' records do not count. */
     static void read(
-            TraceStore store, ShardRequest request, String node, BooleanSupplier expired, ShardReply.Builder reply)
+            TraceStore store,
+            List<LogBacklog> backlogs,
+            ShardRequest request,
+            String node,
+            BooleanSupplier expired,
+            ShardReply.Builder reply)
             throws StorageException {
         long least = (request.getToNanos() - request.getFromNanos()) / STEPS_MAX;
         LogSummary sum = new LogSummary(
@@ -144,7 +150,7 @@ final class LogSummary {
         scan.run(store, request.getFromNanos(), request.getToNanos(), scan::add);
         reply.setLogSummary(sum.reply(request.getLimit()))
                 .setTruncated(!filter.getVolumeOnly() && sum.records > RECORDS_MAX)
-                .addAllWarnings(scan.uncounted(store, request.getFromNanos(), request.getToNanos()));
+                .addAllWarnings(scan.uncounted(store, backlogs, request.getFromNanos(), request.getToNanos()));
     }
 
     /** Reads the newest lines for their patterns, and counts the others in groups. */

@@ -10,6 +10,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogScan;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -86,32 +87,42 @@ class PipelineScan extends LogScan<LogStream> {
     }
 
     /** After a count, says what it lacks: the gaps, and the lines that came with a hand-over, an adoption or a backup, which may be elsewhere too. */
-    final List<String> uncounted(TraceStore store, long from, long to) {
+    final List<String> uncounted(TraceStore store, List<LogBacklog> backlogs, long from, long to) {
         List<String> warnings = new ArrayList<>();
         if (!leftOut.isEmpty()) {
             warnings.add("Lines that " + node + " has taken over from " + String.join(", ", leftOut)
                     + " are not counted. Searches and deletions include them.");
         }
-        warnings.addAll(gaps(store, from, to));
+        warnings.addAll(gaps(store, backlogs, from, to));
         return warnings;
     }
 
-    /** Says what retention has deleted of the selected streams in a range. */
-    final List<String> gaps(TraceStore store, long from, long to) {
-        return trace != null
-                ? List.of()
-                : GapWarnings.of(
-                        node,
-                        store.logGaps(from, to).stream()
-                                .filter(gap -> select(gap.origin()) != null)
-                                .toList());
+    /** Says what retention has deleted of the selected streams in a range, and what has not been read yet. */
+    final List<String> gaps(TraceStore store, List<LogBacklog> backlogs, long from, long to) {
+        if (trace != null) {
+            return List.of();
+        }
+        List<String> warnings = new ArrayList<>(GapWarnings.of(
+                node,
+                store.logGaps(from, to).stream()
+                        .filter(gap -> select(gap.origin()) != null)
+                        .toList()));
+        List<LogBacklog> unread = backlogs.stream()
+                .filter(each ->
+                        each.fromNanos() < to && each.origin().stream().allMatch(origin -> select(origin) != null))
+                .toList();
+        if (!unread.isEmpty()) {
+            warnings.add("The newest lines of " + node + " may be missing: " + LogBacklog.describe(unread) + ".");
+        }
+        return warnings;
     }
 
     @Override
     public void checkDeadline() {
         if (expired.getAsBoolean()) {
+            // An asking node would take a timeout for silence, and lose the reason.
             throw new CallFailure(
-                    CallFailure.Kind.TIMEOUT,
+                    CallFailure.Kind.CONFLICT,
                     "reading its logs took too long",
                     "use a shorter range, select fewer streams, or search for a whole word");
         }

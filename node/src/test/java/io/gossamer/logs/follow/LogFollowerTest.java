@@ -528,7 +528,20 @@ class LogFollowerTest {
             follower.configure(settings("app.log", "$status $uri", Optional.empty()));
             overBudget = false;
             assertThat(run(follower, 20)).hasSize(30_002);
-            assertThat(storedUncounted).isEmpty();
+            assertThat(bodies(storedUncounted)).isEqualTo(bodies(countedAhead));
+        }
+    }
+
+    @Test
+    void errorsAlsoPassABacklogThatABusyHostCausesWithinTheBudget() throws Exception {
+        append("app.log", "");
+        try (LogFollower follower = follower("app.log")) {
+            run(follower, 1);
+            append("app.log", ("DEBUG " + "x".repeat(93) + "\n").repeat(120_000) + "FATAL out of memory\n");
+            assertThat(run(follower, 8).contains("FATAL out of memory")).isTrue();
+            Files.move(directory.resolve("app.log"), directory.resolve("app.log.1"));
+            run(follower, 3);
+            assertThat(follower.problems()).singleElement().asString().contains("the rotated ", "host.logs.drop");
         }
     }
 }

@@ -19,7 +19,9 @@ import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.SummarizeLogsReply;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.LogFilter;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.StoreLimits;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.tracing.query.TestMesh;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -324,6 +326,26 @@ class FollowedLinesTest {
                     .contains("incomplete: n2 has deleted lines of pushed");
             assertThat(warnings.apply("rate({job=`pushed`}[5m])")).isEmpty();
             assertThat(warnings.apply("rate({job=`other`}[1h])")).isEmpty();
+        }
+    }
+
+    @Test
+    void aQueryOfAStreamWithUnreadLinesSaysSo() throws Exception {
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            mesh.backlogs.add(
+                    new LogBacklog(Optional.of(Origin.of("storm")), START * 1_000_000, "a.log has 9 MiB unread"));
+            Function<String, List<String>> warnings = query -> mesh.logs
+                    .metric(query, Steps.instant(TestMesh.NOW_MILLIS), false)
+                    .warnings();
+            assertThat(warnings.apply("rate({service_name=`storm`}[1m])"))
+                    .containsExactly("The newest lines of n1 may be missing: a.log has 9 MiB unread.")
+                    .isEqualTo(mesh.logs
+                            .search(SearchLogsRequest.getDefaultInstance())
+                            .getCoverage()
+                            .getWarningsList());
+            assertThat(warnings.apply("rate({service_name=`storm`}[1m] offset 1h)"))
+                    .isEmpty();
+            assertThat(warnings.apply("rate({service_name=`quiet`}[1m])")).isEmpty();
         }
     }
 }

@@ -12,6 +12,7 @@ import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.telemetry.codec.ZipkinMapper;
+import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.telemetry.query.Shards;
 import java.nio.file.Path;
@@ -35,6 +36,8 @@ public final class TestMesh implements Shards, AutoCloseable {
 
     public final Map<String, TraceStore> stores = new TreeMap<>();
     public final Set<String> down = new HashSet<>();
+
+    public final List<LogBacklog> backlogs = new ArrayList<>();
 
     /** The nodes whose scans of logs run out of time. */
     public final Set<String> slow = new HashSet<>();
@@ -103,7 +106,8 @@ public final class TestMesh implements Shards, AutoCloseable {
                 shard.readLogsWith(new LogShard(
                         () -> node,
                         new SkewedLogs(),
-                        () -> slow.contains(node) ? TimeUnit.MINUTES.toNanos(minutes.incrementAndGet()) : 0));
+                        () -> slow.contains(node) ? TimeUnit.MINUTES.toNanos(minutes.incrementAndGet()) : 0,
+                        () -> backlogs));
                 // The first node coordinates.
                 try {
                     replies.answers().put(node, shard.read(request, node.equals("n1") ? direct : null));
