@@ -102,7 +102,12 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             // Assignments, JSON and YAML.
             of(ALL_SECRETS + "|pwd|_pass|signature|accesskeyid|?sig|&sig", " =", AFTER_WORD, " ?=" + ASSIGNED),
             of(ALL_SECRETS, "\"'", AFTER_WORD, ". ?(?::|=>)(?= ?[\"'])" + ASSIGNED),
-            of(PASSWORDS, "\"'\\", AFTER_WORD, "\\\\?[\"'] ?(?::|=>) ?(-?\\d[\\d.]*+)"),
+            // Under other names, such as time_to_first_token, a number is no secret.
+            of(
+                    SECRETS + "|\"token|'token|access_token|auth_token",
+                    "\"'\\",
+                    AFTER_WORD,
+                    "\\\\?[\"'] ?(?::|=>) ?(-?\\d[\\d.]*+)"),
             // An ampersand that begins no parameter is part of the password.
             of(PASSWORDS, "=", AFTER_WORD, "=([^\\s&;\"']{1,256}+(?:&[^\\s&;\"'=]{1,256}+(?![=;]))++)"),
             of(SECRETS, ":", AFTER_WORD, ":" + ASSIGNED),

@@ -27,9 +27,9 @@ final class LineFields {
     private static final Pattern VALUE = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|\\S++");
     private static final Pattern PARAMETER_VALUE = Pattern.compile("[^\\s&\"]++");
 
-    /** As Python, Ruby and PHP print a dictionary, and as JSON within a quoted string has it. */
-    private static final Pattern QUOTED_KEY =
-            Pattern.compile("(?:[\"']([\\w.@/-]++)\\\\?[\"'] ?(?::|=>)|:(\\w++) ?=>) ?");
+    /** As Python, Ruby, PHP and Node.js print a dictionary, and as JSON within a quoted string has it. */
+    private static final Pattern QUOTED_KEY = Pattern.compile(
+            "(?:[\"']([\\w.@/-]++)\\\\?[\"'] ?(?::|=>)|:(\\w++) ?=>|[{,]\\s*+(\\w++):(?= [\"'{\\[\\d])) ?");
 
     /** One of the groups is the value. A list or dictionary counts up to its first closing bracket. */
     private static final Pattern PRINTED_VALUE = Pattern.compile(
@@ -153,12 +153,18 @@ final class LineFields {
         return group;
     }
 
-    /** Turns the masked numbers of a JSON object into strings, so that it can still be parsed. */
-    static String quoteMasks(String json) {
-        return JSON_SCALAR
+    /** Turns the masked numbers of a JSON object into strings, so that it can still be parsed, and so can the JSON that it wraps. */
+    static String quoteMasks(String json, int wrappings) {
+        if (!json.startsWith("{\"") || !json.contains(Redactor.MASK)) {
+            return json;
+        }
+        String quoted = JSON_SCALAR
                 .matcher(json)
                 .replaceAll(scalar ->
                         scalar.group().startsWith("\"") || !scalar.group().contains(Redactor.MASK) ? "$0" : "\"$0\"");
+        return wrappings == 0
+                ? quoted
+                : inJson(quoted, (path, value) -> path.isEmpty() ? value : quoteMasks(value, wrappings - 1));
     }
 
     /** Masks a value, which must not be empty, wherever no letter or digit adjoins it. */

@@ -66,7 +66,7 @@ final class LogScrubber {
                     : clean.toBuilder()
                             .setBody(AnyValue.newBuilder()
                                     .setStringValue(LineFields.quoteMasks(
-                                            clean.getBody().getStringValue())))
+                                            clean.getBody().getStringValue(), WRAPPINGS_MAX)))
                             .build();
         }
         if (clean == fields
@@ -83,7 +83,9 @@ final class LogScrubber {
                         ? clean.getBody().getStringValue()
                         : nested.contains(key) ? Redactor.MASK : redactor.redact(key, maskText(value, values, inKey)));
         return clean.toBuilder()
-                .addAttributes(Attributes.of(FollowedLines.LINE, Escape.truncate(cleanLine, Scrubber.VALUE_CHARS_MAX)))
+                .addAttributes(Attributes.of(
+                        FollowedLines.LINE,
+                        Escape.truncate(LineFields.quoteMasks(cleanLine, WRAPPINGS_MAX), Scrubber.VALUE_CHARS_MAX)))
                 .build();
     }
 

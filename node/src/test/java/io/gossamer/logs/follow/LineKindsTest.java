@@ -191,6 +191,8 @@ class LineKindsTest {
         n=1 body="{\\"email\\":\\"4111\\"}" | n=1 body="{\\"email\\":\\"REDACTED\\"}"
         sent \033[36memail\033[0m=4111 | sent email=REDACTED
         sent \033[36mpassword\033[0m=4111 | sent password=REDACTED
+        {"log":"{\\"token\\":4111,\\"n\\":1}"} | {"log":"{\\"token\\":\\"REDACTED\\",\\"n\\":1}"}
+        got { email: '4111', n: 1 } | got { email: 'REDACTED', n: 1 }
         password=ab&4111 n=1 | password=REDACTED n=1
         """)
     void followedAndSentLinesAreMaskedAlike(String line, String masked) throws IOException {
