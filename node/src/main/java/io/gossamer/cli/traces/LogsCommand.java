@@ -144,6 +144,10 @@ public final class LogsCommand extends QueryCommand<Message> {
         if (confirmed) {
             throw new CommandException(ExitCode.USAGE, "--yes belongs to `gossamer logs delete QUERY`");
         }
+        if (text.equals("delete")) {
+            warn(
+                    "this searches for the text 'delete'; to delete lines, put the query directly after it: gossamer logs delete QUERY");
+        }
         if (file.isEmpty() && !fileOptions.isAnySet()) {
             return super.call();
         }
@@ -186,12 +190,19 @@ public final class LogsCommand extends QueryCommand<Message> {
                     .getMissingList()
                     .forEach(
                             missing -> warn("the count lacks " + missing.getNode() + " (" + missing.getReason() + ")"));
+            counted.getCoverage().getWarningsList().forEach(this::warn);
+            if (counted.getCoverage().getMissingCount() + counted.getCoverage().getWarningsCount() > 0) {
+                warn("the deletion also removes the matching lines that could not be counted");
+            }
             if (printsTable() || !confirmed) {
                 print(counted, true);
             }
             if (!confirmed) {
                 throw new CommandException(
-                        ExitCode.USAGE, "nothing was deleted; a deletion cannot be undone, so pass --yes to confirm");
+                        ExitCode.USAGE,
+                        counted.getRecords() + counted.getQuotations() == 0
+                                ? "nothing was deleted; check the query, or pass --yes to refuse such lines if they turn up"
+                                : "nothing was deleted; a deletion cannot be undone, so pass --yes to confirm");
             }
             DeleteLogsReply deleted =
                     deletion.send(request.setUntil(counted.getUntil()).setConfirmed(true));
