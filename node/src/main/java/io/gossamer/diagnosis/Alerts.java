@@ -45,7 +45,8 @@ final class Alerts {
                                             || each.process() == Silence.Process.PROCESS_FROZEN)
                                     .isPresent(),
                             symptom.filter(Symptom::entry).isPresent(),
-                            (symptom.filter(each -> each.share() < 1).isPresent() ? "few" : "no") + (alert.getDetails().getJobs() ? " jobs are finished" : " requests are served"));
+                            (symptom.filter(each -> each.share() < 1).isPresent() ? "few" : "no")
+                                    + (alert.getDetails().getJobs() ? " jobs are finished" : " requests are served"));
                 })
                 .toList();
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What stock applications really sent during outages, through detection, grouping and explanation. Times are virtual. */
 @Tag("slow")
 class OutageReplayTest {
-    /** Misses of the target, which must not get worse. A request that hangs is logged late, and a primary without etcd serves for another 30 s. A new container gets 25 s to start. */
+    /** Misses of the target, which must not get worse. A request that hangs is logged late, and a primary without etcd serves for another 30 s. A new container gets 25 s to start, and a worker 40 s. */
     private static final Map<String, Integer> LATE_SECONDS = Map.ofEntries(
             Map.entry("redmine-excerpt alter-table-blocks", 28),
             Map.entry("redmine alter-table-blocks", 36),
@@ -39,6 +39,7 @@ class OutageReplayTest {
             Map.entry("registry-1 registry-01", 26),
             Map.entry("workers provider-hangs", 35),
             Map.entry("workers managed-database-locked", 28),
+            Map.entry("workers-2 z-worker-killed", 50),
             Map.entry("compose compose-port-taken", 27),
             Map.entry("compose compose-wrong-host", 37),
             Map.entry("kubernetes-1 kubernetes-probe-port", 39));

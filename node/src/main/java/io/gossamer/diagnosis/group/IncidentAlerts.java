@@ -110,11 +110,14 @@ final class IncidentAlerts {
     }
 
     /** While a part of the requests fails, a few probes in a row fail by chance. */
-private boolean mayRaise(AlertRecord sign, OpenIncident incident) {
-return SymptomAlerts.isFiring(sign) && (!sign.containsLabels("target") || groups.hasLasted(sign) || counts(incident).noneMatch(symptom -> symptom.rule() == ServiceRule.ERRORS));
-}
+    private boolean mayRaise(AlertRecord sign, OpenIncident incident) {
+        return SymptomAlerts.isFiring(sign)
+                && (!sign.containsLabels("target")
+                        || groups.hasLasted(sign)
+                        || counts(incident).noneMatch(symptom -> symptom.rule() == ServiceRule.ERRORS));
+    }
 
-/** A sudden rise of the counts may be a second fault, so it counts against an explained incident only once it has lasted. */
+    /** A sudden rise of the counts may be a second fault, so it counts against an explained incident only once it has lasted. */
     private double loss(OpenIncident incident, CauseSuspect explanation) {
         if (counts(incident).anyMatch(Severity::staysCritical)) {
             return 1;

@@ -398,11 +398,12 @@ final class SymptomGroups {
     }
 
     /** Whether it has fired for two intervals without a break, or for as long as it may be held. */
-boolean hasLasted(AlertRecord symptom) {
-return mesh.waitedNanos().applyAsLong(symptom.getId()) >= Math.min(waitNanos, 2 * config.interval().toNanos());
-}
+    boolean hasLasted(AlertRecord symptom) {
+        return mesh.waitedNanos().applyAsLong(symptom.getId())
+                >= Math.min(waitNanos, 2 * config.interval().toNanos());
+    }
 
-/** An unsure analysis gets one more interval, because a few more traces often settle it. */
+    /** An unsure analysis gets one more interval, because a few more traces often settle it. */
     boolean hasWaited(AlertRecord symptom) {
         long waited = mesh.waitedNanos().applyAsLong(symptom.getId());
         return SymptomAlerts.isDue(symptom)

@@ -9,5 +9,4 @@ import io.gossamer.topology.ServiceId;
  * @param gone whether its processes are known to have exited or frozen
  * @param loss what users lose if it is an entry service
  */
-public record Absent(
-        ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry, String loss) {}
+public record Absent(ServiceId service, String condition, long onsetNanos, boolean gone, boolean entry, String loss) {}
