@@ -132,17 +132,18 @@ final class LineFields {
     /** Masks {@code 'key': value} and {@code "key"=>value}. */
     static String maskPrinted(String text, Predicate<String> keys) {
         StringBuilder masked = new StringBuilder();
-        int end = 0;
+        int copied = 0;
         for (Matcher key = QUOTED_KEY.matcher(text); key.find(); ) {
-            if (key.start() >= end && keys.test(key.group(matchedGroup(key)))) {
+            if (key.start() >= copied && keys.test(key.group(matchedGroup(key)))) {
                 Matcher value = PRINTED_VALUE.matcher(text).region(key.end(), text.length());
                 if (value.lookingAt()) {
-                    masked.append(text, end, value.start(matchedGroup(value))).append(Redactor.MASK);
-                    end = value.end();
+                    int group = matchedGroup(value);
+                    masked.append(text, copied, value.start(group)).append(Redactor.MASK);
+                    copied = value.end();
                 }
             }
         }
-        return end == 0 ? text : masked.append(text, end, text.length()).toString();
+        return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
     }
 
     private static int matchedGroup(Matcher match) {
