@@ -105,8 +105,8 @@
     <!-- A busy machine can stall real daemons, which they rightly report. Only tagged tests are rerun. -->
     <it.reruns>1</it.reruns>
     <failsafe.failOnFlakeCount>5</failsafe.failOnFlakeCount>
-    <!-- The JVM that runs the tests. -->
-    <test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid</test.jvm>
+    <!-- The JVM that runs the tests. It may hold the architecture checks' classes and a whole recording at once. -->
+    <test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xmx1g -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid</test.jvm>
   </properties>
 
   <dependencyManagement>
