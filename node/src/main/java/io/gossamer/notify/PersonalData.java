@@ -21,6 +21,7 @@ public final class PersonalData {
                     "\\bKey \\([^=]{1,200}+=\\((.+?)(?=\\) (?:already|is|conflicts) |\"|$)",
                     "(?:Failing row contains|duplicate key value is) \\((.+?)(?=\\)\\.|\\)?\"|\\)?$)",
                     "(?:invalid input (?:syntax|value) for [\\w .]{1,60}+|value out of range): [\"']([^\"']++)",
+                    "(?:syntax error|quoted string) at or near [\"']{1,2}([^\"']++)",
                     // MongoDB, and the parameters that SQLAlchemy and PostgreSQL print.
                     "dup key: \\{ ?([^}]+?)(?= ?}|\"?$)",
                     "(?:\\[parameters: |parameters: (?=\\$1))([^\"]++)",

@@ -15,8 +15,12 @@ final class ConditionText {
         if (rule == ServiceRule.ABSENT) {
             long idleMillis =
                     nodes.stream().mapToLong(NodeRequests::idleMillis).min().orElseThrow();
+            int held = nodes.stream()
+                    .mapToInt(node -> node.requests().getJobs().getUnfinished())
+                    .sum();
             return "The last of its " + work + " was reported "
-                    + Durations.format(Duration.ofSeconds(idleMillis / 1000)) + " ago.";
+                    + Durations.format(Duration.ofSeconds(idleMillis / 1000)) + " ago."
+                    + (held == 0 ? "" : " It has received " + held + " that it has not finished.");
         }
         boolean errors = rule == ServiceRule.ERRORS;
         double total = counts.sum(errors ? Requests::getCount : Requests::getTimed);
@@ -58,8 +62,6 @@ final class ConditionText {
         if (assessment instanceof Assessment.Adopted) {
             return "That has lasted a day, and now counts as usual.";
         }
-        return rule == ServiceRule.ABSENT
-                ? "Nothing shows that any are expected now."
-                : "There is too little to judge.";
+        return rule == ServiceRule.ABSENT ? "Nothing shows yet that any are overdue." : "There is too little to judge.";
     }
 }

@@ -48,7 +48,7 @@ public record Observation(
         MISROUTED,
         /** Its platform has made a new container for it, and knows of no fault in it. */
         REPLACED,
-        /** Its process is new. */
+        /** Its process is new. The value is 2 if it is known to replace another. */
         STARTED,
         /** It uses this many cores. */
         BUSY,

@@ -46,6 +46,8 @@ final class Reasoning {
         faults.stream()
                 .skip(1)
                 .filter(rival -> !culprits.contains(rival.culprit()) && !rival.is(Mechanism.FAILING))
+                .filter(rival -> !rival.proof().is(Observation.Kind.STARTED)
+                        || rival.proof().value() > 1)
                 .findFirst()
                 .ifPresent(rival -> reasoning
                         .setRunnerUp(

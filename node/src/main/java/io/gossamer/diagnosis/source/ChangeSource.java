@@ -24,6 +24,7 @@ public record ChangeSource(List<Change> changes) implements Source {
                                 : Entity.host(change.getHost());
                 facts.add(
                         Observation.of(entity, ofWorkers ? Observation.Kind.STARTED : Observation.Kind.CHANGED, at, at)
+                                .measuring(ofWorkers ? 2 : 1, 0)
                                 .quoting(change.getSummary()));
             }
         }

@@ -234,8 +234,13 @@ public final class SocketSource implements Source {
             facts.add(now.apply(Observation.Kind.FROZEN));
         }
         if (inquiry.nowMillis() - instance.getStartedMillis() < Inquiry.HISTORY_MILLIS) {
+            boolean ranBefore = history.stream()
+                    .filter(sample -> sample.getAtMillis() < instance.getStartedMillis())
+                    .flatMap(sample -> sample.getInstancesList().stream())
+                    .anyMatch(earlier -> earlier.getName().equals(instance.getName()));
             facts.add(Observation.of(
-                    entity, Observation.Kind.STARTED, instance.getStartedMillis(), instance.getStartedMillis()));
+                            entity, Observation.Kind.STARTED, instance.getStartedMillis(), instance.getStartedMillis())
+                    .measuring(ranBefore ? 2 : 1, 0));
         }
         if (instance.getListenersList().stream()
                 .anyMatch(listener -> listener.getBacklog() > 0 && listener.getQueued() >= listener.getBacklog())) {

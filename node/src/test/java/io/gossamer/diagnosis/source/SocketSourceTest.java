@@ -113,4 +113,16 @@ class SocketSourceTest {
         assertThat(after(samples).observations().anyMatch(seen -> seen.is(Observation.Kind.WAITS)))
                 .isEqualTo(observed);
     }
+
+    @ParameterizedTest
+    @CsvSource({"Redis, 2", "other, 1"})
+    void aFirstStartIsToldFromARestart(String earlier, double lives) {
+        SocketSample.Builder started = servers(607_000, "Redis@127.0.0.1").toBuilder();
+        started.getInstancesBuilder(0).setStartedMillis(500_000);
+        assertThat(after(servers(400_000, earlier + "@127.0.0.1"), started.build())
+                        .about(Entity.instance("n1", "Redis")))
+                .filteredOn(seen -> seen.is(Observation.Kind.STARTED))
+                .map(Observation::value)
+                .containsExactly(lives);
+    }
 }

@@ -45,6 +45,10 @@ final class RecordingMask {
     /** Rails logs every request's. */
     private static final Pattern PARAMETERS = Pattern.compile("(?<=Parameters: ).*+");
 
+    /** PHP can print them in each frame of a stack trace. */
+    private static final Pattern ARGUMENTS = Pattern.compile(
+            "(#\\d++ [^\\n#]{1,300}?[)\\]]: [^\\s(]++\\()(?!\\)).*?(?=\\)(?:\\\\n|$| #\\d)|$)", Pattern.MULTILINE);
+
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<String, Integer> addresses = new HashMap<>();
     /** One example of each text that remains, by its form without digits. */
@@ -107,6 +111,7 @@ final class RecordingMask {
     String text(String plain) {
         String text = Stream.of(plain.split("\n", -1)).map(PersonalData::mask).collect(Collectors.joining("\n"));
         text = PARAMETERS.matcher(QUERY.matcher(text).replaceAll("…")).replaceAll("…");
+        text = ARGUMENTS.matcher(text).replaceAll("$1…");
         text = TOKEN.matcher(text).replaceAll(found -> token(found.group()));
         text = ADDRESS.matcher(text).replaceAll(found -> address(found.group()));
         texts.putIfAbsent(text.replaceAll("\\d+", "0"), text);

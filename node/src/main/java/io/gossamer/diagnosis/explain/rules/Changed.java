@@ -47,7 +47,8 @@ final class Changed implements EntityRule {
 
     private static Optional<Observation> earlierRestart(Entity entity, Scene scene) {
         return scene.all(entity, Kind.STARTED)
-                .filter(start -> Scene.runsCode(entity)
+                .filter(start -> start.value() > 1
+                        && Scene.runsCode(entity)
                         && !scene.topology.isTraced(entity)
                         && scene.precedes(start)
                         && scene.isRecent(start))

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class TracedRequests implements Review {
     @Override
     public String statement() {
-        return "Traces show where the bad requests begin.";
+        return "The trouble lies where traces show the bad requests to begin, or where counts show the work to stop.";
     }
 
     @Override

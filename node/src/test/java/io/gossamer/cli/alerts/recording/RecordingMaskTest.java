@@ -21,7 +21,9 @@ class RecordingMaskTest {
     UPDATE users SET name = 'Ann Lee', city = 'Oslo' | UPDATE users SET name = 'REDACTED', city = 'REDACTED'
     Key (phone)=(555-0100) already exists | Key (phone)=(REDACTED) already exists
     succeeded in 0.0123456789012345678s: None | succeeded in 0.0123456789012345678s: None
-    card 4111111111111111 | card 0000000000000001
+    at #1 /srv/a.php(5): login('ann', 'a)b') #2 {main} | at #1 /srv/a.php(5): login(…) #2 {main}
+            syntax error at or near "Brien" | syntax error at or near "REDACTED"
+            card 4111111111111111 | card 0000000000000001
     [31/Dec/2026:10:00:01] can't open 'cache' | [31/Dec/2026:10:00:01] can't open 'cache'
     """)
     void valuesGoAndTheProgramsWordsStay(String plain, String masked) {
