@@ -37,6 +37,7 @@ class OutageReplayTest {
             Map.entry("forge-1 forge-01", 48),
             Map.entry("keycloak-2 blocked-back-end", 26),
             Map.entry("registry-1 registry-01", 26),
+            Map.entry("registry-3 registry-12", 59),
             Map.entry("workers provider-hangs", 35),
             Map.entry("workers managed-database-locked", 28),
             Map.entry("workers-2 z-worker-killed", 50),
