@@ -420,7 +420,9 @@ record WorkloadRules(
         }
         return pod.waiting()
                 .filter(container -> !container.message().isEmpty())
-                .map(Container::message)
+                .map(container -> container.lacksImage()
+                        ? "cannot pull the image " + container.image() + pullFailure(workload, container)
+                        : container.message())
                 .or(() -> workload.eventsOf(pod).map(WarningEvent::message).findFirst())
                 .orElse(pod.name() + " is " + pod.state());
     }

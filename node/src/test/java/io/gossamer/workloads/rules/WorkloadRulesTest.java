@@ -262,6 +262,7 @@ class WorkloadRulesTest {
                 "Failed to pull image \"cart:7\": rpc error: cart:7: not found",
                 NOW));
         assertThat(firstAlert(pod(CART, true, ""), waiting)).endsWith("cannot pull the image cart:7: not found");
+        assertThat(firstAlert(waiting)).endsWith("has no ready endpoint: cannot pull the image cart:7: not found");
     }
 
     @Test
