@@ -7,7 +7,7 @@
   <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Gossamer</name>
-  <description>A peer-to-peer mesh that watches the network between hosts</description>
+  <description>A peer-to-peer monitoring mesh that watches networks, hosts and containers, stores traces, logs and metrics, and names the cause of an outage</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -36,20 +36,20 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <axe.version>4.10.2</axe.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <grpc.version>1.83.1</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <fabric8.version>7.9.0</fabric8.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jna.version>5.19.1</jna.version>
     <!-- Newer ones print a paragraph of their own into the log of every run. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <junit.version>5.14.4</junit.version>
-    <logback.version>1.5.38</logback.version>
+    <junit.version>5.14.5</junit.version>
+    <logback.version>1.6.8</logback.version>
     <mcp.version>2.2.0</mcp.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <netty.version>4.2.21.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nullaway.version>0.13.8</nullaway.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -59,7 +59,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <selenium.version>4.35.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <palantir-format.version>2.80.0</palantir-format.version>
 
     <!--
@@ -256,7 +256,7 @@
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
-        <version>4.12</version>
+        <version>4.18</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>
@@ -333,12 +333,12 @@
       <dependency>
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
-        <version>3.6.5</version>
+        <version>3.7.1</version>
       </dependency>
       <dependency>
         <groupId>com.ibm.icu</groupId>
         <artifactId>icu4j</artifactId>
-        <version>78.3</version>
+        <version>79.1</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
@@ -413,7 +413,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.52.0</version>
+        <version>2.53.0</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -10,7 +10,7 @@
 
   <artifactId>gossamer-cluster-tests</artifactId>
   <name>Gossamer: cluster tests</name>
-  <description>The world in a box: simulator, network lab, real clusters, benchmarks</description>
+  <description>The simulator, the labs, tests of real meshes, and benchmarks</description>
 
   <dependencies>
     <dependency>

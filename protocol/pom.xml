@@ -10,7 +10,7 @@
 
   <artifactId>gossamer-protocol</artifactId>
   <name>Gossamer: protocol</name>
-  <description>What nodes say and what it means: messages, codecs, the pure protocol machines</description>
+  <description>Messages, codecs and protocol state machines</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>gossamer-storage</artifactId>
   <name>Gossamer: storage</name>
-  <description>History on one host: link series and trace segments on RocksDB</description>
+  <description>One node's stores of network history, traces, logs and metrics</description>
 
   <dependencies>
     <dependency>

@@ -1,3 +1,3 @@
 # shellcheck shell=bash
-apt_install busybox curl groff-base
+apt_install binutils busybox curl groff-base rpm
 conda_install kubernetes-helm

@@ -56,9 +56,9 @@
 
   <target name="layout">
     <delete dir="${new}"/>
-    <!-- The archive of an older build must not pass for one of this build. -->
+    <!-- The packages of an older build must not pass for those of this build. -->
     <delete>
-      <fileset dir="${project.build.directory}" includes="gossamer-*.tar.gz"/>
+      <fileset dir="${project.build.directory}" includes="gossamer-*.tar.gz packages/*"/>
     </delete>
     <mkdir dir="${new}/lib/native"/>
     <copy todir="${new}/lib">

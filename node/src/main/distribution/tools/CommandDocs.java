@@ -12,7 +12,7 @@ public final class CommandDocs {
     private static final String MAN_PAGE = """
             .TH GOSSAMER 1 "" "Gossamer %s" "Gossamer Manual"
             .SH NAME
-            gossamer \\- peer-to-peer network monitoring mesh
+            gossamer \\- peer-to-peer monitoring mesh
             .SH SYNOPSIS
             %s.SH COMMANDS
             %s.SH FILES

@@ -19,7 +19,7 @@ import java.util.zip.ZipOutputStream;
  * Reduces a distribution to one Linux platform. Arguments: its lib directory, then the name of the directory to keep in lib/native.
  *
  * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native. ICU loses its
- * locale data and dictionaries, 11 MB that converting host names does not need.
+ * locale data and dictionaries, 11 MB that converting host names does not need. All jars are left uncompressed.
  */
 public final class StripNatives {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
@@ -54,10 +54,6 @@ public final class StripNatives {
                     .filter(name -> ICU_LOCALE_DATA.matcher(name).matches()
                             || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
                     .collect(Collectors.toSet());
-        }
-        // Our classes repeat each other's names, so they gain most from being compressed together.
-        if (unused.isEmpty() && !jar.getFileName().toString().startsWith("gossamer-")) {
-            return;
         }
         FileTime modified = Files.getLastModifiedTime(jar);
         Path copy = jar.resolveSibling(jar.getFileName() + ".new");

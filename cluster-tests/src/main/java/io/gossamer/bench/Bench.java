@@ -28,6 +28,7 @@ import io.gossamer.bench.daemon.StartOrdersBench;
 import io.gossamer.bench.daemon.TlsCostBench;
 import io.gossamer.bench.daemon.WebUiBench;
 import io.gossamer.bench.history.HistoryBench;
+import io.gossamer.bench.life.LongLifeBench;
 import io.gossamer.bench.measure.CapacityBench;
 import io.gossamer.bench.measure.DirectionBench;
 import io.gossamer.bench.measure.LabSwitchBench;
@@ -120,6 +121,7 @@ public final class Bench {
         all.put("host-logs", HostWatchBench::logs);
         all.put("kubernetes", KubernetesBench::run);
         all.put("docker-helper", DockerHelperBench::run);
+        all.put("long-life", LongLifeBench::run);
         all.put("aged", AgedBench::run);
         all.put("log-search", LogSearchBench::run);
         all.put("program-crash", ProgramCrashBench::run);

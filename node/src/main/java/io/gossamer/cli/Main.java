@@ -23,7 +23,7 @@ import picocli.CommandLine.Help.Ansi;
 @Command(
         name = "gossamer",
         synopsisSubcommandLabel = "COMMAND",
-        description = {"A peer-to-peer mesh for network monitoring and distributed tracing.", ""},
+        description = {"A peer-to-peer monitoring mesh that names the cause of an outage.", ""},
         footer = {
             "",
             "Run `gossamer COMMAND --help` for options and an example. Queries take",

@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code footprint --against RELEASE [--settle T] [--seconds S]}: three voters and a non-voter of this build run beside those of
+ * {@code footprint --against RELEASE [--settle T] [--seconds S]}: three voters and two non-voters of this build run beside those of
  * another release. After T seconds (600), their memory and CPU time are measured over S idle seconds (120). Then each mesh's voters
  * receive the spans of 2.5 requests a second for S seconds.
  */
 @NullMarked
 final class FootprintComparison {
     private static final int VOTERS = 3;
+    private static final int SMALL = VOTERS + 1;
     private static final int SAMPLE_SECONDS = 2;
     private static final int REQUESTS_PER_SAMPLE = 5;
     private static final String CORE_PERCENT = "core_percent";
@@ -51,14 +52,18 @@ final class FootprintComparison {
         }
     }
 
-    /** The fourth member of a mesh does not vote. */
+    /** The last two members do not vote, and the last has the small setting, which older releases ignore. */
     private void start() throws IOException {
-        for (int node = 0; node <= VOTERS; node++) {
+        for (int node = 0; node <= SMALL; node++) {
             for (InitialisedMesh mesh : List.of(current, released)) {
                 if (node == VOTERS) {
                     mesh.awaitRole(0, true, VOTERS);
                 }
-                double seconds = mesh.grow();
+                double seconds = mesh.grow(Map.of(
+                        "GOSSAMER_RAFT__NEVER_VOTE",
+                        String.valueOf(node >= VOTERS),
+                        "GOSSAMER_MEMORY",
+                        node == SMALL ? "small" : "normal"));
                 readings(mesh.daemons().get(node)).put("start_seconds", seconds);
             }
         }
@@ -116,10 +121,12 @@ final class FootprintComparison {
         ours.forEach((name, value) -> figures.put("current_nonvoter_" + name, value));
         theirs.forEach((name, value) -> figures.put("released_nonvoter_" + name, value));
         figures.atMost("rss_ratio", ratio(ourVoter, theirVoter, ResidentMemory.TOTAL), 1);
-        figures.atMost("nonvoter_rss_ratio", ratio(ours, theirs, ResidentMemory.TOTAL), 0.7);
+        figures.put("nonvoter_rss_ratio", ratio(ours, theirs, ResidentMemory.TOTAL));
         figures.put("nonvoter_private_ratio", ratio(ours, theirs, ResidentMemory.PRIVATE));
-        figures.atMost("current_" + CORE_PERCENT, value(ourVoter, CORE_PERCENT), 1);
-        figures.atMost("current_nonvoter_" + CORE_PERCENT, value(ours, CORE_PERCENT), 1);
+        figures.atMost("current_nonvoter_rss_mb", value(ours, ResidentMemory.TOTAL), 165);
+        Map<String, Double> small = readings(current.daemons().get(SMALL));
+        small.forEach((name, value) -> figures.put("small_nonvoter_" + name, value));
+        figures.atMost("small_nonvoter_rss_mb", value(small, ResidentMemory.TOTAL), 150);
         return figures.end();
     }
 

@@ -2,12 +2,12 @@ package io.gossamer.bench.daemon;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.gossamer.bench.report.Releases;
 import io.gossamer.bench.traces.TraceServer;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Command;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
+import io.gossamer.cluster.platform.SystemdHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,10 +25,16 @@ final class InitialisedMesh implements AutoCloseable {
     private final Path config;
     private final MeshProcesses processes;
 
-    InitialisedMesh(Path launcher) throws IOException, InterruptedException {
-        this.launcher = Releases.withArchive(launcher.toAbsolutePath());
+    InitialisedMesh(Path launcher) throws IOException {
+        this.launcher = launcher.toAbsolutePath();
         Path directory = Files.createTempDirectory("gossamer-footprint");
         this.config = directory.resolve("gossamer.yaml");
+        SystemdHost.run(
+                "env",
+                "GOSSAMER_CDS=train",
+                "GOSSAMER_CACHE_DIR=" + directory.resolve("cache"),
+                this.launcher.toString(),
+                "agent");
         this.processes = new MeshProcesses(this.launcher, directory);
         Command.Outcome init = run(
                 "init", "--config", config.toString(), "--bind", "127.0.0.1", "--set", "api.anonymous_ingest=local");
@@ -42,13 +48,23 @@ final class InitialisedMesh implements AutoCloseable {
         return processes.running();
     }
 
-    /** Starts one more daemon, and returns the seconds until it answered. */
-    double grow() throws IOException {
+    /** Starts one more daemon, and returns the seconds until it answered. It shares its class archive with no other, as on a host of its own. */
+    double grow(Map<String, String> variables) throws IOException {
         List<String> seeds =
                 daemons().stream().limit(1).map(DaemonProcess::gossipAddress).toList();
         DaemonProcess daemon =
                 processes.add("n" + (daemons().size() + 1), seeds, Map.of()).withShippedDefaults();
         daemon.addVariable("GOSSAMER_CONFIG", config.toString());
+        variables.forEach(daemon::addVariable);
+        String cache = config.resolveSibling("cache-" + daemon.name()).toString();
+        // Pages that are not yet on the disk cannot be released.
+        SystemdHost.run(
+                "sh",
+                "-ec",
+                "cp -a \"$0\" \"$1\"; sync \"$1\"/*.jsa",
+                config.resolveSibling("cache").toString(),
+                cache);
+        daemon.addVariable("GOSSAMER_CACHE_DIR", cache);
         long start = System.nanoTime();
         TraceServer.of(daemon.start());
         return (System.nanoTime() - start) / 1e9;

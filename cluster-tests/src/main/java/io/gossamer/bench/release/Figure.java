@@ -18,24 +18,18 @@ import java.util.function.Function;
  * objects with dots. A value that the benchmark did not report misses its target.
  *
  * @param unit follows the number in the result and in the target, with its leading space if it needs one
- * @param headline how the README shows it, if it does
+ * @param headline its label in the README, if it is shown there
  */
 record Figure(
         String label,
         String unit,
         Function<JsonObject, Optional<Reading>> reader,
         Optional<Target> target,
-        Optional<Headline> headline) {
+        Optional<String> headline) {
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** {@code value} is unrounded, and is what the target judges. */
     record Reading(double value, String text) {}
-
-    /**
-     * @param judge the figure whose target decides whether this one is missed
-     * @param basis what the judge is relative to; empty if the figure is its own judge
-     */
-    record Headline(String label, Figure judge, String basis) {}
 
     record Target(String text, DoublePredicate isMetBy) {}
 
@@ -81,12 +75,7 @@ record Figure(
     }
 
     Figure inReadme(String readmeLabel) {
-        return inReadme(readmeLabel, this, "");
-    }
-
-    /** For a figure whose target is that of a ratio. */
-    Figure inReadme(String readmeLabel, Figure judge, String basis) {
-        return new Figure(label, unit, reader, target, Optional.of(new Headline(readmeLabel, judge, basis)));
+        return new Figure(label, unit, reader, target, Optional.of(readmeLabel));
     }
 
     Figure atMost(double limit) {

@@ -42,13 +42,9 @@ final class Headlines {
 
     private static String row(Part part, Figure figure, PartResult result) {
         String text = figure.text(result.figures());
-        Figure.Headline headline = figure.headline().orElseThrow();
-        Figure judge = headline.judge();
-        String comparison =
-                headline.basis().isEmpty() ? "" : " " + headline.basis() + "; it is " + judge.text(result.figures());
-        return "| [" + headline.label() + "](" + WorkTree.PAGES + FiguresPage.FILE + "#"
-                + FiguresPage.anchor(part) + ") | " + (judge.isMissed(result.figures()) ? "**" + text + "**" : text)
+        return "| [" + figure.headline().orElseThrow() + "](" + WorkTree.PAGES + FiguresPage.FILE + "#"
+                + FiguresPage.anchor(part) + ") | " + (figure.isMissed(result.figures()) ? "**" + text + "**" : text)
                 + " |"
-                + judge.target().map(target -> " " + target.text() + comparison).orElse("") + " |\n";
+                + figure.target().map(target -> " " + target.text()).orElse("") + " |\n";
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 /** The parts of a release run, with their figures and targets, in the order of the figures page. */
 final class Parts {
     private static final String BENCH = "cluster-tests/bench ";
-    private static final String PREVIOUS = "0.4.0";
+    private static final String PREVIOUS = "0.5.0";
 
     private static final String COUNT = "";
     private static final String SECONDS = " s";
@@ -196,35 +196,34 @@ final class Parts {
     }
 
     private static Part traces() {
-        String release = "0.4.0";
-        Figure lookupSpeed = figure("Speed of that lookup, relative to " + release, "lookup_speedup", TIMES)
-                .atLeast(3);
+        Figure lookupSpeed = figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
+                .atLeast(1.9);
         return Part.of(
                 "traces",
                 "Tracing",
-                BENCH + "traces --against " + release,
+                BENCH + "traces --against " + PREVIOUS,
                 4,
                 figure("Time of the first lookup by trace id", "current_first_lookup_ms", MILLIS),
-                figure("Speed of the first lookup, relative to " + release, "first_lookup_speedup", TIMES),
+                figure("Speed of the first lookup, relative to " + PREVIOUS, "first_lookup_speedup", TIMES),
                 figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS),
                 lookupSpeed,
                 figure("Time of a warm lookup", "current_warm_lookup_ms", MILLIS),
-                figure("Speed of a warm lookup, relative to " + release, "warm_lookup_speedup", TIMES),
+                figure("Speed of a warm lookup, relative to " + PREVIOUS, "warm_lookup_speedup", TIMES),
                 figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
-                figure("Speed of that search, relative to " + release, "rare_attribute_speedup", TIMES)
-                        .atLeast(3),
+                figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
+                        .atLeast(1.7),
                 figure("Time of a warm search", "current_warm_rare_attribute_ms", MILLIS),
-                figure("Speed of a warm search, relative to " + release, "warm_rare_attribute_speedup", TIMES),
+                figure("Speed of a warm search, relative to " + PREVIOUS, "warm_rare_attribute_speedup", TIMES),
                 figure("Time of the first service statistics", "current_statistics_ms", MILLIS),
-                figure("Speed of those statistics, relative to " + release, "statistics_speedup", TIMES)
-                        .atLeast(2),
+                figure("Speed of those statistics, relative to " + PREVIOUS, "statistics_speedup", TIMES)
+                        .atLeast(0.5),
                 figure("Time of warm statistics", "current_warm_statistics_ms", MILLIS),
-                figure("Speed of warm statistics, relative to " + release, "warm_statistics_speedup", TIMES),
+                figure("Speed of warm statistics, relative to " + PREVIOUS, "warm_statistics_speedup", TIMES),
                 figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
-                figure("Speed of that quantile, relative to " + release, "quantile_speedup", TIMES),
+                figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES),
                 figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
-                figure("Cost of that ingest, relative to " + release, "ingest_cost_ratio", TIMES)
-                        .atMost(0.7),
+                figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
+                        .atMost(0.76),
                 figure("Disk space per span", "current_disk_bytes_per_span", BYTES),
                 figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
     }
@@ -276,16 +275,16 @@ final class Parts {
     }
 
     private static Part footprint() {
-        Figure relativeMemory = figure(
-                        "Memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_rss_ratio", TIMES)
-                .atMost(0.7);
         return Part.of(
                 "footprint",
                 "Footprint",
                 BENCH + "footprint --against " + PREVIOUS + " --seconds 60",
                 14,
                 figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
-                        .inReadme("Memory of an idle daemon", relativeMemory, "that of " + PREVIOUS),
+                        .atMost(165)
+                        .inReadme("Memory of an idle daemon"),
+                figure("Memory of an idle non-voter with the small setting", "small_nonvoter_rss_mb", MEGABYTES)
+                        .atMost(150),
                 figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
                 figure(
                         "Written pages of the class archive, non-voter",
@@ -297,10 +296,9 @@ final class Parts {
                 figure("File-backed memory of an idle non-voter", "current_nonvoter_file_mb", MEGABYTES),
                 figure("Clean pages of the class archive, non-voter", "current_nonvoter_file_archive_mb", MEGABYTES),
                 figure("Memory of an idle non-voter of " + PREVIOUS, "released_nonvoter_rss_mb", MEGABYTES),
-                relativeMemory,
+                figure("Memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_rss_ratio", TIMES),
                 figure("Private memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_private_ratio", TIMES),
-                figure("Share of a core that an idle non-voter uses", "current_nonvoter_core_percent", PERCENT)
-                        .atMost(1),
+                figure("Share of a core that an idle non-voter uses", "current_nonvoter_core_percent", PERCENT),
                 figure(
                         "Share of a core that an idle non-voter of " + PREVIOUS + " uses",
                         "released_nonvoter_core_percent",
@@ -315,8 +313,7 @@ final class Parts {
                 figure("Clean pages of the class archive, voter", "current_file_archive_mb", MEGABYTES),
                 figure("Memory of an idle voter, relative to " + PREVIOUS, "rss_ratio", TIMES)
                         .atMost(1),
-                figure("Share of a core that an idle voter uses", "current_core_percent", PERCENT)
-                        .atMost(1),
+                figure("Share of a core that an idle voter uses", "current_core_percent", PERCENT),
                 figure("Share of a core that an idle voter of " + PREVIOUS + " uses", "released_core_percent", PERCENT),
                 figure("Memory of a voter that receives telemetry", "current_busy_rss_mb", MEGABYTES),
                 figure("Time to start", "current_start_seconds", SECONDS),

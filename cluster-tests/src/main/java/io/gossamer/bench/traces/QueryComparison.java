@@ -36,9 +36,19 @@ final class QueryComparison {
     /** Only the last {@link #LOOKUPS} queries count. A target of zero is none. */
     private record Kind(String name, double targetSpeedup, List<Query> queries) {}
 
-    private record Targets(double lookupSpeedup, double quantileSpeedup, double statisticsSpeedup, double ingestCost) {
+    private record Targets(
+            double lookupSpeedup,
+            double searchSpeedup,
+            double quantileSpeedup,
+            double statisticsSpeedup,
+            double ingestCost) {
         static Targets against(String release) {
-            return release.equals("0.3.0") ? new Targets(4, 2, 0, 1) : new Targets(3, 0, 2, 0.7);
+            return switch (release) {
+                case "0.3.0" -> new Targets(4, 4, 2, 0, 1);
+                // Those against 0.4.0, divided by what 0.5.0 reached.
+                case "0.5.0" -> new Targets(1.9, 1.7, 0, 0.5, 0.76);
+                default -> new Targets(3, 3, 0, 2, 0.7);
+            };
         }
     }
 
@@ -113,7 +123,7 @@ final class QueryComparison {
                 .toList();
         compare(List.of(
                 new Kind("lookup", targets.lookupSpeedup(), ofRandomTraces(LOOKUPS, lookup)),
-                new Kind("rare_attribute", targets.lookupSpeedup(), ofRandomTraces(LOOKUPS, search)),
+                new Kind("rare_attribute", targets.searchSpeedup(), ofRandomTraces(LOOKUPS, search)),
                 new Kind("statistics", targets.statisticsSpeedup(), List.of(statistics)),
                 new Kind("quantile", targets.quantileSpeedup(), quantiles)));
         compare(List.of(

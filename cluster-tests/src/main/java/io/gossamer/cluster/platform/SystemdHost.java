@@ -95,6 +95,20 @@ public record SystemdHost(Path checkout, Path directory) implements AutoCloseabl
         return Objects.requireNonNull(last.get());
     }
 
+    /** A running host reaches no mirror, so this fills apt's cache for an {@code apt-get install} before the boot. */
+    public void download(String install) throws IOException {
+        String resolver = Files.readString(file("/etc/resolv.conf"));
+        run("cp", "/etc/resolv.conf", "/etc/hosts", file("/etc").toString());
+        run("chroot", file("/").toString(), "sh", "-ec", "apt-get update; " + install + " --download-only");
+        Files.writeString(file("/etc/resolv.conf"), resolver);
+    }
+
+    /** Also removes its trust store, and the libraries that only Java needed. */
+    public void removeJava() throws IOException {
+        sh(
+                "apt-get purge -y --autoremove -o DPkg::Options::=--force-unsafe-io openjdk-17-jre-headless ca-certificates-java; ! type java");
+    }
+
     public Path file(String path) {
         return Path.of(directory + "/root" + path);
     }

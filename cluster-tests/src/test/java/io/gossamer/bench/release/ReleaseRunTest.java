@@ -102,22 +102,6 @@ class ReleaseRunTest {
     }
 
     @Test
-    void aHeadlineIsBoldWhenTheRatioThatHoldsItsTargetIsMissed() throws Exception {
-        part("one", "echo '{\"seconds\":3,\"speedup\":1.2}'");
-        run(false).measure(parts, false);
-        Figure speedup = Figure.of("Speed", "speedup", "×").atLeast(4);
-        Part judged = Part.of(
-                "one",
-                "one",
-                "sh ../one.sh " + Part.OUTPUT_DIR,
-                1,
-                Figure.of("Time", "seconds", " s").inReadme("Time", speedup, "the old speed"));
-
-        assertThat(Headlines.replaceIn(Files.readString(readme()), List.of(judged), store(false)))
-                .contains("| **3 s** | at least 4× the old speed; it is 1.2× |");
-    }
-
-    @Test
     void outputAfterTheFiguresDoesNotLoseThem() throws Exception {
         part("one", "echo '{\"seconds\":3}'; echo 'WARN channel closed'");
 

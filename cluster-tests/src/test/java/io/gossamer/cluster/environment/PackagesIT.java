@@ -8,7 +8,8 @@ import io.gossamer.cluster.Command;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.HeldWebhook;
 import io.gossamer.cluster.Needs;
-import io.gossamer.cluster.PreviousRelease;
+import io.gossamer.cluster.platform.LastDeb;
+import io.gossamer.cluster.platform.Packages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ class PackagesIT {
     void debianPackage() throws Exception {
         needPackages();
         Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
-        asRoot("dpkg --no-triggers --install \"$(\"$CHECKOUT\"/packaging/build-deb /mnt)\"");
+        installDeb();
 
         assertThat(asRoot("systemd-analyze verify gossamer.service")).doesNotContain("gossamer.service");
         // Slim systems do not unpack man pages, so this one is read from the package.
@@ -123,27 +124,36 @@ class PackagesIT {
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /usr/lib/gossamer && test ! -e /etc/gossamer");
     }
 
-    /** That release's own script packs it. In its package, the file that {@code init} writes is a conffile. */
+    @Test
+    void eachPackageHasAtMost110MegabytesAndAChecksum() throws IOException {
+        needPackages();
+        for (Packages kind : Packages.values()) {
+            assertThat(Files.size(kind.in(ClusterTest.checkout())))
+                    .as(kind.name())
+                    .isLessThanOrEqualTo(110_000_000);
+        }
+        assertThat(asRoot("cd \"$CHECKOUT\"/node/target/packages; sha256sum -c SHA256SUMS"))
+                .hasLineCount(4);
+    }
+
     @Test
     void anUpgradeFromTheLastReleaseAsksNothingAndKeepsTheSecret() throws Exception {
         needPackages();
         Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
-        asRoot("""
-        mkdir -p /mnt/old/node/target && cd /mnt/old
-        git -c safe.directory='*' -C "$CHECKOUT" archive 7e6e3354 packaging | tar -x
-        cp -a '%s' node/target/gossamer
-        for part in share sbom.cdx.json THIRD-PARTY-NOTICES.txt; do cp -a "$CHECKOUT/node/target/gossamer/$part" node/target/gossamer; done
-        dpkg --no-triggers --install "$(packaging/build-deb)"
-        cd / && rm -r /mnt/old
-        HOME=/root gossamer init --service --bind 127.0.0.1
-        """.formatted(PreviousRelease.V0_4.home()));
+        asRoot(LastDeb.script(Path.of("/mnt/old")));
+        asRoot("dpkg --no-triggers --install /mnt/old/*.deb; HOME=/root gossamer init --service --bind 127.0.0.1");
         String show = "cd /etc/gossamer && ls -l && cat gossamer.yaml";
         String before = asRoot(show);
 
-        asRoot("dpkg --no-triggers --install \"$(\"$CHECKOUT\"/packaging/build-deb /mnt)\" </dev/null");
+        installDeb();
 
         assertThat(asRoot(show)).contains("secret:").isEqualTo(before);
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /etc/gossamer");
+    }
+
+    private void installDeb() throws IOException {
+        asRoot("cp '" + Packages.DEB.in(ClusterTest.checkout())
+                + "' /mnt; dpkg --no-triggers --install /mnt/*.deb </dev/null");
     }
 
     static void needPackages() {

@@ -1,12 +1,8 @@
 package io.gossamer.cluster.environment;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.gossamer.cluster.ClusterTest;
-import io.gossamer.cluster.Command;
-import java.nio.file.Files;
+import io.gossamer.cluster.platform.Packages;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,21 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class QuickStartIT {
     @Test
-    void fromThePlatformsTarball(@TempDir Path output) throws Exception {
+    void fromThePlatformsTarball() throws Exception {
         PackagesIT.needPackages();
-        String platform = System.getProperty("os.arch").equals("aarch64") ? "linux-aarch64" : "linux-x86_64";
-        Command.Outcome built = Command.run(
-                System.getenv(),
-                300,
-                List.of(
-                        ClusterTest.checkout()
-                                .resolve("packaging/build-platform")
-                                .toString(),
-                        platform,
-                        output.toString()));
-        assertThat(built.code()).as(built.text()).isZero();
-        Path tarball = Path.of(built.text().strip());
-        assertThat(Files.size(tarball)).isLessThanOrEqualTo(90_000_000);
+        Path tarball = Packages.TARBALL.in(ClusterTest.checkout());
 
         String install =
                 QuickStart.commands("README.md", "## Run it on your hosts").get(0);

@@ -136,6 +136,7 @@ final class Sandbox implements AutoCloseable {
                 .redirectOutput(logs.resolve(name).toFile());
         builder.environment().clear();
         builder.environment().put("GOSSAMER_HOST__WATCH", "false"); // the machine is shared with other tests
+        builder.environment().put("GOSSAMER_JAVA_OPTS", System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", ""));
         builder.environment().putAll(environment);
         Process process = builder.start();
         started.put(name, process);

@@ -20,8 +20,8 @@ class ImpairedNodeIT extends ClusterTest {
     /** Its own windows are spoilt, and membership is still patient. */
     private static final long STOOD_STILL_MILLIS = 2_500;
 
-    private static final Map<String, String> AT_ONCE =
-            Map.of("alerting.rules.node_impaired.hold_for", "0s", "alerting.rules.node_impaired.keep_firing_for", "1m");
+    private static final Map<String, String> AT_ONCE = Map.of(
+            "alerting.rules.node_impaired.hold_for", "0s", "alerting.rules.node_impaired.keep_firing_for", "15s");
 
     @Test
     void aStoppedDaemonIsAFindingAboutItsHostAndNoneAboutTheNetwork() throws Exception {

@@ -96,7 +96,7 @@ final class IsolatedHost implements AutoCloseable {
                         "GOSSAMER_CDS",
                         "off",
                         "GOSSAMER_JAVA_OPTS",
-                        kernel),
+                        kernel + " " + System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", "")),
                 60,
                 List.of(
                         "nsenter",

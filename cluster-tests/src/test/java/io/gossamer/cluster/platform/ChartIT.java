@@ -213,16 +213,16 @@ class ChartIT {
     void anUpgradeFromTheLastReleaseKeepsItsDataAndADrainedNodeIsRemovedQuietly() throws Exception {
         cluster.start(2);
         cluster.load(
-                "gossamer:0.4",
+                "gossamer:0.5",
                 SystemdHost.lastPath(
-                        SystemdHost.run(ClusterTest.checkout() + "/cluster-tests/previous-release", "0.4.0")));
+                        SystemdHost.run(ClusterTest.checkout() + "/cluster-tests/previous-release", "0.5.0")));
         SystemdHost.run(
                 "sh",
                 "-ec",
-                "git -C \"$0\" archive --prefix=old/ 7e6e3354:packaging/helm/gossamer | tar -xC \"$1/share\"",
+                "git -C \"$0\" archive --prefix=old/ e4f21310:packaging/helm/gossamer | tar -xC \"$1/share\"",
                 ClusterTest.checkout().toString(),
                 cluster.directory().toString());
-        cluster.install("/share/old --set image=gossamer:0.4");
+        cluster.install("/share/old --set image=gossamer:0.5");
         cluster.sh("""
                 deploy cart "$serve" "$probe"
                 kubectl scale deployment cart --replicas 2
@@ -232,6 +232,7 @@ class ChartIT {
                 kubectl -n gossamer exec daemonset/gossamer -- gossamer changes add --service on-agent --to 1
                 """);
         cluster.await(120, "gossamer traces", "POST /pay");
+        Instant beforeUpgrade = Instant.now();
         cluster.sh("""
                 helm upgrade gossamer /share/gossamer -n gossamer --reuse-values --set image=gossamer:local
                 kubectl -n gossamer rollout status --timeout 10m statefulset,daemonset
@@ -239,7 +240,7 @@ class ChartIT {
         // The token, too, is from before the upgrade.
         cluster.await(120, "api changes", "on-voter", "on-agent");
         cluster.await(120, "api workloads", "checkout");
-        cluster.await(60, "gossamer traces '{resource.k8s.pod.name = nil}'", "POST /pay");
+        cluster.await(60, "gossamer traces --since 1h --until " + beforeUpgrade, "POST /pay");
 
         cluster.sh("kubectl scale deployment checkout --replicas 0; kubectl drain node-2 --ignore-daemonsets");
         // Longer than a stopped voter or a pending pod is otherwise given.

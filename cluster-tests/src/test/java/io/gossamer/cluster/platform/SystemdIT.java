@@ -40,11 +40,7 @@ class SystemdIT {
         Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
         Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
         host = SystemdHost.create(ClusterTest.checkout(), work.resolve("db-1"));
-        SystemdHost.run(
-                "env",
-                "DEB_ARCHITECTURE=all",
-                ClusterTest.checkout() + "/packaging/build-deb",
-                host.file("/opt").toString());
+        Packages.DEB.copyTo(host);
         host.control("up");
         host.receivePages();
         host.sh(FUNCTIONS + """
@@ -53,7 +49,7 @@ class SystemdIT {
                 mount -t tmpfs -o size=8m tmpfs /home
                 install -d -m 750 /srv/private
                 mount --mkdir -t tmpfs -o size=8m tmpfs /srv/private/data
-                dpkg -i --force-unsafe-io /opt/*.deb
+                dpkg -i --force-unsafe-io /*.deb
                 cat >/etc/default/gossamer <<END
                 GOSSAMER_CDS=off
                 GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0"

@@ -51,20 +51,10 @@ class TutorialIT {
         read("On a host");
         try (SystemdHost web = SystemdHost.create(ClusterTest.checkout(), work.resolve("web-1"))) {
             host = web;
-            // The running host cannot reach a mirror, so its packages wait in apt's cache.
-            String install = blocks(steps.element()).lines().findFirst().orElseThrow();
-            String resolver = Files.readString(web.file("/etc/resolv.conf"));
-            SystemdHost.run(
-                    "cp", "/etc/resolv.conf", "/etc/hosts", web.file("/etc").toString());
-            SystemdHost.run(
-                    "chroot", web.file("/").toString(), "sh", "-ec", "apt-get update; " + install + " --download-only");
-            Files.writeString(web.file("/etc/resolv.conf"), resolver);
-            SystemdHost.run(
-                    "env",
-                    "DEB_ARCHITECTURE=all",
-                    ClusterTest.checkout() + "/packaging/build-deb",
-                    web.file("/").toString());
+            web.download(blocks(steps.element()).lines().findFirst().orElseThrow());
+            Packages.DEB.copyTo(web);
             web.control("up");
+            web.removeJava();
             web.receivePages();
             web.sh("systemctl set-environment GOSSAMER_JAVA_OPTS=" + Kernel.USUAL);
 
@@ -84,14 +74,12 @@ class TutorialIT {
     void withCompose() throws IOException {
         read("On a host");
         steps.removeIf(step -> !step.startsWith("Install Gossamer"));
+        steps.add(steps.remove().split("You have told it nothing")[0]);
         read("With Compose");
         try (DockerHost docker = DockerHost.boot(ClusterTest.checkout(), work.resolve("web-1"), 1)) {
             host = docker.system();
-            SystemdHost.run(
-                    "env",
-                    "DEB_ARCHITECTURE=all",
-                    ClusterTest.checkout() + "/packaging/build-deb",
-                    host.file("/").toString());
+            Packages.DEB.copyTo(host);
+            host.removeJava();
             host.receivePages();
             host.sh("systemctl set-environment GOSSAMER_JAVA_OPTS=" + Kernel.USUAL);
 
@@ -101,6 +89,7 @@ class TutorialIT {
             awaitQuotedPage(120);
             follow("Repair the container");
             awaitResolution();
+            Uninstall.stopAndClean(host, true);
         }
         assertThat(steps).isEmpty();
     }

@@ -6,6 +6,7 @@ import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.security.SecurityConfig;
+import io.gossamer.core.tls.HostAuthorities;
 import io.gossamer.core.tls.LocalCredential;
 import io.gossamer.core.tls.Pem;
 import io.gossamer.core.tls.TlsNames;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
@@ -168,8 +170,11 @@ public record ClientCredentials(
         Metadata headers = new Metadata();
         token.ifPresent(bearer -> headers.put(AUTHORIZATION, "Bearer " + bearer));
         try {
+            if (authorities.isEmpty()) {
+                tls.trustManager(HostAuthorities.unless(null));
+            }
             return channel.sslContext(tls.build()).intercept(MetadataUtils.newAttachHeadersInterceptor(headers));
-        } catch (SSLException unusable) {
+        } catch (SSLException | GeneralSecurityException unusable) {
             throw Status.UNAVAILABLE.withCause(unusable).asRuntimeException();
         }
     }

@@ -1,7 +1,5 @@
 package io.gossamer.core.os;
 
-import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +19,6 @@ import java.util.List;
 public final class MappedPages {
     private static final Path SMAPS = Path.of("/proc/self/smaps");
 
-    /** madvise(2): drops the pages from this process; the next access reads the file. */
-    private static final int MADV_DONTNEED = 4;
-
-    /** The same, since Linux 6.1: moves what lies in small pages into large ones, whatever the system's policy for new memory is. */
-    private static final int MADV_COLLAPSE = 25;
-
     /** Calls before the first look. Between looks lie as many as were before them, up to so many. */
     private static final int FIRST_LOOK = 2;
 
@@ -39,17 +31,6 @@ public final class MappedPages {
     private int calls;
     private int nextLook = FIRST_LOOK;
 
-    /** The C library's own function; loading fails with a LinkageError where JNA has no library for this host. */
-    private static final class LibC {
-        static {
-            Native.register(LibC.class, NativeLibrary.getProcess());
-        }
-
-        private LibC() {}
-
-        static native int madvise(long address, long length, int advice);
-    }
-
     /** Bytes of files that were let go, and of compiled methods that lie in large pages now. */
     record Tended(long releasedBytes, long gatheredBytes) {}
 
@@ -60,7 +41,7 @@ public final class MappedPages {
      */
     public void tend() throws IOException {
         if (++calls < nextLook) {
-            files.forEach(file -> advise(file, MADV_DONTNEED));
+            files.forEach(file -> advise(file, Advice.DONTNEED));
             return;
         }
         nextLook = calls + Math.min(calls, APART_MAX);
@@ -72,31 +53,26 @@ public final class MappedPages {
         files.clear();
         long released = 0;
         long gathered = 0;
-        if (isAvailable()) {
-            for (Mapping mapping : Mapping.parse(Files.readAllLines(SMAPS))) {
-                // Only what is wholly as in its file: of the rest the copies that were written to would be lost.
-                if (mapping.isUntouchedFile() && advise(mapping, MADV_DONTNEED)) {
-                    released += mapping.residentBytes();
-                    if (mapping.end() - mapping.start() >= KEPT_BYTES_MIN) {
-                        files.add(mapping);
-                    }
-                } else if (mapping.isCompiledCode() && advise(mapping, MADV_COLLAPSE)) {
-                    gathered += mapping.residentBytes();
+        for (Mapping mapping : mappings()) {
+            // Only what is wholly as in its file: of the rest the copies that were written to would be lost.
+            if (mapping.isUntouchedFile() && advise(mapping, Advice.DONTNEED)) {
+                released += mapping.residentBytes();
+                if (mapping.end() - mapping.start() >= KEPT_BYTES_MIN) {
+                    files.add(mapping);
                 }
+            } else if (mapping.isCompiledCode() && advise(mapping, Advice.COLLAPSE)) {
+                gathered += mapping.residentBytes();
             }
         }
         return new Tended(released, gathered);
     }
 
-    private static boolean isAvailable() {
-        try {
-            return Files.isReadable(SMAPS) && Native.POINTER_SIZE == 8 && LibC.madvise(0, 0, MADV_DONTNEED) == 0;
-        } catch (LinkageError noJna) {
-            return false;
-        }
+    /** Empty where no advice can be given. */
+    static List<Mapping> mappings() throws IOException {
+        return Files.isReadable(SMAPS) && Advice.isAvailable() ? Mapping.parse(Files.readAllLines(SMAPS)) : List.of();
     }
 
-    private static boolean advise(Mapping mapping, int advice) {
-        return LibC.madvise(mapping.start(), mapping.end() - mapping.start(), advice) == 0;
+    private static boolean advise(Mapping mapping, Advice advice) {
+        return advice.give(mapping.start(), mapping.end());
     }
 }

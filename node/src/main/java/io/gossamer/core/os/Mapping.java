@@ -22,10 +22,12 @@ import java.util.regex.Pattern;
  * @param path empty for memory that no file backs
  * @param residentBytes of it in memory and mapped by this process
  * @param ownBytes what exists in this process only: written to, or swapped out since
+ * @param sharedBytes what other processes map too
  */
-record Mapping(long start, long end, String permissions, String path, long residentBytes, long ownBytes) {
+record Mapping(
+        long start, long end, String permissions, String path, long residentBytes, long ownBytes, long sharedBytes) {
     private static final int LARGE_PAGE_BYTES = 2 << 20;
-    private static final Set<String> FIGURES = Set.of("Rss", "Anonymous", "Private_Dirty", "Swap");
+    private static final Set<String> FIGURES = Set.of("Rss", "Shared_Clean", "Anonymous", "Private_Dirty", "Swap");
     private static final Pattern HEAD =
             Pattern.compile("([0-9a-f]{1,16})-([0-9a-f]{1,16}) (\\S{4}) \\S+ \\S+ \\d+ *(.*)");
     private static final Pattern KILOBYTES = Pattern.compile("(\\w+): +(\\d{1,15}) kB");
@@ -35,7 +37,7 @@ record Mapping(long start, long end, String permissions, String path, long resid
         List<Mapping> mappings = new ArrayList<>();
         Mapping open = null;
         for (String line : smaps) {
-            // Of the two dozen lines below each head four count, and thousands go by in each look.
+            // Of the two dozen lines below each head five count, and thousands go by in each look.
             if (!line.isEmpty() && line.charAt(0) >= 'A' && line.charAt(0) <= 'Z') {
                 if (open != null && FIGURES.contains(line.substring(0, Math.max(0, line.indexOf(':'))))) {
                     open = open.with(KILOBYTES.matcher(line));
@@ -53,6 +55,7 @@ record Mapping(long start, long end, String permissions, String path, long resid
                         head.group(3),
                         head.group(4),
                         0,
+                        0,
                         0);
             }
         }
@@ -68,9 +71,10 @@ record Mapping(long start, long end, String permissions, String path, long resid
         }
         long bytes = Long.parseLong(figure.group(2)) * 1024;
         return switch (figure.group(1)) {
-            case "Rss" -> new Mapping(start, end, permissions, path, bytes, ownBytes);
+            case "Rss" -> new Mapping(start, end, permissions, path, bytes, ownBytes, sharedBytes);
+            case "Shared_Clean" -> new Mapping(start, end, permissions, path, residentBytes, ownBytes, bytes);
             case "Anonymous", "Private_Dirty", "Swap" ->
-                new Mapping(start, end, permissions, path, residentBytes, ownBytes + bytes);
+                new Mapping(start, end, permissions, path, residentBytes, ownBytes + bytes, sharedBytes);
             default -> this;
         };
     }
@@ -82,6 +86,11 @@ record Mapping(long start, long end, String permissions, String path, long resid
     boolean isUntouchedFile() {
         boolean isCode = path.endsWith(".so") || path.contains(".so.") || path.endsWith(".jsa");
         return isCode && permissions.startsWith("r-") && ownBytes == 0;
+    }
+
+    /** The read-only part of a class archive that no other process uses. */
+    boolean isUnsharedArchive() {
+        return path.endsWith(".jsa") && isUntouchedFile() && sharedBytes == 0;
     }
 
     /** Where the virtual machine keeps compiled methods: nothing else is written to and run, and of a large page's size. */

@@ -1,5 +1,6 @@
 package io.gossamer.core.outbound;
 
+import io.gossamer.core.tls.HostAuthorities;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -29,18 +30,12 @@ record Authorities(X509ExtendedTrustManager validator, List<X509Certificate> roo
     }
 
     static Authorities of(List<Certificate> certificates) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        for (Certificate certificate : certificates) {
-            store.setCertificateEntry("ca" + store.size(), certificate);
-        }
-        return from(store);
+        return from(HostAuthorities.storeOf(certificates));
     }
 
     private static Authorities from(@Nullable KeyStore store) {
         try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
+            TrustManagerFactory factory = HostAuthorities.unless(store);
             X509ExtendedTrustManager validator = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
             return new Authorities(validator, List.of(validator.getAcceptedIssuers()));
         } catch (GeneralSecurityException unusable) {

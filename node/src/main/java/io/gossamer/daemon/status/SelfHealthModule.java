@@ -6,6 +6,7 @@ import io.gossamer.core.events.Topic;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.ColdArchive;
 import io.gossamer.core.os.HeapTrimmer;
 import io.gossamer.core.os.MappedPages;
 import io.gossamer.core.os.Niceness;
@@ -23,6 +24,8 @@ public final class SelfHealthModule implements NodeModule {
     private static final Logger LOG = LoggerFactory.getLogger(SelfHealthModule.class);
     private static final Duration DISK_PERIOD = Duration.ofSeconds(5);
     private static final Duration PAGES_PERIOD = Duration.ofSeconds(30);
+    private static final Duration EVICTION_DELAY = Duration.ofSeconds(70);
+    private static final Duration EVICTION_PERIOD = Duration.ofSeconds(3);
 
     private final NodeContext context;
     private final ReplicationModule replication;
@@ -53,6 +56,7 @@ public final class SelfHealthModule implements NodeModule {
                 .map(heap -> new HeapTrimmer(heap, context.clock()::monotonicNanos))
                 .ifPresent(trimmer -> scheduler.every(PAGES_PERIOD, "heap trim", trimmer::check));
         scheduler.every(PAGES_PERIOD, "page release", this::tendPages);
+        scheduler.after(scheduler.files(), EVICTION_DELAY, "archive eviction", this::evictArchive);
         scheduler.every(scheduler.files(), DISK_PERIOD, "disk check", this::watchSelf);
     }
 
@@ -64,6 +68,21 @@ public final class SelfHealthModule implements NodeModule {
                         context.self(),
                         context.disk().refresh(),
                         context.clock().monotonicNanos());
+    }
+
+    private void evictArchive() {
+        try {
+            evict(ColdArchive.find());
+        } catch (IOException unknown) {
+            LOG.debug("Failed to find the class archive's pages: {}", unknown.getMessage());
+        }
+    }
+
+    private void evict(ColdArchive archive) {
+        if (archive.evictNext()) {
+            Scheduler scheduler = context.scheduler();
+            scheduler.after(scheduler.files(), EVICTION_PERIOD, "archive eviction", () -> evict(archive));
+        }
     }
 
     private void tendPages() {

@@ -2,19 +2,19 @@ package io.gossamer.notify.receiver;
 
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.core.outbound.ClientTls;
+import io.gossamer.core.tls.HostAuthorities;
 import io.gossamer.core.tls.Pem;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The authorities that a receiver trusts: those of its {@code ca_file}, or else the JVM's. */
+/** The authorities that a receiver trusts: those of its {@code ca_file}, or else the host's. */
 public final class TrustedCas {
     private final ClientTls http;
     private final @Nullable KeyStore store;
@@ -32,12 +32,7 @@ public final class TrustedCas {
         try {
             String pem = TextFiles.read(file.get()).strip() + "\n";
             ClientTls http = ClientTls.of(pem, "", "", true);
-            KeyStore store = KeyStore.getInstance("JKS");
-            store.load(null, null);
-            for (Certificate certificate : Pem.certificates(file.get())) {
-                store.setCertificateEntry("ca" + store.size(), certificate);
-            }
-            return new TrustedCas(http, store);
+            return new TrustedCas(http, HostAuthorities.storeOf(Pem.certificates(file.get())));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
             throw settings.values()
                     .error(ReceiverSettings.CA_FILE, "cannot read " + file.get() + ": " + unusable.getMessage());
@@ -50,8 +45,7 @@ public final class TrustedCas {
 
     /** For protocols on blocking sockets. */
     public SSLContext context() throws GeneralSecurityException {
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
+        TrustManagerFactory trust = HostAuthorities.unless(store);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
         return context;

@@ -36,8 +36,9 @@ class MappedPagesTest {
                 """);
         assertThat(mappings)
                 .containsExactly(
-                        new Mapping(0x801daa000L, 0x8047ad000L, "r--p", "/var/cache/a b/agent.jsa", 35_532L * 1024, 0),
-                        new Mapping(0x7f00aa000L, 0x7f00ab000L, "rw-p", "", 4_096, 4_096));
+                        new Mapping(
+                                0x801daa000L, 0x8047ad000L, "r--p", "/var/cache/a b/agent.jsa", 35_532L * 1024, 0, 0),
+                        new Mapping(0x7f00aa000L, 0x7f00ab000L, "rw-p", "", 4_096, 4_096, 0));
     }
 
     @Test
@@ -45,6 +46,20 @@ class MappedPagesTest {
         assertThat(mayGo("r-xp", "/usr/lib/jvm/libjvm.so", "Rss: 9208 kB")).isTrue();
         assertThat(mayGo("r--p", "/usr/lib/libstdc++.so.6.0.30", "Rss: 784 kB")).isTrue();
         assertThat(mayGo("r--p", "/var/cache/agent.jsa", "Rss: 784 kB")).isTrue();
+    }
+
+    @Test
+    void onlyACleanArchiveThatNoOtherProcessUsesIsEvicted() {
+        assertThat(parse("""
+                1000-2000 r--p 0 fe:00 1 /own.jsa
+                2000-3000 r--p 0 fe:00 2 /shared.jsa
+                Shared_Clean: 4 kB
+                3000-4000 rw-p 0 fe:00 3 /writable.jsa
+                4000-5000 r-xp 0 fe:00 4 /libjvm.so
+                """))
+                .filteredOn(Mapping::isUnsharedArchive)
+                .extracting(Mapping::path)
+                .containsExactly("/own.jsa");
     }
 
     @Test

@@ -1,0 +1,161 @@
+package io.gossamer.cluster.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Needs;
+import io.gossamer.cluster.PreviousRelease;
+import io.gossamer.cluster.environment.NeedsRoot;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs, upgrades and removes the packages under a real systemd, as the manual says. */
+@NullMarked
+@Tag("soak")
+@NeedsRoot
+@Timeout(900)
+class InstallationIT {
+    private static final String PACKAGED = "/usr/lib/gossamer";
+    private static final String START = """
+            printf 'GOSSAMER_CDS=off\\nGOSSAMER_MEMORY=small\\n' >/etc/default/gossamer
+            gossamer init --service --set host.watch=false
+            """;
+
+    private SystemdHost host;
+
+    @BeforeEach
+    void createHost(@TempDir Path work) throws IOException {
+        Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
+        Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
+        host = SystemdHost.create(ClusterTest.checkout(), work.resolve("web-1"));
+    }
+
+    @AfterEach
+    void removeHost() throws IOException {
+        if (host != null) {
+            try (SystemdHost closing = host) {
+                System.out.println(closing.sh("journalctl -n 30 -u gossamer"));
+            }
+        }
+    }
+
+    /** Debian's rpm knows no installed package, so it cannot check the dependencies. */
+    @Test
+    void theRpmNeedsNoJava() throws IOException {
+        String tools = "apt-get install -y --no-install-recommends rpm python3-aiosmtpd openssl ca-certificates";
+        host.download(tools);
+        Packages.RPM.copyTo(host);
+        host.control("up");
+        host.sh(tools);
+        host.removeJava();
+        serveWithPrivateAuthority();
+
+        assertThat(host.sh("rpm -i --nodeps *.rpm")).contains("gossamer init --service");
+        startAndRecord();
+        host.sh("rpm -U --force --nodeps *.rpm; systemctl is-enabled gossamer");
+        awaitRecordFrom(PACKAGED);
+        useTheRuntimesModules();
+
+        Uninstall.stopAndClean(host, false);
+        host.sh("rpm -e gossamer");
+        assertThat(host.file(PACKAGED)).doesNotExist();
+        assertThat(host.file("/etc/gossamer/gossamer.yaml")).exists();
+    }
+
+    @Test
+    void theLastReleasesDebUpgrades() throws IOException {
+        SystemdHost.run("sh", "-ec", LastDeb.script(host.file("/old")));
+        Packages.DEB.copyTo(host);
+        host.control("up");
+        host.sh("apt-get install -y /old/*.deb");
+        startAndRecord();
+
+        host.sh("apt-get install -y ./*.deb");
+        host.removeJava();
+        awaitRecordFrom(PACKAGED);
+
+        Uninstall.stopAndClean(host, false);
+        host.sh("apt purge -y gossamer");
+        assertThat(host.file(PACKAGED)).doesNotExist();
+        assertThat(host.file("/etc/gossamer")).doesNotExist();
+    }
+
+    @Test
+    void theLastReleasesTarballUpgradesToTheTarballAndThenToTheDeb() throws IOException {
+        SystemdHost.run(
+                "cp",
+                "-a",
+                PreviousRelease.V0_5.home().toString(),
+                host.file("/opt/gossamer-old").toString());
+        Packages.TARBALL.copyTo(host);
+        Packages.DEB.copyTo(host);
+        host.control("up");
+        host.sh("ln -s /opt/gossamer-old /opt/gossamer; ln -s /opt/gossamer/bin/gossamer /usr/local/bin");
+        startAndRecord();
+
+        host.sh("tar -xzf *.tar.gz -C /opt; ln -sfn /opt/gossamer-[0-9]* /opt/gossamer; systemctl restart gossamer");
+        host.removeJava();
+        awaitRecordFrom(host.sh("realpath /opt/gossamer"));
+
+        assertThat(host.sh("apt-get install -y ./*.deb; rm -r /opt/gossamer*"))
+                .contains("now starts /usr/bin/gossamer");
+        awaitRecordFrom(PACKAGED);
+
+        Uninstall.stopAndClean(host, false);
+        host.sh(
+                "apt purge -y gossamer; rm /etc/systemd/system/gossamer* /usr/local/bin/gossamer; systemctl daemon-reload");
+        assertThat(host.sh("systemctl list-unit-files")).doesNotContain("gossamer");
+    }
+
+    private void startAndRecord() throws IOException {
+        host.sh(START);
+        host.await(
+                120,
+                "curl -fs localhost:7405/readyz && gossamer changes add --service ledger --to 1 && echo added",
+                "added");
+    }
+
+    private void awaitRecordFrom(String home) throws IOException {
+        host.await(120, "gossamer changes", "ledger");
+        assertThat(host.sh("readlink /proc/$(systemctl show -P MainPID gossamer)/exe"))
+                .isEqualTo(home + "/runtime/bin/java");
+    }
+
+    /** Serves HTTPS and SMTP with a certificate that only this host trusts. */
+    private void serveWithPrivateAuthority() throws IOException {
+        host.sh("""
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost \\
+                  -addext subjectAltName=DNS:localhost -keyout /srv/key -out /srv/own.crt
+                cp /srv/own.crt /usr/local/share/ca-certificates
+                update-ca-certificates
+                printf 'HTTP/1.0 200 OK\\r\\nContent-Length: 0\\r\\n\\r\\n' >/health
+                systemd-run openssl s_server -HTTP -accept 127.0.0.1:8443 -cert /srv/own.crt -key /srv/key
+                systemd-run --unit mail python3 -u -m aiosmtpd -n -l 127.0.0.1:2525 --tlscert /srv/own.crt --tlskey /srv/key
+                """);
+    }
+
+    private void useTheRuntimesModules() throws IOException {
+        host.sh("""
+                gossamer targets test https://localhost:8443/health
+                gossamer status --wait || [ $? = 1 ]
+                echo 'alerting: {receivers: [{name: ops, type: email, smtp: "smtp://localhost:2525", from: mesh@example.org, to: [ops@example.org]}]}' |
+                  gossamer config apply -
+                gossamer receivers test ops
+                """);
+        host.await(30, "journalctl -u mail", "Subject:");
+        assertThat(host.sh("gossamer report --since 1h --out report.pdf; head -c 4 report.pdf"))
+                .endsWith("%PDF");
+        assertThat(host.sh("GOSSAMER_JAVA_OPTS=-XX:StartFlightRecording=filename=cli.jfr gossamer version; " + PACKAGED
+                        + "/runtime/bin/jfr summary cli.jfr"))
+                .contains("jdk.ExecutionSample");
+        host.sh("GOSSAMER_CACHE_DIR=/srv/cache GOSSAMER_CDS=train gossamer agent; ls /srv/cache/agent-*.jsa");
+    }
+}
