@@ -1,5 +1,6 @@
 package io.gossamer.bench.life;
 
+import io.gossamer.cluster.platform.Packages;
 import com.google.common.io.Closer;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.platform.DockerHost;
@@ -14,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Three private Docker hosts, each with the service that {@code init} sets up and a {@link ChurningLoad}. */
+/** Three private Docker hosts, each with the Debian package, the service that {@code init} sets up and a {@link ChurningLoad}. */
 final class LoadedMesh implements AutoCloseable {
     private static final int HOSTS = 3;
 
@@ -62,11 +63,16 @@ final class LoadedMesh implements AutoCloseable {
             host.sh(join.replace(
                     "gossamer init", "gossamer init --advertise 10.77.0." + hosts.size() + " " + settings));
         }
+        for (SystemdHost host : hosts) {
+            // Only a daemon's first start is without its class archive.
+            host.await(600, "ls /var/cache/gossamer/", ".jsa.size");
+            host.sh("systemctl restart gossamer");
+        }
         first.await(180, "gossamer status", "voters 3/3");
         token = first.sh("gossamer token create bench --role reader 2>/dev/null");
         for (SystemdHost host : hosts) {
             host.sh(
-                    "systemd-run --unit load java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '/opt/classes:/opt/gossamer/lib/*' %s %d %d"
+                    "systemd-run --unit load java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '/opt/classes:/usr/lib/gossamer/lib/*' %s %d %d"
                             .formatted(
                                     ChurningLoad.class.getName(),
                                     hosts.indexOf(host),
@@ -86,13 +92,9 @@ final class LoadedMesh implements AutoCloseable {
                 .system();
         closer.register(host::close);
         hosts.add(host);
-        SystemdHost.run(
-                "cp",
-                "-a",
-                checkout + "/node/target/gossamer",
-                checkout + "/cluster-tests/target/classes",
-                host.file("/opt").toString());
-        host.sh("ln -s /opt/gossamer/bin/gossamer /usr/local/bin; echo GOSSAMER_CDS=off >/etc/default/gossamer");
+        SystemdHost.run("cp", "-a", checkout + "/cluster-tests/target/classes", host.file("/opt").toString());
+        Packages.DEB.copyTo(host);
+        host.sh("dpkg --force-unsafe-io -i /*.deb");
         return host;
     }
 
