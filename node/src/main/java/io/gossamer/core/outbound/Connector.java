@@ -11,6 +11,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.proxy.ProxyHandler;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
@@ -166,7 +167,7 @@ public final class Connector implements AutoCloseable {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        channel.pipeline().addLast(handlers).addLast(TAIL, new CloseOnError());
+                        channel.pipeline().addLast(handlers).addLast(TAIL, new CloseAtEnd());
                     }
                 })
                 .connect(remote);
@@ -200,8 +201,17 @@ public final class Connector implements AutoCloseable {
         return done;
     }
 
-    /** Errors reach the caller through futures; this keeps them out of the log. */
-    private static final class CloseOnError extends ChannelInboundHandlerAdapter {
+    private static final class CloseAtEnd extends ChannelInboundHandlerAdapter {
+        /** A server that ends TLS may keep TCP open until we do the same. The task runs after the data that came with the alert. */
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof SslCloseCompletionEvent) {
+                context.executor().execute(context::close);
+            }
+            context.fireUserEventTriggered(event);
+        }
+
+        /** Errors reach the caller through futures; this keeps them out of the log. */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             context.close();

@@ -26,6 +26,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -202,6 +203,24 @@ class ProbesOnLoopbackTest {
             assertThat(days).isBetween(8L, 9L);
         } finally {
             server.stop(0);
+        }
+    }
+
+    @Test
+    void aBodyWithoutALengthEndsWithTlsWhileTcpStaysOpen(@TempDir Path directory) throws Exception {
+        SSLContext tls = selfSigned(directory);
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(20_000);
+            meter.use(List.of(target("https://127.0.0.1:" + server.getLocalPort()).toBuilder()
+                    .setAnyCertificate(true)
+                    .build()));
+            try (Socket tcp = server.accept();
+                    Socket secure = tls.getSocketFactory().createSocket(tcp, null, false)) {
+                assertThat(secure.getInputStream().read(new byte[1024])).isPositive();
+                secure.getOutputStream().write("HTTP/1.0 200 OK\r\n\r\nhello".getBytes(StandardCharsets.UTF_8));
+                secure.shutdownOutput();
+                answers(changes.poll(WAIT_SECONDS, TimeUnit.SECONDS));
+            }
         }
     }
 
