@@ -120,6 +120,11 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
     }
 
     @Override
+    public boolean requiresTls() {
+        return isEnforced();
+    }
+
+    @Override
     public boolean acceptsPlaintextRaft(InetAddress source) {
         return loggedIfRefused(!isEnforced() && addresses.isMember(source), source);
     }

@@ -22,6 +22,11 @@ public interface RaftSecurity {
     /** Reports whether the running Raft server dials with TLS; empty when none runs. */
     default void onRaftTransport(Optional<Boolean> tls) {}
 
+    /** Whether plaintext is refused from everywhere. */
+    default boolean requiresTls() {
+        return false;
+    }
+
     default boolean acceptsPlaintextRaft(InetAddress source) {
         return true;
     }

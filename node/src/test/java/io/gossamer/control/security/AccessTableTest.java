@@ -259,7 +259,7 @@ class AccessTableTest {
                         Map.of());
                 TestClient member = new TestClient(ports, ports.raft(), certified(authority), Map.of())) {
             assertThat(List.of(plaintext.grpc(vote), anonymous.grpc(vote), foreign.grpc(vote), member.grpc(vote)))
-                    .containsExactly("403", "closed", "closed", "yes");
+                    .containsExactly("closed", "closed", "closed", "yes");
             assertThat(member.grpc(named("ratis.grpc.AdminProtocolService/setConfiguration")))
                     .isEqualTo("403");
         }

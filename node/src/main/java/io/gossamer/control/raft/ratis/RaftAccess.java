@@ -32,7 +32,7 @@ final class RaftAccess implements ServerInterceptor {
     static Parameters secure(Parameters parameters, RaftSecurity security, boolean dialTls) {
         GrpcServices.Customizer others = GrpcConfigKeys.Server.servicesCustomizer(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
-            security.tls().ifPresent(tls -> server.protocolNegotiator(new RaftNegotiator(tls)));
+            security.tls().ifPresent(tls -> server.protocolNegotiator(new RaftNegotiator(tls, security)));
             return others.customize(server, types).intercept(new RaftAccess(security));
         });
         if (dialTls) {

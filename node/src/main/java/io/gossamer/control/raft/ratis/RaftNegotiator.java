@@ -1,6 +1,8 @@
 package io.gossamer.control.raft.ratis;
 
 import io.gossamer.core.tls.NodeTls;
+import io.gossamer.core.tls.RaftSecurity;
+import java.net.InetSocketAddress;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -23,10 +25,12 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
  */
 final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
     private final NodeTls tls;
+    private final RaftSecurity security;
     private NodeTls.Material builtFor;
     private SslContext serverContext;
 
-    RaftNegotiator(NodeTls tls) {
+    RaftNegotiator(NodeTls tls, RaftSecurity security) {
+        this.security = security;
         this.tls = tls;
     }
 
@@ -69,6 +73,11 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             public void channelRead(ChannelHandlerContext context, Object bytes) {
                 ByteBuf first = (ByteBuf) bytes;
                 boolean secure = first.getByte(first.readerIndex()) == NodeTls.HANDSHAKE_RECORD;
+                if (!secure && refusesPlaintext(context.channel())) {
+                    first.release();
+                    context.close();
+                    return;
+                }
                 InternalProtocolNegotiator.ProtocolNegotiator chosen = secure
                         ? InternalProtocolNegotiators.serverTls(serverContext())
                         : InternalProtocolNegotiators.serverPlaintext();
@@ -79,6 +88,16 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                 context.pipeline().remove(this);
             }
         };
+    }
+
+    /**
+     * Keeps strangers away from the HTTP/2 parser of Ratis's own Netty, which we cannot update. Until TLS is required, an unknown address
+     * may be a new member's, so only its calls are refused, and it need not reconnect.
+     */
+    private boolean refusesPlaintext(Channel channel) {
+        return security.requiresTls()
+                && channel.remoteAddress() instanceof InetSocketAddress source
+                && !security.acceptsPlaintextRaft(source.getAddress());
     }
 
     private void closeWhenUntrusted(Channel channel) {
