@@ -199,8 +199,11 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     }
 
     private boolean isNameServer() {
-        return fault.culprit().port() == Product.DNS_PORT
-                || scene.topology.serversAt(Product.DNS_PORT).contains(fault.culprit());
+        Entity culprit = fault.culprit();
+        boolean isCaller = scene.topology.resolve(fault.proof().entity()).contains(culprit);
+        return !isCaller
+                && (culprit.port() == Product.DNS_PORT
+                        || scene.topology.serversAt(Product.DNS_PORT).contains(culprit));
     }
 
     private String caller() {

@@ -40,6 +40,9 @@ public final class SocketSource implements Source {
 
     private static final long EDGE_MILLIS = Duration.ofHours(6).toMillis();
     private static final long ESTABLISHED_MILLIS = Duration.ofMinutes(2).toMillis();
+    /** From here on, Linux hands out ports to programs that ask for any. */
+    private static final int RANDOM_PORT_MIN = 32_768;
+
     private static final int EDGES_MAX = 2_000;
     private static final double RISE_FACTOR = 2;
     private static final double BUSY_CORES_MIN = 0.7;
@@ -67,6 +70,9 @@ public final class SocketSource implements Source {
     /** When each last held, the longest ago first. */
     private final Map<Relation, Long> relations = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** For each listener on a random port, when its program started, or else when it was first seen. */
+    private final Map<Relation, Long> randomPortsMillis = new HashMap<>();
+
     public SocketSource(String node) {
         this.node = node;
         resends = new Resends(node);
@@ -93,9 +99,14 @@ public final class SocketSource implements Source {
             if (!instance.getService().isEmpty()) {
                 relations.put(new Relation(entity, Edge.Kind.INSTANCE_OF, Entity.service(instance.getService())), now);
             }
-            instance.getListenersList()
-                    .forEach(listener ->
-                            relations.put(new Relation(entity, Edge.Kind.LISTENS_ON, endpoint(listener)), now));
+            for (SocketSample.Listener listener : instance.getListenersList()) {
+                Relation listens = new Relation(entity, Edge.Kind.LISTENS_ON, endpoint(listener));
+                relations.put(listens, now);
+                if (listener.getPort() >= RANDOM_PORT_MIN) {
+                    randomPortsMillis.putIfAbsent(
+                            listens, instance.getStartedMillis() > 0 ? instance.getStartedMillis() : now);
+                }
+            }
         }
         sample.getFlowsList().forEach(flow -> callers(flow).stream()
                 // All containers share a name server, which does not make them one application.
@@ -106,6 +117,7 @@ public final class SocketSource implements Source {
         relations
                 .values()
                 .removeIf(millis -> relations.size() > EDGES_MAX || now - millis > EDGE_MILLIS || millis > now);
+        randomPortsMillis.keySet().retainAll(relations.keySet());
     }
 
     /**
@@ -195,7 +207,9 @@ public final class SocketSource implements Source {
                 }));
         Map<Entity, Long> stopped = new LinkedHashMap<>();
         relations.forEach((relation, millis) -> {
-            if (relation.kind() == Edge.Kind.LISTENS_ON && !open.contains(relation.to())) {
+            if (relation.kind() == Edge.Kind.LISTENS_ON
+                    && !open.contains(relation.to())
+                    && !wasBrief(relation, millis)) {
                 if (listening.contains(relation.from().name())) {
                     facts.add(Observation.of(relation.from(), Observation.Kind.CLOSED, millis, latest.getAtMillis())
                             .measuring(1 + restarts.of(relation.from().name()), 0)
@@ -213,6 +227,12 @@ public final class SocketSource implements Source {
         stopped.forEach((instance, millis) ->
                 facts.add(Observation.of(instance, Observation.Kind.STOPPED, millis, latest.getAtMillis())
                         .measuring(1 + restarts.of(instance.name()), 0)));
+    }
+
+    /** A job or a test that listens on a random port for a moment is no server. */
+    private boolean wasBrief(Relation listens, long lastMillis) {
+        Long since = randomPortsMillis.get(listens);
+        return since != null && lastMillis - since < ESTABLISHED_MILLIS;
     }
 
     /** A container or a Service that is made again may get another address for the same port. */

@@ -23,7 +23,7 @@ final class ProcessEntry {
     int uid;
     Scope scope = Scope.of("/", 0);
     boolean gone;
-    /** A kernel thread, or a process outside the control group that stands for this host. */
+    /** A kernel thread, the writer of a class archive, or a process outside the control group that stands for this host. */
     boolean foreign;
     /** Whether its command, user and group were read late enough to be final. */
     boolean settled;

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The processes of this host, from files of /proc that any user may read. It never opens {@code environ}, and keeps no argument. For one thread. */
 final class ProcessTable {
+    /** The start script marks the JVM that writes a class archive. It takes all idle CPU time, listens and ends, none of which is trouble. */
+    private static final String TRAINER_OPTION = "\0-Dgossamer.trainer\0";
+
     static final int PROCESSES_MAX = 32_768;
     static final int TICKS_PER_SECOND = 100;
 
@@ -208,13 +211,15 @@ final class ProcessTable {
             process.uid = (int) ProcFiles.numberAfter(proc.text(process.pid + "/status"), "Uid:")
                     .orElse(0);
             process.scope = scope(proc.text(process.pid + "/cgroup"));
-            process.application = Product.isRuntime(process.command)
-                    ? ApplicationName.of(new String(proc.buffer(), 0, proc.readShort(process.pid + "/cmdline"), UTF_8))
+            String arguments = Product.isRuntime(process.command)
+                    ? new String(proc.buffer(), 0, proc.readShort(process.pid + "/cmdline"), UTF_8)
                     : "";
+            process.application = arguments.isEmpty() ? "" : ApplicationName.of(arguments);
             process.published = process.command.equals(DockerPorts.PROXY)
                     ? DockerPorts.ofProxy(proc.text(process.pid + "/cmdline"))
                     : Optional.empty();
-            process.foreign = !hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup);
+            process.foreign = arguments.contains(TRAINER_OPTION)
+                    || (!hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup));
         }
     }
 

@@ -80,6 +80,15 @@ class ContainerFaultsTest {
     }
 
     @Test
+    void aCallerThatServesDnsIsNotItsOwnResolver() {
+        facts.add(APP, Edge.Kind.LISTENS_ON, Entity.endpoint("n1", "172.18.0.3", 53), NOW);
+        assertThat(causeOf(
+                        seen(APP, Kind.UNRESOLVED, "no such host").pointingAt(Entity.endpoint("n1", "db", 0)),
+                        seen(APP, Kind.CHANGED, "it was recreated")))
+                .isEqualTo("shop/app on n1 cannot resolve the DNS name db; it was recreated");
+    }
+
+    @Test
     void aCrashWithoutItsDatabaseIsAnEffect() {
         assertThat(causeOf(seen(APP, Kind.CRASHED, "shop/app crashed"), seen(APP, Kind.KILLED, "its probe failed")))
                 .isEqualTo("shop/app on n1 went down; its probe failed");

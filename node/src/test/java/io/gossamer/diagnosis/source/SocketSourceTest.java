@@ -84,6 +84,17 @@ class SocketSourceTest {
         assertThat(topology.instancesOn("n1")).containsExactly(Entity.instance("n1", "cache"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"43519, 580000, 0", "43519, 0, 0", "50051, 1, 1", "8080, 580000, 1"})
+    void aBriefListenerOnARandomPortIsNoServerThatStopped(int port, long startedMillis, int stops) {
+        SocketSample.Builder sample = servers(590_000, "java@::").toBuilder();
+        sample.getInstancesBuilder(0)
+                .setStartedMillis(startedMillis)
+                .getListenersBuilder(0)
+                .setPort(port);
+        assertThat(stopped(after(sample.build(), servers(605_000)))).hasSize(stops);
+    }
+
     @Test
     void aRenamedProgramStopsUnderItsLatestName() {
         assertThat(stopped(after(servers(10_000, "java@::"), servers(20_000, "orders@::"), servers(605_000))))

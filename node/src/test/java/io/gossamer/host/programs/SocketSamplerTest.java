@@ -100,6 +100,19 @@ class SocketSamplerTest {
     }
 
     @Test
+    void theWriterOfTheClassArchiveIsNoProgram() throws IOException {
+        host.server(100, "java", 100, 43_519);
+        host.write("100/cmdline", "java\0-Dgossamer.trainer\0-Xmx512m\0");
+        host.server(200, "nginx", 200, 80);
+        host.pass(20);
+
+        assertThat(sample(host.sampler(Pods.NONE, limits), 0, 1, 0).getInstancesList())
+                .map(SocketSample.Instance::getName)
+                .contains("nginx")
+                .doesNotContain("java");
+    }
+
+    @Test
     void aContainerStillListensWhenItsClientsHaveLeft() throws IOException {
         host.process(600, "redis-server", 999, "/docker/" + "a".repeat(64));
         host.write("600/net/tcp", LISTENER + CLIENT);
