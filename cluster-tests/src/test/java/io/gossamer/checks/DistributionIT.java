@@ -268,6 +268,23 @@ class DistributionIT {
     }
 
     @Test
+    void warnsOfAWrongJavaHomeAndTakesTheCollectorOfTheEnvironment() throws Exception {
+        Outcome outcome = run(
+                Map.of(
+                        "JAVA_HOME",
+                        "/no/java",
+                        "JAVA_TOOL_OPTIONS",
+                        "-XX:+UseG1GC",
+                        "GOSSAMER_CDS",
+                        "off",
+                        "PATH",
+                        System.getProperty("java.home") + "/bin:/usr/bin:/bin"),
+                version(HOME));
+        assertThat(outcome.code()).isZero();
+        assertThat(outcome.err()).contains("JAVA_HOME (/no/java) has no Java 17 or newer; using /");
+    }
+
+    @Test
     void thirdPartyJarsAreTheOnesThatTestsRun() throws Exception {
         Map<Path, Path> tested = new TreeMap<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
