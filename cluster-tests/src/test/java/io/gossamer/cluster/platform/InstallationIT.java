@@ -83,6 +83,8 @@ class InstallationIT {
         awaitRecordFrom(PACKAGED);
 
         Uninstall.stopAndClean(host, false);
+        assertThat(host.sh("apt-get remove -y gossamer; apt-get install -y ./*.deb"))
+                .contains("systemctl enable --now gossamer");
         host.sh("apt purge -y gossamer");
         assertThat(host.file(PACKAGED)).doesNotExist();
         assertThat(host.file("/etc/gossamer")).doesNotExist();
@@ -110,8 +112,11 @@ class InstallationIT {
         awaitRecordFrom(PACKAGED);
 
         Uninstall.stopAndClean(host, false);
-        host.sh(
-                "apt purge -y gossamer; rm /etc/systemd/system/gossamer* /usr/local/bin/gossamer; systemctl daemon-reload");
+        host.sh("apt purge -y gossamer; test ! -L /usr/local/bin/gossamer");
+        assertThat(host.file("/etc/systemd/system/gossamer.service"))
+                .content()
+                .contains("\nExecStart=/opt/gossamer/bin/gossamer agent");
+        host.sh("rm /etc/systemd/system/gossamer*; systemctl daemon-reload");
         assertThat(host.sh("systemctl list-unit-files")).doesNotContain("gossamer");
     }
 
@@ -136,7 +141,7 @@ class InstallationIT {
                   -addext subjectAltName=DNS:localhost -keyout /srv/key -out /srv/own.crt
                 cp /srv/own.crt /usr/local/share/ca-certificates
                 update-ca-certificates
-                printf 'HTTP/1.0 200 OK\\r\\nContent-Length: 0\\r\\n\\r\\n' >/health
+                printf 'HTTP/1.0 200 OK\\r\\n\\r\\nwell' >/health
                 systemd-run openssl s_server -HTTP -accept 127.0.0.1:8443 -cert /srv/own.crt -key /srv/key
                 systemd-run --unit mail python3 -u -m aiosmtpd -n -l 127.0.0.1:2525 --tlscert /srv/own.crt --tlskey /srv/key
                 """);

@@ -79,7 +79,11 @@ public final class InitCommand extends Verb {
         if (hasSettings(file) && !force) {
             throw new CommandException(
                     ExitCode.REFUSED,
-                    file + " already exists; choose another file with --config, or replace it with --force");
+                    file + " already exists; "
+                            + (service
+                                    ? "use it with `systemctl enable --now gossamer`"
+                                    : "choose another file with --config")
+                            + ", or replace it and its secret with --force");
         }
         Map<String, String> values = values();
         GossamerConfig config;

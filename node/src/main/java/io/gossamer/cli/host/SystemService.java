@@ -49,7 +49,9 @@ final class SystemService {
         if (Stream.of("/home", "/root", "/tmp", "/var/tmp").anyMatch(home::startsWith)
                 || !home.toString().matches("[\\w./+@-]+")) {
             throw new CommandException(
-                    ExitCode.REFUSED, "the service cannot run from " + home + "; unpack the distribution under /opt");
+                    ExitCode.REFUSED,
+                    "the service cannot run from " + home
+                            + "; unpack the distribution under /opt, in a path without spaces or special characters");
         }
         Path link = Path.of("/opt/gossamer");
         Path stable = Files.exists(link) && Files.isSameFile(link, home) ? link : home;
