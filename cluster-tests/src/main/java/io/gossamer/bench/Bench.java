@@ -104,7 +104,7 @@ public final class Bench {
         all.put("footprint", FootprintBench::run);
         all.put("failover", FailoverBench::run);
         all.put("departure", DepartureBench::run);
-        all.put("verify-time", call -> VerifyTimeBench.run());
+        all.put("verify-time", VerifyTimeBench::run);
         all.put("redaction", call -> RedactionBench.run());
         all.put("tls-cost", TlsCostBench::run);
         all.put("alert-storm", AlertStormBench::run);

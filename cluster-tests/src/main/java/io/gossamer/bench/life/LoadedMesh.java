@@ -1,9 +1,9 @@
 package io.gossamer.bench.life;
 
-import io.gossamer.cluster.platform.Packages;
 import com.google.common.io.Closer;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.platform.DockerHost;
+import io.gossamer.cluster.platform.Packages;
 import io.gossamer.cluster.platform.SystemdHost;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -51,6 +51,8 @@ final class LoadedMesh implements AutoCloseable {
         closer.register(() -> DaemonProcess.deleteTree(directory));
         String settings = SETTINGS.formatted(ChurningLoad.LOGS, Math.max(30, length.toSeconds() / TURNOVERS));
         SystemdHost first = addHost(checkout, directory);
+        // The others reach each other through its bridge, where Docker would drop their packets.
+        first.sh("iptables -I DOCKER-USER -i lan -o lan -j ACCEPT");
         String join = first.sh("gossamer init --service --advertise 10.77.0.1 " + settings)
                 .lines()
                 .filter(line -> line.contains("--join"))
@@ -68,7 +70,7 @@ final class LoadedMesh implements AutoCloseable {
             host.await(600, "ls /var/cache/gossamer/", ".jsa.size");
             host.sh("systemctl restart gossamer");
         }
-        first.await(180, "gossamer status", "voters 3/3");
+        first.await(180, "gossamer status", "voters 3/3", "6 of 6 up");
         token = first.sh("gossamer token create bench --role reader 2>/dev/null");
         for (SystemdHost host : hosts) {
             host.sh(
@@ -92,7 +94,11 @@ final class LoadedMesh implements AutoCloseable {
                 .system();
         closer.register(host::close);
         hosts.add(host);
-        SystemdHost.run("cp", "-a", checkout + "/cluster-tests/target/classes", host.file("/opt").toString());
+        SystemdHost.run(
+                "cp",
+                "-a",
+                checkout + "/cluster-tests/target/classes",
+                host.file("/opt").toString());
         Packages.DEB.copyTo(host);
         host.sh("dpkg --force-unsafe-io -i /*.deb");
         return host;

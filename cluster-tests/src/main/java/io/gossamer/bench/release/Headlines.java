@@ -12,6 +12,9 @@ final class Headlines {
     static final String BEGIN = "<!-- cluster-tests/bench release writes these figures. -->\n";
     static final String END = "<!-- End of the figures. -->\n";
 
+    /** A first try cannot be repeated, so its rows are written by hand. They lead the table. */
+    private static final String FIRST_TRY = "(docs/benchmarks.md#first-try";
+
     private Headlines() {}
 
     /** The README with the stored results in place of its table. A part without a result has no rows. */
@@ -23,6 +26,10 @@ final class Headlines {
                     + BEGIN + END);
         }
         StringBuilder rows = new StringBuilder();
+        readme.substring(begin, end)
+                .lines()
+                .filter(line -> line.contains(FIRST_TRY))
+                .forEach(line -> rows.append(line).append('\n'));
         List<Stored> shown = new ArrayList<>();
         for (Part part : parts) {
             Optional<Stored> stored = store.latest(part);
@@ -33,10 +40,10 @@ final class Headlines {
                 }
             }
         }
-        String block = shown.isEmpty()
-                ? "\nNo headline figure was measured.\n"
-                : "\nThese figures were measured on " + FiguresPage.commits(shown)
-                        + ". **Bold** ones miss their target.\n\n| Measure | Result | Target |\n|---|---|---|\n" + rows;
+        String origin =
+                shown.isEmpty() ? "" : " All but the first tries were measured on " + FiguresPage.commits(shown) + ".";
+        String block = "\n**Bold** figures miss their target." + origin
+                + "\n\n| Measure | Result | Target |\n|---|---|---|\n" + rows;
         return readme.substring(0, begin) + BEGIN + block + "\n" + readme.substring(end);
     }
 

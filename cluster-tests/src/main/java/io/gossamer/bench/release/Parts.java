@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 final class Parts {
     private static final String BENCH = "cluster-tests/bench ";
     private static final String PREVIOUS = "0.5.0";
+    private static final String PREVIOUS_COMMIT = "e4f21310";
 
     private static final String COUNT = "";
     private static final String SECONDS = " s";
@@ -70,7 +71,7 @@ final class Parts {
                                                 "faults_right_at_first",
                                                 "faults")
                                         .atLeastShare(9, 10),
-                                "Outages that paged once and named the cause"),
+                                "Known outages that paged once and named the cause"),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
@@ -83,11 +84,11 @@ final class Parts {
                                                 "high_confidence_right",
                                                 "high_confidence")
                                         .atLeastShare(19, 20),
-                                "Pages that were sure of the cause, and were right"),
+                                "Their pages that were sure of the cause, and were right"),
                         headline.apply(
                                 share("Harmless events without a page", "harmless_quiet", "harmless")
                                         .all(),
-                                "Harmless events that paged nobody"),
+                                "Known harmless events that paged nobody"),
                         names("Scenarios that were wrong at first, or paged although harmless", "missed"),
                         figure("Pages outside the scenarios", "stray_pages", COUNT)
                                 .none(),
@@ -396,10 +397,12 @@ final class Parts {
         return Part.of(
                         "verify-time",
                         "Build and tests",
-                        BENCH + "verify-time",
-                        10,
+                        BENCH + "verify-time --against " + PREVIOUS_COMMIT,
+                        20,
                         scaled("Time of `mvn verify` in a fresh clone", "seconds", 1 / 60.0, " minutes")
-                                .atMost(8))
+                                .atMost(8),
+                        figure("That time, relative to " + PREVIOUS, "ratio", TIMES)
+                                .atMost(1))
                 .needing("mvn");
     }
 }

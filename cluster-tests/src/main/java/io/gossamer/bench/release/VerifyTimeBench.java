@@ -1,6 +1,7 @@
 package io.gossamer.bench.release;
 
-import com.google.gson.JsonObject;
+import io.gossamer.bench.report.Call;
+import io.gossamer.bench.report.Figures;
 import io.gossamer.cluster.Children;
 import io.gossamer.cluster.DaemonProcess;
 import java.io.IOException;
@@ -8,28 +9,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** {@code verify-time}: the time of {@code mvn verify} in a fresh clone of this commit, which leaves the checkout's own build alone. */
+/** {@code verify-time [--against COMMIT]}: the time of {@code mvn verify} in a fresh clone of this commit, and then of the other. */
 public final class VerifyTimeBench {
     private static final Duration TARGET = Duration.ofMinutes(8);
 
     private VerifyTimeBench() {}
 
-    /** True if the target is met. A build that fails has no time, and throws. */
-    public static boolean run() throws IOException, InterruptedException {
+    /** True if the targets are met. A build that fails has no time, and throws. */
+    public static boolean run(Call call) throws IOException, InterruptedException {
+        String against = call.options().get("against");
+        Figures figures = new Figures("verify-time");
+        double seconds = secondsAt("HEAD");
+        figures.atMost("seconds", seconds, (double) TARGET.toSeconds());
+        if (against != null) {
+            figures.atMost("ratio", seconds / figures.put("released_seconds", secondsAt(against)), 1);
+        }
+        return figures.end();
+    }
+
+    private static double secondsAt(String revision) throws IOException, InterruptedException {
         Path checkout = Path.of("").toAbsolutePath();
         Path clone = Files.createTempDirectory("gossamer-verify");
         try {
             execute(clone, "git", "clone", "--quiet", "--shared", "--no-checkout", checkout.toString(), ".");
-            execute(clone, "git", "checkout", "--quiet", "--detach", new WorkTree(checkout).commit("HEAD"));
+            execute(clone, "git", "checkout", "--quiet", "--detach", new WorkTree(checkout).commit(revision));
             long startNanos = System.nanoTime();
             execute(clone, "mvn", "-B", "-ntp", "verify");
-            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-            JsonObject result = new JsonObject();
-            result.addProperty("id", "verify-time");
-            result.addProperty("seconds", took.toSeconds());
             // Maven may end with colour codes and no newline.
-            System.out.println("\n" + result);
-            return took.compareTo(TARGET) <= 0;
+            System.out.println();
+            return (System.nanoTime() - startNanos) / 1e9;
         } finally {
             DaemonProcess.deleteTree(clone);
         }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shell scripts as parts in a real git repository. Only the machine's CPU counters are scripted. */
 class ReleaseRunTest {
+    private static final String FIRST_TRY = "| [Unseen](docs/benchmarks.md#first-try) | 1 of 2 | |\n";
     private static final String COMMIT =
             "git -c user.name=t -c user.email=t@example.org -c commit.gpgsign=false commit -q";
 
@@ -42,7 +43,8 @@ class ReleaseRunTest {
     @BeforeEach
     void createCheckout() throws Exception {
         tree = new WorkTree(Files.createDirectory(directory.resolve("checkout")));
-        Files.writeString(readme(), "Before\n" + Headlines.BEGIN + "old table\n" + Headlines.END + "After\n");
+        Files.writeString(
+                readme(), "Before\n" + Headlines.BEGIN + "old table\n" + FIRST_TRY + Headlines.END + "After\n");
         shell("git init -q && mkdir -p docs/reference && echo old | tee source > docs/reference/scoreboard.md"
                 + " && git add . && " + COMMIT + " -m first");
         parts = List.of(part("one", "echo raw; echo '{\"seconds\":3}'"), part("two", "echo '{\"seconds\":7}'; exit 1"));
@@ -91,6 +93,7 @@ class ReleaseRunTest {
         assertThat(readme())
                 .content()
                 .startsWith("Before\n")
+                .contains("|---|\n" + FIRST_TRY + "| [Time of one]")
                 .containsOnlyOnce("commit `" + tree.commit("HEAD").substring(0, 8) + "`")
                 .containsOnlyOnce("| [Time of one](docs/reference/figures.md#one) | 3 s | at most 5 s |")
                 .contains("| [Time of two](docs/reference/figures.md#two) | **7 s** | at most 5 s |")
