@@ -111,7 +111,7 @@ class ChartIT {
                 "workload_unschedulable: huge cannot be scheduled: .*Insufficient cpu.*",
                 "workload_oom_kill: once was OOMKilled at its 128 MiB limit.*",
                 "workload_job_failed: migrate failed .*BackoffLimitExceeded.*exit code 2; last line: \"no such column\"",
-                "workload_volume_full: db has filled its volume db .*; last line: \"listening\"",
+                "workload_volume_full: db has filled its volume db .*; before its last line: \"head: .*",
                 "host_disk_full: /srv/data on node-2 is full.*");
 
         // By now, the servers are established and checkout has a baseline.

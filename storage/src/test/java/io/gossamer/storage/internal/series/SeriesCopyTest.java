@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.time.ManualClock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +112,41 @@ class SeriesCopyTest {
                     assertThat(samples(copy.readable())).as("step %d", step).isEqualTo(samples(store));
                 }
             }
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void underChurnBothStoresLevelOffOnceTheirRetentionTurnsOver() throws Exception {
+        int stepsPerDay = 6;
+        Map<String, List<Long>> daily = new TreeMap<>();
+        for (int step = 1; step <= 60 * stepsPerDay; step++) {
+            append(500 * step, 1_000);
+            clock.advance(
+                    Duration.ofDays(1).dividedBy(stepsPerDay).minusSeconds(1).toNanos());
+            store.maintain(LIMITS);
+            catchUp();
+            if (step % stepsPerDay == 0) {
+                for (String name : List.of("origin", "copy")) {
+                    daily.computeIfAbsent(name, first -> new ArrayList<>()).add(bytesIn(directory.resolve(name)));
+                }
+            }
+        }
+        for (SeriesStore each : List.of(store, copy.readable())) {
+            List<String[]> indexed = new ArrayList<>();
+            each.selectLabels(List.of(), 0, Long.MAX_VALUE, indexed::add);
+            assertThat(indexed.size()).as("the series of two to four days").isBetween(6_000, 12_000);
+        }
+        // The write-ahead log fills and empties about every twelve days.
+        daily.forEach((name, bytes) -> assertThat(Collections.max(bytes.subList(40, 60)))
+                .as("%s: %s", name, bytes)
+                .isPositive()
+                .isLessThan(Collections.max(bytes.subList(20, 40)) * 11 / 10));
+    }
+
+    private static long bytesIn(Path store) throws IOException {
+        try (Stream<Path> files = Files.list(store)) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
         }
     }
 
