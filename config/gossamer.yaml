@@ -211,7 +211,7 @@ tracing:
   # body_max: 16MiB                     # a size from 64KiB to 32MiB
   # When the write-ahead log is forced to the device: every second, or before each acknowledgement.
   # sync: interval                      # one of interval, always
-  # How long spans, logs and metrics are stored after they arrive.
+  # How long spans and logs are stored after they arrive.
   # retention: 3d                       # a duration from 10s to 3650d
   # Disk budget of the trace store. The oldest data is deleted first.
   # disk_max: 2GiB                      # a size from 128MiB to 32GiB

@@ -103,7 +103,7 @@ class ReferencePagesTest {
                 .sorted()
                 .collect(Collectors.joining());
         check("rules", "Alert rules", """
-                These are the defaults. [Alerts](../alerts.md) explains how to change them.
+                These are the defaults. [Alerts](../alerts.md) explains how to change them, and [Kubernetes](../kubernetes.md) adds further rules.
 
                 | Rule | Condition | Severity | Fires after | Resolves after | Parameters |
                 |---|---|---|---|---|---|

@@ -72,7 +72,7 @@ public record TracingConfig(
                     "tracing.retention",
                     Quantity.duration("10s", "3650d"),
                     "3d",
-                    "How long spans, logs and metrics are stored after they arrive.")
+                    "How long spans and logs are stored after they arrive.")
             .reloadable();
     private static final ConfigKey<Long> DISK_MAX = ConfigKey.of(
             "tracing.disk_max",
