@@ -245,6 +245,7 @@ class ChartIT {
         cluster.sh("kubectl scale deployment checkout --replicas 0; kubectl drain node-2 --ignore-daemonsets");
         // Longer than a stopped voter or a pending pod is otherwise given.
         Thread.sleep(345_000);
+        System.out.println(cluster.node(2).sh("cat /var/log/pods/gossamer*/*/*.log"));
         cluster.cutPower(2);
         Thread.sleep(20_000);
         cluster.sh("kubectl delete node node-2");
