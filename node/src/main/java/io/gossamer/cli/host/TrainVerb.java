@@ -100,10 +100,11 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
     @Override
     protected ExitCode run() throws IOException {
         CommandLine commands = everything.get();
+        // First, so that a client sets up Netty, as it does in a real command.
+        say(commands, "members", NOBODY);
         try (CannedMesh mesh = new CannedMesh(answers())) {
             WORDS.forEach(words -> say(commands, words, mesh.address()));
         }
-        say(commands, "members", NOBODY);
         CallClasses.load();
         commands.usage(terminal().out());
         return ExitCode.OK;
