@@ -217,7 +217,7 @@ final class Parts {
                 figure("Speed of a warm search, relative to " + PREVIOUS, "warm_rare_attribute_speedup", TIMES),
                 figure("Time of the first service statistics", "current_statistics_ms", MILLIS),
                 figure("Speed of those statistics, relative to " + PREVIOUS, "statistics_speedup", TIMES)
-                        .atLeast(0.5),
+                        .atLeast(1),
                 figure("Time of warm statistics", "current_warm_statistics_ms", MILLIS),
                 figure("Speed of warm statistics, relative to " + PREVIOUS, "warm_statistics_speedup", TIMES),
                 figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
