@@ -8,8 +8,8 @@ import io.gossamer.cluster.Command;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.HeldWebhook;
 import io.gossamer.cluster.Needs;
-import io.gossamer.cluster.platform.LastDeb;
 import io.gossamer.cluster.platform.Packages;
+import io.gossamer.cluster.platform.ReleasedDeb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Installs Gossamer in each documented way, outside the checkout. An unprivileged user then forms a mesh, sends a trace and gets an
@@ -136,11 +138,12 @@ class PackagesIT {
                 .hasLineCount(4);
     }
 
-    @Test
-    void anUpgradeFromTheLastReleaseAsksNothingAndKeepsTheSecret() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void anUpgradeAsksNothingAndKeepsTheSecret(ReleasedDeb old) throws Exception {
         needPackages();
         Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
-        asRoot(LastDeb.script(Path.of("/mnt/old")));
+        asRoot(old.script(Path.of("/mnt/old")));
         asRoot("dpkg --no-triggers --install /mnt/old/*.deb; HOME=/root gossamer init --service --bind 127.0.0.1");
         String show = "cd /etc/gossamer && ls -l && cat gossamer.yaml";
         String before = asRoot(show);

@@ -72,7 +72,7 @@ class InstallationIT {
 
     @Test
     void theLastReleasesDebUpgrades() throws IOException {
-        SystemdHost.run("sh", "-ec", LastDeb.script(host.file("/old")));
+        SystemdHost.run("sh", "-ec", ReleasedDeb.V0_5.script(host.file("/old")));
         Packages.DEB.copyTo(host);
         host.control("up");
         host.sh("apt-get install -y /old/*.deb");
