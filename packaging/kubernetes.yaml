@@ -285,8 +285,8 @@ spec:
   serviceName: gossamer-voters
   replicas: 3
   podManagementPolicy: Parallel
-  # Time for a restarted voter to catch up before the next one stops.
-  minReadySeconds: 20
+  # The other voters take turns to dial a restarted one at its new address, for up to 25 s. It must then catch up.
+  minReadySeconds: 45
   selector:
     matchLabels:
       app.kubernetes.io/name: gossamer-voter
