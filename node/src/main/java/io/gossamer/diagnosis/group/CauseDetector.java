@@ -134,7 +134,8 @@ public final class CauseDetector implements Detector {
                         .anyMatch(probe -> !probe.summary().getLastError().isEmpty()),
                 names -> NetworkAlerts.pairKey(picture, names),
                 pairsByKey,
-                monitor::servicesOn);
+                monitor::servicesOn,
+                node -> DaemonRestarts.startedMillis(picture, node));
         // Trouble that returns has a new onset.
         onsetsMillis
                 .keySet()

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param pairKey gives the key of the link between two nodes, by their names
  * @param pairsByKey for network alerts about many links, the keys of those links
  * @param servicesOn gives the services that ran on a node, by its id
+ * @param startedMillis when a node's daemon started, by its name; 0 if it is unknown
  */
 record Mesh(
         NodeId self,
@@ -44,7 +45,8 @@ record Mesh(
         Predicate<String> probeFails,
         Function<List<String>, String> pairKey,
         Map<String, Set<String>> pairsByKey,
-        Function<NodeId, Set<ServiceId>> servicesOn) {
+        Function<NodeId, Set<ServiceId>> servicesOn,
+        ToLongFunction<String> startedMillis) {
     /** The alert that a symptom is linked to, if it has fired. It may have resolved since. */
     Optional<AlertRecord> leadOf(AlertRecord symptom) {
         String id = symptom.getCauseId();

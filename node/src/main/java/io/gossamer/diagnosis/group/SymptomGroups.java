@@ -60,6 +60,7 @@ final class SymptomGroups {
 
         List<Cause> analysed = findings.confident().stream()
                 .filter(cause -> !explainedBy(cause).isEmpty() && !isOutdone(cause))
+                .filter(cause -> !DaemonRestarts.hideTheCauseOf(cause, explainedBy(cause), mesh))
                 .map(this::withKnownOnset)
                 .toList();
         List<Cause> causes = Stream.concat(analysed.stream(), LinkCauses.of(symptoms, analysed, mesh).stream())

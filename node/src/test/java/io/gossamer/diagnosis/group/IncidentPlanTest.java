@@ -49,6 +49,7 @@ class IncidentPlanTest {
     private final Map<String, Symptom> symptoms = new HashMap<>();
     private final Map<ServiceId, Integer> components = new HashMap<>();
     private Map<String, String> settings = Map.of();
+    private String restartedNode = "";
     private IncidentPlan plan;
     private CausePlan links;
 
@@ -137,7 +138,8 @@ class IncidentPlanTest {
                 target -> false,
                 names -> "pair",
                 Map.of("zone", Set.of("pair")),
-                node -> Set.of(ServiceId.of("stock")));
+                node -> Set.of(ServiceId.of("stock")),
+                node -> node.equals(restartedNode) ? 60_000 : 0);
         ServiceAlertConfig config =
                 ConfigLoader.load(Optional.empty(), Map.of(), settings).section(ServiceAlertConfig.SECTION);
         plan = new IncidentPlan(mesh, findings, config, Duration.ofSeconds(30));
@@ -789,5 +791,24 @@ class IncidentPlanTest {
         slow("shop").setCauseId("crash");
         assertThat(evaluate(700, twice(cause("cache", 1, "shop")))).isEmpty();
         assertThat(evaluate(700, 20, twice(cause("cache", 1, "shop")))).containsExactly("cache");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "n2, misdirected, db",
+        "n2, unreachable, db",
+        "n2, error, db",
+        "n2, stopped, shop",
+        "n1, misdirected, shop"
+    })
+    void aStoppedServerStaysTheCauseWhenItsDaemonRestarts(String node, String mechanism, String expected)
+            throws Exception {
+        restartedNode = node;
+        incident("db").getCauseBuilder().setMechanism("stopped");
+        slow("shop").setCauseId("incident db");
+        Cause caller = cause("shop", 0, "shop");
+        caller =
+                caller.with(caller.suspect().toBuilder().setMechanism(mechanism).build());
+        assertThat(evaluate(90, twice(caller))).containsExactly(expected);
     }
 }
