@@ -5,13 +5,12 @@ import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.proto.AlertRecord;
 import java.util.List;
-import java.util.Set;
 
 /** A daemon that starts after a server has gone never learns of it. An analysis then finds only its callers' failures. */
 final class DaemonRestarts {
-    private static final Set<Mechanism> GONE = Set.of(Mechanism.STOPPED, Mechanism.CRASHED, Mechanism.CLOSED);
-    private static final Set<Mechanism> SEEN_BY_CALLERS =
-            Set.of(Mechanism.MISDIRECTED, Mechanism.UNREACHABLE, Mechanism.ERROR, Mechanism.FAILING);
+    private static final List<Mechanism> GONE = List.of(Mechanism.STOPPED, Mechanism.CRASHED, Mechanism.CLOSED);
+    private static final List<Mechanism> SEEN_BY_CALLERS =
+            List.of(Mechanism.MISDIRECTED, Mechanism.UNREACHABLE, Mechanism.ERROR, Mechanism.FAILING);
 
     private DaemonRestarts() {}
 
