@@ -11,11 +11,13 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Checks all production classes, except generated ones, against {@link Layers}. */
@@ -25,6 +27,13 @@ class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("/io/gossamer/proto/"))
             .importPackages(Layers.ROOT);
+    private static final Map<Use, List<Dependency>> USES = CLASSES.stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .collect(Collectors.groupingBy(dependency -> new Use(
+                    dependency.getOriginClass().getPackageName(),
+                    dependency.getTargetClass().getBaseComponentType().getPackageName())));
+
+    private record Use(String fromPackage, String toPackage) {}
 
     @Test
     void eachPackageUsesOnlyThoseListedForIt() {
@@ -113,15 +122,15 @@ class ArchitectureTest {
     /** Reports each dependency between two packages that {@code forbidden} matches, once per file and class used. */
     private static void assertNoDependency(BiPredicate<String, String> forbidden, String remedy) {
         Map<String, Flaw> flaws = new TreeMap<>();
-        for (JavaClass subject : CLASSES) {
-            for (Dependency dependency : subject.getDirectDependenciesFromSelf()) {
-                JavaClass used = dependency.getTargetClass().getBaseComponentType();
-                if (forbidden.test(subject.getPackageName(), used.getPackageName())) {
+        USES.forEach((use, dependencies) -> {
+            if (forbidden.test(use.fromPackage(), use.toPackage())) {
+                for (Dependency dependency : dependencies) {
+                    JavaClass used = dependency.getTargetClass().getBaseComponentType();
                     Flaw flaw = new Flaw(PLACES.of(dependency), "uses " + used.getFullName(), remedy);
                     flaws.merge(flaw.place().path() + flaw.what(), flaw, Flaw::first);
                 }
             }
-        }
+        });
         Flaw.assertNone(flaws.values());
     }
 

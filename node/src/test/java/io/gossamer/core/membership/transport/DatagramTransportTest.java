@@ -51,7 +51,7 @@ class DatagramTransportTest {
     void close() {
         stranger.close();
         transport.close();
-        group.shutdownGracefully().awaitUninterruptibly(5_000);
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5_000);
     }
 
     private void send(int packets) throws IOException {

@@ -51,7 +51,7 @@ class StreamTransportTest {
     void close() {
         server.close();
         client.close();
-        group.shutdownGracefully().awaitUninterruptibly(5_000);
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5_000);
     }
 
     /** The machine runs eight exchanges at most, and would wait for this one for ever. */
