@@ -10,8 +10,15 @@ import java.util.stream.Stream;
  * @param unrelated git's glob patterns, in which {@code *} stays within a directory and {@code **} does not
  */
 record Sources(List<String> unrelated) {
-    /** All but the manual, the tests and CI. */
-    static final Sources PRODUCT = new Sources(List.of("*.md", "docs/**", "*/src/test/**", ".ci/run", ".ci/lint/**"));
+    /** All but the manual, the tests, CI, the options of Maven's own JVM, and this list. */
+    static final Sources PRODUCT = new Sources(List.of(
+            "*.md",
+            "docs/**",
+            "*/src/test/**",
+            ".ci/run",
+            ".ci/lint/**",
+            ".mvn/jvm.config",
+            "cluster-tests/src/main/java/io/gossamer/bench/release/Sources.java"));
 
     /** For a part that measures neither consensus, nor the web UI, nor the daemon's size. */
     static final Sources FEATURES = PRODUCT.without("node/src/main/page/**")

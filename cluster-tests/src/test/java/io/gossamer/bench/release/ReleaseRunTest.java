@@ -180,6 +180,7 @@ class ReleaseRunTest {
 
         run(false).measure(parts.subList(0, 1), true);
         commitFile("docs/manual.md");
+        commitFile(".mvn/jvm.config");
         commitFile("node/src/test/java/NewTest.java");
         run(false).publish();
 
@@ -194,6 +195,7 @@ class ReleaseRunTest {
                 "pom.xml",
                 "node/src/main/resources/help.md",
                 "node/src/main/java/io/gossamer/unlisted/New.java",
+                ".mvn/maven.config",
                 RAFT + "unlisted/New.java"
             })
     void aFileThatIsNotListedAsUnrelatedInvalidatesAResult(String file) throws Exception {
