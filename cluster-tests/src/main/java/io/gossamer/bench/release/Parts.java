@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 /** The parts of a release run, with their figures and targets, in the order of the figures page. */
 final class Parts {
     private static final String BENCH = "cluster-tests/bench ";
-    private static final String PREVIOUS = "0.5.0";
-    private static final String PREVIOUS_COMMIT = "e4f21310";
+    private static final String PREVIOUS = "0.6.0";
+    private static final String PREVIOUS_COMMIT = "cb51ddba";
 
     private static final String COUNT = "";
     private static final String SECONDS = " s";
@@ -198,7 +198,7 @@ final class Parts {
 
     private static Part traces() {
         Figure lookupSpeed = figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
-                .atLeast(1.9);
+                .atLeast(2.7);
         return Part.of(
                 "traces",
                 "Tracing",
@@ -212,7 +212,7 @@ final class Parts {
                 figure("Speed of a warm lookup, relative to " + PREVIOUS, "warm_lookup_speedup", TIMES),
                 figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
                 figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
-                        .atLeast(1.7),
+                        .atLeast(1.4),
                 figure("Time of a warm search", "current_warm_rare_attribute_ms", MILLIS),
                 figure("Speed of a warm search, relative to " + PREVIOUS, "warm_rare_attribute_speedup", TIMES),
                 figure("Time of the first service statistics", "current_statistics_ms", MILLIS),
@@ -224,7 +224,7 @@ final class Parts {
                 figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES),
                 figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
                 figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
-                        .atMost(0.76),
+                        .atMost(0.73),
                 figure("Disk space per span", "current_disk_bytes_per_span", BYTES),
                 figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
     }

@@ -47,6 +47,8 @@ final class QueryComparison {
                 case "0.3.0" -> new Targets(4, 4, 2, 0, 1);
                 // Those against 0.4.0, divided by what 0.5.0 reached, but none allows a slowdown.
                 case "0.5.0" -> new Targets(1.9, 1.7, 0, 1, 0.76);
+                // Those against 0.5.0, divided by what 0.6.0 reached, in the same way.
+                case "0.6.0" -> new Targets(2.7, 1.4, 0, 1, 0.73);
                 default -> new Targets(3, 3, 0, 2, 0.7);
             };
         }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * {@code bench traces [--n SPANS] [--against 0.2.0|zipkin|none]}: a {@link ReleaseComparison}, and then ingest cost, size and query
  * latency of one daemon with the shipped settings, beside Zipkin on the same bytes. Ingest is compared cold (the first 500,000 spans) and
  * warm (from 1.5 to 2.5 million). {@code --against} selects one of the two parts; {@code none} is the second without Zipkin. With
- * {@code --against 0.5.0}, an earlier release or the directory of a distribution, it runs a {@link QueryComparison} instead.
+ * {@code --against 0.6.0}, an earlier release or the directory of a distribution, it runs a {@link QueryComparison} instead.
  */
 public final class TracesBench {
     private static final int BATCHES_PER_STEP = 500_000 / Workload.SPANS_PER_BATCH;

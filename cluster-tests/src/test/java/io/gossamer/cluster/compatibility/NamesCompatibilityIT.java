@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The routes, alert rules and loggers of the last release, which has all those of earlier releases, still exist. */
 @Tag("extended")
 class NamesCompatibilityIT {
-    private final Path released = PreviousRelease.V0_5.home();
+    private final Path released = PreviousRelease.V0_6.home();
 
     @Test
     void routesKeepTheirMethodsAndPermissions() throws IOException {
@@ -46,7 +46,7 @@ class NamesCompatibilityIT {
 
     /** A logger is named after its class. If that class must move, list it in {@code MovedLoggers}. */
     @ParameterizedTest
-    @EnumSource(names = {"V0_4", "V0_5"})
+    @EnumSource(names = {"V0_4", "V0_5", "V0_6"})
     void loggersKeepTheirNames(PreviousRelease release) throws IOException {
         var current = Jars.current().classNames("node");
         assertThat(classesThatLog(Jars.released(release)))

@@ -72,7 +72,7 @@ class InstallationIT {
 
     @Test
     void theLastReleasesDebUpgrades() throws IOException {
-        SystemdHost.run("sh", "-ec", ReleasedDeb.V0_5.script(host.file("/old")));
+        SystemdHost.run("sh", "-ec", ReleasedDeb.V0_6.script(host.file("/old")));
         Packages.DEB.copyTo(host);
         host.control("up");
         host.sh("apt-get install -y /old/*.deb");
@@ -95,7 +95,7 @@ class InstallationIT {
         SystemdHost.run(
                 "cp",
                 "-a",
-                PreviousRelease.V0_5.home().toString(),
+                PreviousRelease.V0_6.home().toString(),
                 host.file("/opt/gossamer-old").toString());
         Packages.TARBALL.copyTo(host);
         Packages.DEB.copyTo(host);

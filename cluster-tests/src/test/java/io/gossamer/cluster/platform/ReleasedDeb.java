@@ -10,15 +10,30 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum ReleasedDeb {
     /** Its configuration is a conffile. */
-    V0_4(PreviousRelease.V0_4, "7e6e3354"),
-    V0_5(PreviousRelease.V0_5, "e4f21310");
+    V0_4(PreviousRelease.V0_4, "7e6e3354", Packer.BUILD_DEB),
+    V0_5(PreviousRelease.V0_5, "e4f21310", Packer.BUILD_DEB),
+    /** It holds a Java runtime. */
+    V0_6(PreviousRelease.V0_6, "cb51ddba", Packer.BUILD);
+
+    /** The paths that a release's script needs from its commit, and the commands that leave the package in the current directory. */
+    private record Packer(String paths, String commands) {
+        static final Packer BUILD_DEB = new Packer("packaging", "packaging/build-deb \"$PWD\"");
+
+        /** The script's other packages are left out, because they take most of its time. */
+        static final Packer BUILD = new Packer("packaging node/src/main/distribution/tools", """
+                sed -i '/^pack_tarball$/d; /^pack_rpm$/d; /^ln .*tar.gz/d' packaging/build
+                packaging/build --no-compile
+                mv node/target/packages/*.deb .""");
+    }
 
     private final PreviousRelease release;
     private final String commit;
+    private final Packer packer;
 
-    ReleasedDeb(PreviousRelease release, String commit) {
+    ReleasedDeb(PreviousRelease release, String commit, Packer packer) {
         this.release = release;
         this.commit = commit;
+        this.packer = packer;
     }
 
     /** A shell script that leaves the package in a new directory. */
@@ -26,11 +41,12 @@ public enum ReleasedDeb {
         return """
                 checkout='%s' output='%s'
                 mkdir -p "$output/node/target" && cd "$output"
-                git -c safe.directory='*' -C "$checkout" archive %s packaging | tar -x
+                git -c safe.directory='*' -C "$checkout" archive %s %s | tar -x
                 cp -a '%s' node/target/gossamer
                 for part in share sbom.cdx.json THIRD-PARTY-NOTICES.txt; do cp -a "$checkout/node/target/gossamer/$part" node/target/gossamer; done
-                packaging/build-deb "$output"
+                %s
                 rm -r node
-                """.formatted(ClusterTest.checkout(), directory, commit, release.home());
+                """.formatted(
+                        ClusterTest.checkout(), directory, commit, packer.paths(), release.home(), packer.commands());
     }
 }
