@@ -13,7 +13,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Locks a table in the sample shop's database, and shows the one notification that names it. */
 @NullMarked
-record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator narrator, DemoReport report) {
+record CauseDemo(
+        URI shop, DemoMesh mesh, DemoNode reader, WebhookReceiver webhook, Narrator narrator, DemoReport report) {
     static final String ERROR = "Lock wait timeout exceeded";
 
     private static final String STEP = "service fault named";
@@ -32,7 +33,7 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
         double began = narrator.seconds();
         setLocked.accept(true);
         narrator.act("locked a table in the database of payments, which sends no spans; the daemons are not told");
-        AlertNotification page = Poll.until(STEP, seen -> {
+        AlertNotification page = mesh.until(STEP, seen -> {
             send();
             seen.is("notifications: "
                     + pages(began).stream().map(AlertNotification::getSummary).toList());
@@ -48,7 +49,7 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
                         .collect(Collectors.joining())
                 + "\n");
         sendFor(WATCH_SECONDS);
-        int linked = Poll.until(
+        int linked = mesh.until(
                 STEP,
                 seen -> Optional.of(reader.client()
                                 .call(
@@ -58,10 +59,14 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
                                                 .build())
                                 .getAlertsCount()
                         - 1));
-        int sent = pages(began).size();
+        List<AlertNotification> all = pages(began);
+        int sent = all.size();
         setLocked.accept(false);
         narrator.seen(sent + (sent == 1 ? " notification" : " notifications") + " for " + linked
                 + " service alerts; released the lock");
+        all.stream()
+                .filter(each -> !each.equals(page))
+                .forEach(each -> narrator.warn("also sent, as " + each.getSeverity() + ": " + each.getSummary()));
         report.put("cause", page.getSummary());
         report.put("causeNotifications", sent);
         report.put("causeLinkedAlerts", linked);
@@ -83,6 +88,7 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
         }
     }
 
+    /** No step depends on any one request, so one that times out on a busy machine is only noted. */
     private void send() throws StepFailure {
         try {
             SampleService.requestPaced(shop);
@@ -90,7 +96,7 @@ record CauseDemo(URI shop, DemoNode reader, WebhookReceiver webhook, Narrator na
             Thread.currentThread().interrupt();
             throw new StepFailure(STEP, "interrupted");
         } catch (IOException failed) {
-            throw new StepFailure(STEP, "a request failed: " + failed.getMessage());
+            narrator.warn("a sample request failed: " + failed.getMessage());
         }
     }
 }

@@ -24,6 +24,7 @@ final class DemoMesh implements AutoCloseable {
     private final PortBlocks ports;
     private final String configuration;
     private boolean closed;
+    private Optional<Path> keptLogs = Optional.empty();
 
     DemoMesh(int count, String webhookUrl, InetAddress loopback) throws IOException, StepFailure {
         this.directory = Room.create(Room.candidates(), Room.BYTES_MIN);
@@ -116,7 +117,29 @@ final class DemoMesh implements AutoCloseable {
         return directory;
     }
 
+    /** Polls for a step that needs every daemon, and fails at once if one has exited. */
+    <T> T until(String step, Poll.Look<T> look) throws StepFailure {
+        return Poll.until(step, seen -> {
+            for (DemoNode node : nodes) {
+                if (!node.isRunning()) {
+                    throw new StepFailure(step, node.name() + " exited with code " + node.exitCode());
+                }
+            }
+            return look.look(seen);
+        });
+    }
+
+    /** Copies the daemons' logs to a file that outlives the mesh. After Ctrl-C there is none. */
+    synchronized Optional<Path> keepLogs(String reason) throws IOException {
+        if (!closed) {
+            keptLogs = Optional.of(FailureLog.write(directory.toAbsolutePath().getParent(), reason, nodes));
+        }
+        return keptLogs;
+    }
+
     private synchronized void endAtExit() {
+        // Ctrl-C also reaches the daemons, so a step can fail before this hook runs.
+        keptLogs.ifPresent(file -> file.toFile().delete());
         if (!closed) {
             closed = true;
             rehearsal.ifPresent(Rehearsal::close);
@@ -144,7 +167,7 @@ final class DemoMesh implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException endingAlready) {
-            // the hook runs or has run, and finds nothing to do
+            // the hook runs or has run
         }
     }
 

@@ -3,7 +3,6 @@ package io.gossamer.cli.demo;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.model.Endpoint;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 /** One daemon of the demo: a real process with a data directory, ports and a configuration of its own. */
 final class DemoNode {
     private static final Duration ASK_MAX = Duration.ofSeconds(10);
-    private static final int LOG_TAIL_LINES = 15;
 
     private final String name;
     private final String host;
@@ -143,15 +141,5 @@ final class DemoNode {
 
     Path log() {
         return directory.resolve("daemon.log");
-    }
-
-    String logTail() {
-        try {
-            List<String> lines =
-                    Files.readString(log(), StandardCharsets.UTF_8).lines().toList();
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
-        } catch (IOException none) {
-            return "(no log: " + none.getMessage() + ")";
-        }
     }
 }

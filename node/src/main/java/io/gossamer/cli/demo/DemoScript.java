@@ -98,12 +98,9 @@ final class DemoScript {
 
     /** On every node: all alive, own links measured, all voters seated, one and the same leader. */
     private String awaitComplete(String step) throws StepFailure {
-        return Poll.until(step, seen -> {
+        return mesh.until(step, seen -> {
             String leader = "";
             for (DemoNode node : mesh.nodes()) {
-                if (!node.isRunning()) {
-                    throw new StepFailure(step, node.name() + " exited with code " + node.exitCode());
-                }
                 StatusReply status = MeshViews.status(node);
                 String its = status.getRaft().getLeader().getName();
                 boolean well = status.getComplete()
@@ -215,15 +212,15 @@ final class DemoScript {
     private void awaitResolved(DemoNode victim) throws StepFailure {
         double began = narrator.seconds();
         DemoNode asked = mesh.nodes().get(0);
-        Alert resolved = Poll.until("alert resolved", seen -> {
+        Alert resolved = mesh.until("alert resolved", seen -> {
             Optional<Alert> now = MeshViews.alert(asked, alertId);
             now.ifPresent(alert -> seen.is("it is " + alert.getState()));
             return now.filter(alert -> alert.getState() == AlertState.RESOLVED);
         });
         narrator.seen("alert " + alertId + " about " + victim.name() + " is resolved"
                 + (resolved.getResolveReason().isEmpty() ? "" : " (" + resolved.getResolveReason() + ")"));
-        Poll.until("resolved notification received", seen -> arrived(alertId, "resolved"));
-        Poll.until("no alert left", seen -> {
+        mesh.until("resolved notification received", seen -> arrived(alertId, "resolved"));
+        mesh.until("no alert left", seen -> {
             List<Alert> left = MeshViews.aboutTheMesh(MeshViews.alerts(asked, false));
             seen.is(left.stream()
                     .map(alert -> alert.getRule() + " " + alert.getSubject() + " " + alert.getState())

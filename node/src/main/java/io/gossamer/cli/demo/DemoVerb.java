@@ -10,7 +10,7 @@ import io.gossamer.cli.output.OutputFormat;
 import io.gossamer.cli.output.Style;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,13 +21,13 @@ import picocli.CommandLine.Option;
         description = {
             "Run a mesh on loopback: kill a node and the leader, lock a database, and slow a link.",
             "The exit code is 1 if a result is wrong or missing; a slow step is only noted. No root is needed.",
+            "A failed demo keeps the daemons' logs in a file, and prints the reason last.",
             "Ctrl-C stops it at any time and removes its files.",
             "Example: gossamer demo --keep"
         })
 public final class DemoVerb extends Verb {
     private static final int NODES_MIN = 5;
     private static final int NODES_MAX = 50;
-    private static final int LOGS_MAX = 3;
 
     @Option(
             names = "--nodes",
@@ -63,11 +63,13 @@ public final class DemoVerb extends Verb {
         Style style = noColour || !story || !terminal.wantsColour() ? Style.PLAIN : Style.COLOURED;
         Narrator narrator = new Narrator(story ? terminal.out() : terminal.err(), style);
         DemoReport report = new DemoReport(narrator);
-        boolean ok = played(narrator, report);
-        if (!ok || !keep) {
-            print(narrator, report, ok);
+        Optional<String> failure = play(narrator, report);
+        failure.ifPresent(reason -> report.put("failure", reason));
+        if (failure.isPresent() || !keep) {
+            print(narrator, report, failure.isEmpty());
         }
-        return ok ? ExitCode.OK : ExitCode.NO;
+        failure.ifPresent(narrator::failed);
+        return failure.isEmpty() ? ExitCode.OK : ExitCode.NO;
     }
 
     private void print(Narrator narrator, DemoReport report, boolean ok) {
@@ -78,61 +80,57 @@ public final class DemoVerb extends Verb {
         terminal().out().flush();
     }
 
-    private boolean played(Narrator narrator, DemoReport report) throws IOException {
-        InetAddress loopback;
+    /** Returns the reason of a failure, once everything has stopped. */
+    private Optional<String> play(Narrator narrator, DemoReport report) throws IOException {
         try {
-            loopback = PortBlocks.loopback();
-        } catch (StepFailure impossible) {
-            return failed(narrator, report, impossible);
-        }
-        try (WebhookReceiver webhook = new WebhookReceiver(loopback, narrator);
-                DemoMesh mesh = new DemoMesh(count, webhook.url(), loopback);
-                TracingDemo tracing = new TracingDemo(mesh, narrator, report)) {
-            narrator.title("Gossamer demo: " + count + " real daemons on " + loopback.getHostAddress()
-                    + ", default alert settings, files in " + mesh.directory());
-            try {
-                DemoScript script = new DemoScript(mesh, webhook, narrator, report);
-                DemoNode leader = script.form();
-                if (!tracingOnly) {
-                    script.runFailures(leader);
+            InetAddress loopback = PortBlocks.loopback();
+            try (WebhookReceiver webhook = new WebhookReceiver(loopback, narrator);
+                    DemoMesh mesh = new DemoMesh(count, webhook.url(), loopback);
+                    TracingDemo tracing = new TracingDemo(mesh, narrator, report)) {
+                narrator.title("Gossamer demo: " + count + " real daemons on " + loopback.getHostAddress()
+                        + ", default alert settings, files in " + mesh.directory());
+                try {
+                    DemoScript script = new DemoScript(mesh, webhook, narrator, report);
+                    DemoNode leader = script.form();
+                    if (!tracingOnly) {
+                        script.runFailures(leader);
+                    }
+                    tracing.run(loopback, webhook);
+                    finish(mesh, tracing, narrator, report);
+                    return Optional.empty();
+                } catch (StepFailure | IOException | CommandException broken) {
+                    String reason = broken instanceof IOException ? broken.toString() : broken.getMessage();
+                    keepLogs(mesh, reason, narrator, report);
+                    return Optional.of(reason);
                 }
-                tracing.run(loopback, webhook);
-            } catch (StepFailure broken) {
-                failed(narrator, report, broken);
-                tellLogs(mesh, broken.getMessage(), narrator);
-                return false;
             }
-            narrator.seen("all steps gave the right result");
-            if (keep) {
-                tracing.restoreDefaults();
-                report.put("incidentUrl", tracing.incidentUrl());
-                report.running(mesh.nodes().subList(0, count));
-                print(narrator, report, true); // who reads it is to use the mesh while it is there
-                hold(mesh, tracing, narrator);
-            }
-            narrator.act("stopping the daemons and removing " + mesh.directory());
         } catch (StepFailure notSetUp) {
-            return failed(narrator, report, notSetUp);
+            return Optional.of(notSetUp.getMessage());
         }
-        return true;
     }
 
-    /** Those of the nodes that the failure names, or else of the first ones: twenty logs would bury it. */
-    private static void tellLogs(DemoMesh mesh, String failure, Narrator narrator) {
-        List<String> words = List.of(failure.split("[^\\w]+"));
-        List<DemoNode> named = mesh.nodes().stream()
-                .filter(node -> words.contains(node.name()))
-                .toList();
-        List<DemoNode> told = named.isEmpty() ? mesh.nodes() : named;
-        told.stream()
-                .limit(LOGS_MAX)
-                .forEach(node -> narrator.block("--- the end of " + node.name() + "'s log\n" + node.logTail() + "\n"));
+    private void finish(DemoMesh mesh, TracingDemo tracing, Narrator narrator, DemoReport report)
+            throws IOException, StepFailure {
+        narrator.seen("all steps gave the right result");
+        if (keep) {
+            tracing.restoreDefaults();
+            report.put("incidentUrl", tracing.incidentUrl());
+            report.running(mesh.nodes().subList(0, count));
+            print(narrator, report, true); // who reads it is to use the mesh while it is there
+            hold(mesh, tracing, narrator);
+        }
+        narrator.act("stopping the daemons and removing " + mesh.directory());
     }
 
-    private static boolean failed(Narrator narrator, DemoReport report, StepFailure broken) {
-        narrator.failed(broken.getMessage());
-        report.put("failure", broken.getMessage());
-        return false;
+    private static void keepLogs(DemoMesh mesh, String reason, Narrator narrator, DemoReport report) {
+        try {
+            mesh.keepLogs(reason).ifPresent(file -> {
+                report.put("logFile", file.toString());
+                narrator.act("a step failed; stopping the daemons, whose logs are kept in " + file);
+            });
+        } catch (IOException failed) {
+            narrator.warn("failed to keep the daemons' logs: " + failed);
+        }
     }
 
     /** Until Ctrl-C, whose hook ends the daemons. */

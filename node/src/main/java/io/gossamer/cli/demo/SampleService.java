@@ -175,11 +175,11 @@ public final class SampleService implements AutoCloseable {
         return send(url).getHeaderField("trace-id");
     }
 
-    /** Sends a request and waits out its period, so that a loop has a steady rate. */
-    static void requestPaced(URI url) throws IOException, InterruptedException {
+    /** Sends a request and waits out its period, so that a loop has a steady rate. Returns its trace id. */
+    static String requestPaced(URI url) throws IOException, InterruptedException {
         long end = System.nanoTime() + REQUEST_PERIOD.toNanos();
         try {
-            request(url);
+            return request(url);
         } finally {
             TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
         }

@@ -67,7 +67,8 @@ final class TracingDemo implements AutoCloseable {
         narrator.seen(reader.name() + ", which runs none of them, assembles a request's trace:");
         show(healthy, "traceId");
         report.step("trace assembled", narrator.seconds() - began, STEP_SECONDS_MAX);
-        incidentId = new CauseDemo(shop.orElseThrow(), reader, webhook, narrator, report).run(lock -> locked = lock);
+        incidentId =
+                new CauseDemo(shop.orElseThrow(), mesh, reader, webhook, narrator, report).run(lock -> locked = lock);
         if (link.isEmpty()) {
             narrator.act("skipping the slow link: it needs more than one loopback address");
             return;
@@ -102,7 +103,7 @@ final class TracingDemo implements AutoCloseable {
             List<DemoNode> relayed = List.of(checkoutNode, paymentsNode);
             mesh.restartWithDefaultProbes(relayed);
             for (DemoNode node : relayed) {
-                Poll.until("defaults restored", seen -> MeshViews.leader(node));
+                mesh.until("defaults restored", seen -> MeshViews.leader(node));
             }
         }
     }
@@ -142,7 +143,7 @@ final class TracingDemo implements AutoCloseable {
         paymentsNode = addHost(slow, address(13), address(3));
         narrator.act("started " + checkoutNode.name() + " and " + paymentsNode.name()
                 + " behind a relay that can add delay, with 1 s probe windows");
-        Poll.until("new hosts joined", seen -> Optional.of(true).filter(joined -> Stream.of(checkoutNode, paymentsNode)
+        mesh.until("new hosts joined", seen -> Optional.of(true).filter(joined -> Stream.of(checkoutNode, paymentsNode)
                 .allMatch(node -> MeshViews.calls(reader, node.name(), MemberState.ALIVE))));
     }
 
@@ -191,25 +192,24 @@ final class TracingDemo implements AutoCloseable {
         return ThreadLocalRandom.current().nextLong(millis, 2 * millis);
     }
 
-    /** Sends requests, and reads back the last of each few, until its trace is as wanted. */
     private GetTraceReply sendUntil(String step, Predicate<GetTraceReply> wanted) throws StepFailure {
-        return Poll.until(step, seen -> {
-            GetTraceRequest.Builder request = GetTraceRequest.newBuilder();
-            try {
-                for (int i = 0; i < 3; i++) {
-                    request.setTraceId(SampleService.request(shop.orElseThrow()));
-                }
-            } catch (IOException failed) {
-                seen.is("a request failed: " + failed.getMessage());
-                return Optional.empty();
-            }
-            GetTraceReply trace = Poll.until(step, STEP_SECONDS_MAX, exported -> Optional.of(
-                            reader.client().call(TraceQueryGrpc.getGetTraceMethod(), request.build()))
-                    .filter(reply -> reply.getSpansCount() == SPANS_PER_REQUEST));
-            seen.is("verdict " + trace.getSummary().getVerdict() + " "
-                    + trace.getSummary().getNetworkCall().getEvidence());
-            return Optional.of(trace).filter(wanted);
-        });
+        return mesh.until(step, new TraceFinder(() -> send(step), this::read, SPANS_PER_REQUEST, wanted));
+    }
+
+    private String send(String step) throws IOException, StepFailure {
+        try {
+            return SampleService.requestPaced(shop.orElseThrow());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new StepFailure(step, "interrupted");
+        }
+    }
+
+    private GetTraceReply read(String traceId) {
+        return reader.client()
+                .call(
+                        TraceQueryGrpc.getGetTraceMethod(),
+                        GetTraceRequest.newBuilder().setTraceId(traceId).build());
     }
 
     private void show(GetTraceReply trace, String reportField) {
