@@ -283,7 +283,7 @@ final class Parts {
                 14,
                 figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
                         .atMost(165)
-                        .inReadme("Memory of an idle daemon"),
+                        .inReadme("Memory of an idle non-voter, in a mesh of more than five"),
                 figure("Memory of an idle non-voter with the small setting", "small_nonvoter_rss_mb", MEGABYTES)
                         .atMost(150),
                 figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
@@ -304,7 +304,8 @@ final class Parts {
                         "Share of a core that an idle non-voter of " + PREVIOUS + " uses",
                         "released_nonvoter_core_percent",
                         PERCENT),
-                figure("Memory of an idle voter", "current_rss_mb", MEGABYTES),
+                figure("Memory of an idle voter", "current_rss_mb", MEGABYTES)
+                        .inReadme("Memory of an idle voter, which is every daemon in a mesh of three"),
                 figure("Private memory of an idle voter", "current_private_mb", MEGABYTES),
                 figure("Written pages of the class archive, voter", "current_private_archive_mb", MEGABYTES),
                 figure("Heap, voter", "current_private_heap_mb", MEGABYTES),

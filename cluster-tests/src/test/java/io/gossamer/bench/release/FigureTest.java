@@ -73,6 +73,19 @@ class FigureTest {
         assertThat(Files.readString(Path.of("../README.md"))).containsSubsequence(Headlines.BEGIN, Headlines.END);
     }
 
+    @Test
+    void theReadmeHasTheRowsThatAReleaseRunWrites() throws IOException {
+        List<String> written = Parts.all().stream()
+                .flatMap(part -> part.figures().stream())
+                .flatMap(figure -> figure.headline().stream())
+                .toList();
+
+        assertThat(Files.readAllLines(Path.of("../README.md")))
+                .filteredOn(line -> line.startsWith("| [") && line.contains(FiguresPage.FILE + "#"))
+                .map(line -> line.substring("| [".length(), line.indexOf("](")))
+                .isEqualTo(written);
+    }
+
     private static String text(Figure figure, String result) {
         return figure.text(json(result));
     }
