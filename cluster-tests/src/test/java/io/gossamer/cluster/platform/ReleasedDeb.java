@@ -16,14 +16,22 @@ public enum ReleasedDeb {
     V0_6(PreviousRelease.V0_6, "cb51ddba", Packer.BUILD);
 
     /** The paths that a release's script needs from its commit, and the commands that leave the package in the current directory. */
-    private record Packer(String paths, String commands) {
-        static final Packer BUILD_DEB = new Packer("packaging", "packaging/build-deb \"$PWD\"");
+    private enum Packer {
+        BUILD_DEB("packaging", "packaging/build-deb \"$PWD\""),
 
         /** The script's other packages are left out, because they take most of its time. */
-        static final Packer BUILD = new Packer("packaging node/src/main/distribution/tools", """
+        BUILD("packaging node/src/main/distribution/tools", """
                 sed -i '/^pack_tarball$/d; /^pack_rpm$/d; /^ln .*tar.gz/d' packaging/build
                 packaging/build --no-compile
                 mv node/target/packages/*.deb .""");
+
+        private final String paths;
+        private final String commands;
+
+        Packer(String paths, String commands) {
+            this.paths = paths;
+            this.commands = commands;
+        }
     }
 
     private final PreviousRelease release;
@@ -47,6 +55,6 @@ public enum ReleasedDeb {
                 %s
                 rm -r node
                 """.formatted(
-                        ClusterTest.checkout(), directory, commit, packer.paths(), release.home(), packer.commands());
+                        ClusterTest.checkout(), directory, commit, packer.paths, release.home(), packer.commands);
     }
 }
