@@ -165,11 +165,13 @@ public final class RequestCounter {
         long unixMillis = clock.wallMillis();
         ServiceAlertConfig settings = config.get();
         for (LoggedRequest request : requests) {
-            service(ServiceId.of(request.service()))
+            service(request.traced().orElseGet(() -> ServiceId.of(request.service())))
                     .ifPresentOrElse(
                             service -> {
                                 service.seenUnixMillis = unixMillis;
-                                service.traffic.addWriter(request, programs);
+                                if (request.traced().isEmpty()) {
+                                    service.traffic.addWriter(request, programs);
+                                }
                                 service.addLogged(
                                         request,
                                         operation(service.id, request.route()),

@@ -11,13 +11,11 @@ import io.gossamer.time.Clock;
 import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,7 +24,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the requests and jobs among a host's log records. A server that also sends spans is counted by those alone. For the ingest thread. */
+/** Finds the requests and jobs among a host's log records. A server that also sends spans is counted by those, and by its proxy's own failures. For the ingest thread. */
 public final class AccessLogs {
     /** The resource attribute that names the program whose log it is. */
     public static final String PROGRAM = "gossamer.program";
@@ -38,8 +36,6 @@ public final class AccessLogs {
     /** An older line is a backlog. Some servers date a request by its start, so this exceeds their usual timeouts. */
     private static final long AGE_NANOS_MAX = Duration.ofMinutes(6).toNanos();
 
-    private static final long TRACED_NANOS = Duration.ofMinutes(10).toNanos();
-
     /** As in shop.access.log, access-shop.log or nginx/shop/access.log. */
     private static final Pattern SITE_FILE = Pattern.compile(
             ".*/(?:([^/]+)[._-]access[._]log|access[._-]([a-z][^/]*)\\.log|(?:nginx|apache2)/([^/]+)/access\\.log)");
@@ -50,8 +46,7 @@ public final class AccessLogs {
     private final JobLogs jobs = new JobLogs();
     private final Map<String, Routes> sites = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** By lower-case name, when each service last sent a server span. */
-    private final Map<String, Long> tracedNanos = new HashMap<>();
+    private final TracedServices traced = new TracedServices();
 
     public AccessLogs(Clock clock) {
         this.clock = clock;
@@ -74,20 +69,7 @@ public final class AccessLogs {
     }
 
     public void addSpans(SpanBatch spans) {
-        long now = clock.monotonicNanos();
-        String previous = "";
-        for (SpanBatch.Group group : spans.groups()) {
-            SpanBatch.Shape span = group.shape();
-            if (!span.service().equals(previous)
-                    && (span.kind() == Span.SpanKind.SPAN_KIND_SERVER
-                            || span.kind() == Span.SpanKind.SPAN_KIND_CONSUMER)) {
-                previous = span.service();
-                if (tracedNanos.size() >= 10 * SITES_MAX) {
-                    tracedNanos.clear();
-                }
-                tracedNanos.put(previous.toLowerCase(Locale.ROOT), now);
-            }
-        }
+        traced.add(spans, clock.monotonicNanos());
     }
 
     public List<LoggedRequest> requests(List<LogEntry> entries) {
@@ -95,7 +77,7 @@ public final class AccessLogs {
         Map<String, String> namesByFile = new HashMap<>();
         long oldest = clock.wallNanos() - AGE_NANOS_MAX;
         long now = clock.monotonicNanos();
-        tracedNanos.values().removeIf(nanos -> now - nanos > TRACED_NANOS);
+        traced.expire(now);
         for (LogEntry entry : entries) {
             if (SkewedLogs.countedNanos(entry) < oldest || isProbe(entry)) {
                 continue;
@@ -109,8 +91,16 @@ public final class AccessLogs {
                     Attributes.text(entry.origin().resource().getAttributesList(), "log.file.path"),
                     AccessLogs::siteOf);
             String site = entry.service().equals(program) && !ofFile.isEmpty() ? ofFile : siteOf(entry);
-            if (!site.isEmpty() && !isTraced(site) && !isTraced(program)) {
-                requests.add(request(site, program, entry.log().getAttributesList()));
+            if (site.isEmpty() || traced.has(program)) {
+                continue;
+            }
+            List<KeyValue> attributes = entry.log().getAttributesList();
+            if (traced.has(site)) {
+                traced.takeProxyFailure(site, status(attributes), now)
+                        .ifPresent(backEnd ->
+                                requests.add(request(site, program, attributes).lostBefore(backEnd)));
+            } else {
+                requests.add(request(site, program, attributes));
             }
         }
         return requests;
@@ -118,7 +108,7 @@ public final class AccessLogs {
 
     private void addJobs(LogEntry entry, List<LoggedRequest> requests) {
         List<JobEvent> events = JobEvent.in(entry.log().getBody().getStringValue());
-        if (!events.isEmpty() && !entry.service().isEmpty() && !isTraced(entry.service())) {
+        if (!events.isEmpty() && !entry.service().isEmpty() && !traced.has(entry.service())) {
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
             jobs.addTo(
                     requests,
@@ -142,10 +132,6 @@ public final class AccessLogs {
                 && entry.log().getBody().getStringValue().contains("kube-probe/");
     }
 
-    private boolean isTraced(String name) {
-        return !tracedNanos.isEmpty() && tracedNanos.containsKey(name.toLowerCase(Locale.ROOT));
-    }
-
     /** The site that an access log's path names, or an empty string. */
     public static String siteOf(String file) {
         Matcher name = SITE_FILE.matcher(file);
@@ -153,15 +139,19 @@ public final class AccessLogs {
         return NO_SITE.contains(site) ? "" : site;
     }
 
-    private LoggedRequest request(String site, String program, List<KeyValue> attributes) {
-        if (sites.size() >= SITES_MAX && !sites.containsKey(site)) {
-            sites.remove(sites.keySet().iterator().next());
-        }
+    private static int status(List<KeyValue> attributes) {
         long logged =
                 Objects.requireNonNull(Attributes.find(attributes, STATUS)).getIntValue();
         // HAProxy logs no status, or 503, if the client left before the reply began.
         String ending = Attributes.text(attributes, "haproxy.termination_state");
-        int status = logged < 100 || (ending.startsWith("C") && logged >= 400) ? LoggedRequest.ABANDONED : (int) logged;
+        return logged < 100 || (ending.startsWith("C") && logged >= 400) ? LoggedRequest.ABANDONED : (int) logged;
+    }
+
+    private LoggedRequest request(String site, String program, List<KeyValue> attributes) {
+        if (sites.size() >= SITES_MAX && !sites.containsKey(site)) {
+            sites.remove(sites.keySet().iterator().next());
+        }
+        int status = status(attributes);
         AnyValue seconds = Attributes.find(attributes, "http.server.request.duration");
         // An upgraded connection lasts for as long as its client stays.
         boolean timed = status != 101;

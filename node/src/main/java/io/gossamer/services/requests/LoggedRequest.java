@@ -1,5 +1,6 @@
 package io.gossamer.services.requests;
 
+import io.gossamer.topology.ServiceId;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -12,6 +13,7 @@ import java.util.OptionalDouble;
  * @param millis its duration, if that is logged
  * @param client its address, or empty
  * @param upstream the address to which it was passed on, or empty
+ * @param traced the service whose spans count the site's other requests, if this one failed at its proxy
  */
 public record LoggedRequest(
         String service,
@@ -21,7 +23,8 @@ public record LoggedRequest(
         OptionalDouble millis,
         String client,
         String upstream,
-        Optional<JobEvent> job) {
+        Optional<JobEvent> job,
+        Optional<ServiceId> traced) {
     /** The status of a request whose client gave up, as nginx and Traefik log it. */
     public static final int ABANDONED = 499;
 
@@ -37,6 +40,32 @@ public record LoggedRequest(
             String client,
             String upstream) {
         this(service, program, route, status, millis, client, upstream, Optional.empty());
+    }
+
+    public LoggedRequest(
+            String service,
+            String program,
+            String route,
+            int status,
+            OptionalDouble millis,
+            String client,
+            String upstream,
+            Optional<JobEvent> job) {
+        this(service, program, route, status, millis, client, upstream, job, Optional.empty());
+    }
+
+    /** The same request, counted for a traced service. Its duration and route are not comparable with those of the spans. */
+    LoggedRequest lostBefore(ServiceId backEnd) {
+        return new LoggedRequest(
+                backEnd.name(),
+                program,
+                route,
+                status,
+                OptionalDouble.empty(),
+                client,
+                upstream,
+                job,
+                Optional.of(backEnd));
     }
 
     /** False for a job that has only been received or deferred, which is not counted yet. */

@@ -9,12 +9,15 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
+import io.gossamer.topology.ServiceId;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Status;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +94,26 @@ class AccessLogsTest {
                 Origin.of("NGINX"),
                 Span.newBuilder().setKind(Span.SpanKind.SPAN_KIND_SERVER).build()))));
         assertThat(read("shop.access.log", "/", 500, Duration.ZERO)).isEmpty();
+    }
+
+    @Test
+    void aProxysOwnFailuresCountForItsTracedBackEndOnce() {
+        Span.Builder span = Span.newBuilder().setKind(Span.SpanKind.SPAN_KIND_SERVER);
+        logs.addSpans(new SpanBatch(List.of(new SpanRecord(Origin.of("Shop"), span.build()))));
+        assertThat(read("shop.access.log", "/", 200, Duration.ZERO)).isEmpty();
+        assertThat(read("shop.access.log", "/", 500, Duration.ZERO)).isEmpty();
+        assertThat(read("shop.access.log", "/", 502, Duration.ZERO))
+                .singleElement()
+                .returns(Optional.of(ServiceId.of("Shop")), LoggedRequest::traced);
+
+        span.addAttributes(Attributes.of("http.response.status_code", 503))
+                .getStatusBuilder()
+                .setCode(Status.StatusCode.STATUS_CODE_ERROR);
+        logs.addSpans(new SpanBatch(List.of(new SpanRecord(Origin.of("Shop"), span.build()))));
+        assertThat(read("shop.access.log", "/", 503, Duration.ZERO))
+                .as("the span shows this one")
+                .isEmpty();
+        assertThat(read("shop.access.log", "/", 503, Duration.ZERO)).hasSize(1);
     }
 
     @Test
