@@ -57,7 +57,7 @@ final class Layers {
     /** Packages that use no clock, ambient randomness, thread, socket or file. Includes their subpackages. */
     static final List<String> PURE = names(
             "model wire coordinate linkstate swim flight aggregate detect network.measure"
-                    + " alerting.state alerting.match alerting.mute alerting.route alerting.rule alerting.threshold"
+                    + " alerting.state alerting.match alerting.mute alerting.paging alerting.route alerting.rule alerting.threshold"
                     + " network.probe.path network.probe.trial network.probe.mtu network.probe.classes"
                     + " network.probe.pace network.probe.live network.probe.packet"
                     + " logs.format topology diagnosis.spans diagnosis.explain diagnosis.group lab.fabric lab.script lab.verdict");

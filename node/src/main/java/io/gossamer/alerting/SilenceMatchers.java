@@ -11,6 +11,7 @@ import io.gossamer.proto.MemberStatus;
 import io.gossamer.proto.MembersReply;
 import io.gossamer.proto.RuleStatus;
 import io.gossamer.proto.RulesReply;
+import io.gossamer.text.Severities;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ final class SilenceMatchers {
             "cause_kind",
             "symptom");
 
-    private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
+    private static final List<String> SEVERITIES = Severities.NAMES;
 
     private SilenceMatchers() {}
 

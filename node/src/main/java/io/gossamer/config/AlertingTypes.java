@@ -10,6 +10,7 @@ import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.Severities;
 import io.gossamer.text.Url;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 
 /** The two kinds of values that have an inside of their own: rule overrides and webhooks. */
 final class AlertingTypes {
-    static final List<String> SEVERITIES = List.of("info", "warning", "critical");
+    static final List<String> SEVERITIES = Severities.NAMES;
     static final Duration WEBHOOK_TIMEOUT = Duration.ofSeconds(5);
     private static final ValueType<Duration> HOLD = Quantity.duration("0s", "24h");
     private static final ValueType<String> SEVERITY = Scalars.word(SEVERITIES);

@@ -16,6 +16,8 @@ public final class AlertTexts {
             "identity",
             "mechanism",
             "notifications",
+            "decisions",
+            "victim",
             "escalated_from",
             "by",
             "acknowledged_by");

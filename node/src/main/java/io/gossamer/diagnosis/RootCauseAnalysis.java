@@ -143,13 +143,9 @@ final class RootCauseAnalysis {
         Predicate<String> wanted =
                 name -> request.getService().isEmpty() || name.equalsIgnoreCase(request.getService());
         if (asked.toNanos() >= settledNanos()) {
-            List<AlertRecord> open =
-                    SymptomAlerts.withSigns(
-                                    sources.control().get(), sources.clock().wallMillis())
-                            .stream()
-                            .filter(alert ->
-                                    wanted.test(SymptomAlerts.service(alert).name()))
-                            .toList();
+            List<AlertRecord> open = SymptomAlerts.withSigns(sources.control().get()).stream()
+                    .filter(alert -> wanted.test(SymptomAlerts.service(alert).name()))
+                    .toList();
             causes = sources.topology()
                     .explain(open, new Explanation(causes, charged.components(), charged.facts()))
                     .causes();

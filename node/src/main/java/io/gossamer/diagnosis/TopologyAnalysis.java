@@ -106,9 +106,11 @@ public final class TopologyAnalysis {
         for (int wave = 0; wave < waves.size(); wave++) {
             // A later symptom may have the cause of an earlier one, whose evidence is not new by its own onset.
             List<Cause> found = explanation.causes();
+            List<AlertRecord> first = waves.get(wave);
             List<AlertRecord> open = waves.stream()
                     .skip(wave)
                     .flatMap(List::stream)
+                    .filter(alert -> !hasOutlived(alert, first))
                     .filter(alert -> found.stream()
                             .noneMatch(cause -> cause.isConfident()
                                     && !cause.suspect().getMechanism().isEmpty()
@@ -145,6 +147,14 @@ public final class TopologyAnalysis {
             }
         }
         return explanation;
+    }
+
+    /** A site that went on working while another failed is explained by what is new at its own onset. */
+    private boolean hasOutlived(AlertRecord alert, List<AlertRecord> wave) {
+        Set<String> sites = monitor.sites();
+        return sites.contains(alert.getKey())
+                && wave.stream().noneMatch(other -> other.getKey().equals(alert.getKey()))
+                && wave.stream().anyMatch(other -> sites.contains(other.getKey()));
     }
 
     private Explanation rank(

@@ -5,6 +5,8 @@ import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ExplainPagingReply;
 import io.gossamer.proto.NotificationRecord;
+import io.gossamer.proto.PagingDecision;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,9 +53,8 @@ final class AlertOutcomes {
         }
         if (!alert.getInhibitedBy().isEmpty()) {
             reasons.add("It is inhibited by " + alert.getInhibitedBy() + ".");
-        } else if (!alert.getCauseId().isEmpty()) {
-            reasons.add("It is grouped under " + alert.getCauseId() + ", which its receivers get instead.");
         }
+        alert.getDecisionsList().forEach(decision -> reasons.add(decision(decision, alert.hasResolvedAt())));
         alert.getNotificationsList().stream()
                 .filter(message -> message.getTransition().equals("firing")
                         && !message.getReceiver().equals("log"))
@@ -62,9 +63,24 @@ final class AlertOutcomes {
                 .forEach(reasons::add);
         if (reasons.isEmpty()) {
             reasons.add(
-                    "It was only logged. Either no route leads to a receiver at this hour, or it still waits for its incident.");
+                    alert.getCauseId().isEmpty()
+                            ? "It was only logged, because no route leads to a receiver."
+                            : "It is grouped under " + alert.getCauseId() + ", and was not sent itself.");
         }
         return reasons;
+    }
+
+    private static String decision(PagingDecision decision, boolean ended) {
+        String receiver = decision.getReceiver();
+        return switch (decision.getOutcome()) {
+            case COVERED -> "It is covered by " + decision.getReason() + ", which was delivered to " + receiver + ".";
+            case HELD ->
+                ended
+                        ? "It ended while its message to " + receiver + " waited for " + decision.getReason() + "."
+                        : "Its message to " + receiver + " waits for " + decision.getReason() + ", at most until "
+                                + Instant.ofEpochSecond(decision.getUntil().getWallUnixMillis() / 1_000) + ".";
+            default -> "Its route to " + receiver + (ended ? " was" : " is") + " in a mute time.";
+        };
     }
 
     private static String delivery(NotificationRecord message) {

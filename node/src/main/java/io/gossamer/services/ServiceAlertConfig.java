@@ -6,6 +6,7 @@ import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
+import io.gossamer.text.Severities;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +67,7 @@ public record ServiceAlertConfig(
             .reloadable();
     private static final ConfigKey<String> SEVERITY = ConfigKey.of(
                     "tracing.alerts.severity",
-                    Scalars.word(List.of("info", "warning", "critical")),
+                    Scalars.word(Severities.NAMES),
                     "warning",
                     "Severity of service alerts. Unset, an outage of an entry service is critical.")
             .reloadable();

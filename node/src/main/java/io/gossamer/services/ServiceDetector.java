@@ -54,7 +54,9 @@ final class ServiceDetector implements Detector {
                         symptom.ripe() || (symptom.overLimit() && (config.holdForSet() || hasWaited(open, picture)));
                 // A blip does not revive an alert that is waiting to resolve.
                 if (ripe || open.filter(AlertRecord::hasClearSince).isEmpty()) {
-                    detections.add(new Detection(finding(symptom), ripe).with(symptom.details().toBuilder()));
+                    detections.add(new Detection(finding(symptom), ripe)
+                            .with(symptom.details().toBuilder()
+                                    .setSeverity(Impact.severity(symptom, open, picture.wallUnixMillis(), config))));
                 }
             }
         }
@@ -139,6 +141,6 @@ final class ServiceDetector implements Detector {
                 - (picture.wallUnixMillis() - alert.getClearSince().getWallUnixMillis());
         return alert.hasClearSince()
                 && !alert.getFlapping()
-                && Math.abs(leftMillis) <= 2 * config.step().toMillis();
+                && leftMillis <= 2 * config.step().toMillis();
     }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,6 +53,7 @@ public final class ServiceMonitor {
 
     private Map<ServiceId, List<NodeRequests>> counted = Map.of();
     private volatile List<Symptom> symptoms = List.of();
+    private volatile Set<String> sites = Set.of();
     private volatile Map<String, String> links = Map.of();
 
     public ServiceMonitor(Supplier<ServiceAlertConfig> config, Clock clock) {
@@ -148,6 +150,12 @@ public final class ServiceMonitor {
         });
         assessments = found;
         counted = byService;
+        sites = byService.entrySet().stream()
+                .filter(service -> service.getValue().stream()
+                        .anyMatch(node ->
+                                node.requests().getEntry() && !node.requests().hasJobs()))
+                .map(service -> service.getKey().key())
+                .collect(Collectors.toSet());
         symptoms = found.values().stream()
                 .flatMap(each ->
                         each instanceof Assessment.Troubled troubled ? Stream.of(troubled.symptom()) : Stream.empty())
@@ -187,6 +195,11 @@ public final class ServiceMonitor {
     /** The symptoms of the latest evaluation. */
     public List<Symptom> symptoms() {
         return symptoms;
+    }
+
+    /** The keys of the services that take their requests from users. */
+    public Set<String> sites() {
+        return sites;
     }
 
     /** The services that had requests in a node's last report, even if it has stopped reporting since. */

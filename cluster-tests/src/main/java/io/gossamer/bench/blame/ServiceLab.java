@@ -13,6 +13,7 @@ import io.gossamer.lab.script.Scenario;
 import io.gossamer.lab.tun.Namespaces;
 import io.gossamer.lab.verdict.Told;
 import io.gossamer.model.Endpoint;
+import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.TraceQueryGrpc;
@@ -141,6 +142,13 @@ public final class ServiceLab implements AutoCloseable {
 
     public List<Told> notifications() {
         return lab.told();
+    }
+
+    /** The same as they were sent. */
+    public List<AlertNotification> messages() {
+        return lab.notifications().stream()
+                .map(arrival -> arrival.notification())
+                .toList();
     }
 
     /** Carries out a lab order, such as {@code delay n2->n3 150ms}. */

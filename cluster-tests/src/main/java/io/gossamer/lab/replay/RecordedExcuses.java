@@ -1,6 +1,7 @@
 package io.gossamer.lab.replay;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.lab.stock.Recording;
 import io.gossamer.proto.EvidenceFrame;
@@ -8,13 +9,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps a service's absence quiet for as long as the recorded leader knew that its workload was stopped on purpose. */
 @NullMarked
-final class RecordedExcuses implements DetectorRegistry.Inhibitor {
+final class RecordedExcuses implements DetectorRegistry.Relations {
     /** An excuse is recorded only some evaluations after its alert has opened. */
     private static final long LAG_MILLIS = 5_000;
 
@@ -32,12 +34,12 @@ final class RecordedExcuses implements DetectorRegistry.Inhibitor {
     }
 
     @Override
-    public String inhibitedBy(MeshPicture picture, String rule, String key) {
+    public Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
         return Stream.of(picture.wallUnixMillis(), picture.wallUnixMillis() + LAG_MILLIS)
                 .filter(millis -> rule.equals("service_absent"))
                 .flatMap(millis -> Stream.ofNullable(byTime.floorEntry(millis)))
                 .flatMap(entry -> Stream.ofNullable(entry.getValue().get(key)))
                 .findFirst()
-                .orElse("");
+                .map(Relation.Expected::new);
     }
 }

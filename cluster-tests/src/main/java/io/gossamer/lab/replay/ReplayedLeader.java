@@ -2,11 +2,11 @@ package io.gossamer.lab.replay;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Route;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.state.Evaluator;
-import io.gossamer.alerting.state.Receiver;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
@@ -109,7 +109,7 @@ final class ReplayedLeader {
                 Stream.of(HostRule.values())
                         .map(rule -> mesh.detector(rule, settings))
                         .toList());
-        registry.inhibitWith(excuses);
+        registry.relateWith(excuses);
         registry.annotateWith(monitor.hostedServices());
         // Every evaluation runs as if a reload had come in its middle, which must change nothing.
         registry.explainWith(new CauseDetector(incidents, config, Duration.ZERO)::explain);
@@ -119,9 +119,9 @@ final class ReplayedLeader {
                 rules.detectors().stream()
                         .map(builtIn -> RecordedDetector.whereNeeded(builtIn, mesh))
                         .toList(),
-                List.of(new Receiver(RECEIVER, true)),
+                List.of(),
                 grouping.repeatInterval(),
-                Routing.NONE,
+                new Routing(List.of(new Routing.Destination(Route.catchAll(RECEIVER, grouping), true)), List.of()),
                 stateTime);
     }
 

@@ -2,10 +2,11 @@ package io.gossamer.lab.weeks;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.route.Grouping;
+import io.gossamer.alerting.route.Route;
+import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.state.Evaluator;
-import io.gossamer.alerting.state.Receiver;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
@@ -80,8 +81,9 @@ final class Pager implements CauseDetector.Analyst {
         registry.explainWith(incidents::explain);
         evaluator = new Evaluator(
                 AlertRules.shipped(Duration.ofMinutes(5)).with(registry),
-                List.of(new Receiver("ops", false)),
+                List.of(),
                 grouping.repeatInterval(),
+                new Routing(List.of(new Routing.Destination(Route.catchAll("ops", grouping), false)), List.of()),
                 stateTime);
         NodeProfile profile = new NodeProfile(
                 "n1",

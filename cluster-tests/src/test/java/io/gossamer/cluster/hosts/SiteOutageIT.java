@@ -87,7 +87,7 @@ class SiteOutageIT {
                     .contains(
                             "requests failed in the last 1m",
                             "which is enough to alert",
-                            "It is grouped under",
+                            "It is covered by",
                             "It was sent to");
             Await.until(
                     "the objective to count the requests",

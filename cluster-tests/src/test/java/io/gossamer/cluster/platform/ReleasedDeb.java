@@ -54,7 +54,6 @@ public enum ReleasedDeb {
                 for part in share sbom.cdx.json THIRD-PARTY-NOTICES.txt; do cp -a "$checkout/node/target/gossamer/$part" node/target/gossamer; done
                 %s
                 rm -r node
-                """.formatted(
-                        ClusterTest.checkout(), directory, commit, packer.paths, release.home(), packer.commands);
+                """.formatted(ClusterTest.checkout(), directory, commit, packer.paths, release.home(), packer.commands);
     }
 }

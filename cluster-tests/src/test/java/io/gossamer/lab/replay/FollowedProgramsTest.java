@@ -58,7 +58,7 @@ class FollowedProgramsTest {
     @Test
     void aFloodEndsWhenItsLinesAreBackAtTheirUsualRate() throws Exception {
         LoggedSites.Route shop = host.add("shop", "GET", "/", 3);
-        host.lines.put("mailer", ERROR);
+        host.lines.put("gunicorn", ERROR);
         host.secondsPerLine = 15;
         host.run(600);
         shop.failedShare = 1;
@@ -130,7 +130,7 @@ class FollowedProgramsTest {
         LoggedSites.Route shop = host.add("shop", "GET", "/", 3);
         host.run(200);
         shop.failedShare = 1;
-        host.lines.put("mailer", ERROR);
+        host.lines.put("gunicorn", ERROR);
         assertThat(host.run(600)).hasSize(1);
         shop.failedShare = 0;
         host.lines.clear();

@@ -9,12 +9,18 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.services.requests.AccessLogs;
+import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.TraceId;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import io.opentelemetry.proto.trace.v1.ResourceSpans;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +42,8 @@ final class LoggedSites implements AutoCloseable {
         double failedShare;
         int clients = 50;
         double seconds = 0.05;
+        /** Whether the site sends a span for each success. Its failures are then its proxy's 502s. */
+        boolean traced;
     }
 
     /** What the sites' server logs for each failure; empty if it logs nothing. */
@@ -121,10 +129,44 @@ final class LoggedSites implements AutoCloseable {
                 .toList();
     }
 
+    /** The ids of the alerts whose end was sent during the last run. */
+    List<String> resolved() {
+        return leader.sent.stream()
+                .filter(each -> !each.isFiring())
+                .map(each -> each.alert().getId())
+                .toList();
+    }
+
+    private void sendSpan(Route route) {
+        ExportTraceServiceRequest.Builder spans = ExportTraceServiceRequest.newBuilder();
+        ResourceSpans.Builder resource = spans.addResourceSpansBuilder();
+        resource.getResourceBuilder()
+                .addAttributes(Attributes.of("service.name", route.site))
+                .addAttributes(Attributes.of("deployment.environment.name", "production"));
+        TraceId trace = new TraceId(random.nextLong(), random.nextLong());
+        resource.addScopeSpansBuilder()
+                .addSpansBuilder()
+                .setTraceId(trace.bytes())
+                .setSpanId(trace.bytes().substring(8))
+                .setName(route.method + " " + route.path)
+                .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+                .setStartTimeUnixNano(clock.wallNanos() - 50_000_000)
+                .setEndTimeUnixNano(clock.wallNanos());
+        try {
+            node.receive(new Recording.Frame(
+                    Recording.Type.TRACES, clock.unixMillis, "h1", spans.build().toByteString()));
+        } catch (IOException | StorageException failed) {
+            throw new IllegalStateException(failed);
+        }
+    }
+
     private void write(Route route, ExportLogsServiceRequest.Builder logs) {
         for (int i = 0; i < route.perSecond; i++) {
             boolean failed = random.nextDouble() < route.failedShare;
-            line(logs, route.site, "gunicorn")
+            if (route.traced && !failed) {
+                sendSpan(route);
+            }
+            line(logs, route.site, route.traced ? "nginx" : "gunicorn")
                     .addAttributes(
                             Attributes.of("client.address", "192.0.2." + (clock.unixMillis / 1000 + i) % route.clients))
                     .addAttributes(Attributes.of("http.request.method", route.method))
@@ -132,7 +174,8 @@ final class LoggedSites implements AutoCloseable {
                     .addAttributes(KeyValue.newBuilder()
                             .setKey("http.server.request.duration")
                             .setValue(AnyValue.newBuilder().setDoubleValue(route.seconds)))
-                    .addAttributes(Attributes.of("http.response.status_code", failed ? 500 : 200));
+                    .addAttributes(
+                            Attributes.of("http.response.status_code", !failed ? 200 : route.traced ? 502 : 500));
             if (failed && !error.isEmpty()) {
                 line(logs, "gunicorn", "gunicorn")
                         .setSeverityNumberValue(17)

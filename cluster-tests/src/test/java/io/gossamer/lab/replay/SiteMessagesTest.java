@@ -84,21 +84,77 @@ class SiteMessagesTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {45, 300})
-    void aSiteThatJoinsAnIncidentAfterItWasSentIsAnnouncedOnce(int laterSeconds) throws Exception {
+    @Test
+    void aSiteThatFailsJustAfterThePageIsAnnouncedOnce() throws Exception {
         LoggedSites.Route blog = sites.add("blog", "GET", "/", 4);
         sites.run(300);
         sites.error = ERROR;
         home.failedShare = 1;
-        String incident = sites.run(laterSeconds).get(0).getId();
+        String incident = sites.run(35).get(0).getId();
         blog.failedShare = 1;
+
         assertThat(sites.run(45)).singleElement().satisfies(update -> {
             assertThat(update.getId()).isEqualTo(incident);
-            assertThat(update.getLateFailuresList()).singleElement().satisfies(late -> assertThat(late.getText())
+            assertThat(update.getLateFailuresList()).last().satisfies(late -> assertThat(late.getText())
                     .endsWith("% of requests to blog fail"));
         });
         assertThat(sites.run(600)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 300})
+    void aSiteThatFailsWellAfterAnotherHasItsOwnPageAndItsOwnEnd(int laterSeconds) throws Exception {
+        LoggedSites.Route blog = sites.add("blog", "GET", "/", 4);
+        sites.run(300);
+        sites.error = ERROR;
+        home.failedShare = 1;
+        String first = sites.run(laterSeconds).get(0).getId();
+        blog.failedShare = 1;
+
+        List<AlertRecord> sent = sites.run(120);
+        assertThat(sent).singleElement().satisfies(page -> {
+            assertThat(page.getId()).isNotEqualTo(first);
+            assertThat(page.getSeverity()).isEqualTo("critical");
+            assertThat(page.getSummary()).contains("to blog fail");
+        });
+        home.failedShare = 0;
+        sites.run(240);
+        assertThat(sites.resolved()).containsExactly(first);
+        blog.failedShare = 0;
+        sites.run(240);
+        assertThat(sites.resolved()).containsExactly(sent.get(0).getId());
+    }
+
+    @Test
+    void anUnrelatedFloodNeitherKeepsAnIncidentOpenNorIsQuotedByIt() throws Exception {
+        sites.run(300);
+        sites.error = ERROR;
+        home.failedShare = 1;
+        String incident = sites.run(40).get(0).getId();
+        sites.lines.put("mailer", "ERROR cannot render the template welcome");
+        List<AlertRecord> sent = new ArrayList<>(sites.run(120));
+        home.failedShare = 0;
+        sent.addAll(sites.run(180));
+
+        assertThat(sites.resolved()).containsExactly(incident);
+        assertThat(sent).singleElement().satisfies(warning -> {
+            assertThat(warning.getId()).isNotEqualTo(incident);
+            assertThat(warning.getSeverity()).isEqualTo("warning");
+            assertThat(warning.getSummary()).contains("mailer");
+        });
+    }
+
+    @Test
+    void aProxysFailuresPageThoughItsBackEndIsTraced() throws Exception {
+        home.traced = true;
+        assertThat(sites.run(300)).isEmpty();
+        home.failedShare = 0.4;
+
+        assertThat(sites.run(180)).last().satisfies(page -> {
+            assertThat(page.getSeverity()).isEqualTo("critical");
+            assertThat(page.getLabelsMap()).containsEntry("environment", "production");
+            assertThat(page.getSummary()).containsPattern("[345]\\d(\\.\\d)?% of (\\d+ )?requests to shop");
+        });
     }
 
     @Test
@@ -116,7 +172,7 @@ class SiteMessagesTest {
                 .extracting(AlertRecord::getId)
                 .containsOnly(sent.get(0).getId());
         assertThat(sent.get(0).getCause().toString()).contains("of requests to blog fail", "of requests to shop fail");
-        assertThat(sent.get(1).getLateFailuresList()).singleElement().satisfies(late -> assertThat(late.getText())
+        assertThat(sent.get(1).getLateFailuresList()).last().satisfies(late -> assertThat(late.getText())
                 .endsWith("wiki fail"));
     }
 
@@ -126,7 +182,7 @@ class SiteMessagesTest {
         sites.run(300);
         sites.error = ERROR;
         home.failedShare = 1;
-        sites.run(45);
+        sites.run(35);
         blog.failedShare = 1;
         sites.run(60);
         sites.error = "";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Tag("slow")
@@ -38,6 +39,15 @@ class WeeksTest {
         assertThat(run("--part=patterns", "--days=2", "--verbose", "--only=^" + name + "$"))
                 .as("%s", output)
                 .isZero();
+    }
+
+    /** With these draws, the trouble returns just as its alert is about to resolve. */
+    @ParameterizedTest
+    @ValueSource(ints = {6, 12, 18, 4171})
+    void flappingIsOnePageWhateverIsDrawn(int seed) {
+        run("--part=patterns", "--only=^flapping$", "--seed=" + seed);
+
+        assertThat(output.toString()).contains("pages: 1,");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.gossamer.config.RuleNames;
 import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.Severities;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class MatcherCheck {
 
-    private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
+    private static final List<String> SEVERITIES = Severities.NAMES;
     /** Short names such as rule and node are one letter away from plausible tags, such as role and mode. */
     private static final List<String> LONG_LABELS =
             List.of("severity", "alertname", "from_zone", "operation", "receiver", "direction", "component");

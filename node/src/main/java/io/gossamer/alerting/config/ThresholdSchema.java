@@ -11,6 +11,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
+import io.gossamer.text.Severities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ final class ThresholdSchema {
     private static final ConfigKey<Matchers> TO = ConfigKey.field("to", new MatchersType("zone"), "[]");
     private static final ConfigKey<Matchers> TARGET = ConfigKey.field("target", new MatchersType("target"));
     private static final ConfigKey<String> SEVERITY =
-            ConfigKey.field("severity", Scalars.word(List.of("info", "warning", "critical")), "warning");
+            ConfigKey.field("severity", Scalars.word(Severities.NAMES), "warning");
     private static final ConfigKey<Duration> FOR = ConfigKey.field("for", Quantity.duration("0s", "24h"), "1m");
     private static final ConfigKey<Duration> KEEP =
             ConfigKey.field("keep_firing_for", Quantity.duration("0s", "24h"), "30s");

@@ -1,7 +1,7 @@
 package io.gossamer.alerting.dispatch;
 
+import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.rule.CausePlan;
-import io.gossamer.alerting.state.LateFailureUpdates;
 import io.gossamer.control.AlertTexts;
 import io.gossamer.notify.PersonalData;
 import io.gossamer.proto.AlertNotification;
@@ -48,9 +48,15 @@ final class Notifications {
         if (resolved) {
             notification.setEndsAt(instant(alert.getResolvedAt())).setResolveReason(alert.getResolveReason());
         }
-        List<String> late = LateFailureUpdates.news(alert, record);
+        List<String> late = Announcements.news(alert, record);
         if (!late.isEmpty()) {
-            notification.addAllLateFailures(late).setSummary("Now " + String.join("; ", late) + ". " + summary(alert));
+            String victims = String.join("; ", late);
+            notification
+                    .addAllLateFailures(late)
+                    .setSummary(
+                            record.getSequence() == 1
+                                    ? summary(alert).replaceFirst("\\.$", "") + "; " + victims
+                                    : "Now " + victims + ". " + summary(alert));
         }
         if (!alert.hasAcknowledged()) {
             notification.addAllEscalatedFrom(record.getEscalatedFromList());

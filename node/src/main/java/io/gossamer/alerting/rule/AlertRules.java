@@ -3,6 +3,7 @@ package io.gossamer.alerting.rule;
 import static java.util.Map.entry;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.RuleNames;
 import io.gossamer.control.ControlLimits;
@@ -383,9 +384,9 @@ public final class AlertRules {
         return List.copyOf(all.values());
     }
 
-    /** What a contributed rule says speaks for this trouble; empty if nothing does. */
-    public String inhibitedBy(MeshPicture picture, String rule, String key) {
-        return registry.inhibitor().inhibitedBy(picture, rule, key);
+    /** How a feature relates this trouble to others. */
+    public Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
+        return registry.relationOf(picture, rule, key);
     }
 
     /** One detector a rule that is enabled, causes before effects. {@code no_quorum} is not among them: see FallbackBook. */

@@ -1,39 +1,41 @@
 package io.gossamer.alerting.rule;
 
+import io.gossamer.alerting.paging.PagingLimits;
+import io.gossamer.alerting.paging.Relation;
+import io.gossamer.alerting.paging.Victim;
+import io.gossamer.proto.AlertRecordOrBuilder;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.proto.LateFailure;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 
 /**
- * What grouping currently says about the alerts. An alert that may not be open yet is given by {@link #trouble}, the others by id.
+ * What the incidents of one evaluation say about the alerts. Each map's key is an alert's {@link #trouble}, because it may not be open yet.
  *
- * @param active false if alerts are not grouped, so that none is withheld
- * @param held the troubles whose first notification waits for their incident; the planner bounds the wait
- * @param causes by alert or trouble, the alert that leads its incident
- * @param diagnoses by the alert that leads an incident, or its trouble while it is being opened
- * @param severities by trouble, where it differs from the rule's
- * @param lateFailures by the alert that was sent for an incident, what it has yet to announce
+ * @param causeWait the longest wait for an analysis
+ * @param victims whom an alert that stands for this one must name
+ * @param diagnoses of the alerts that lead an incident
+ * @param severities of those, where the incident's impact decides it
  */
-@NullMarked
 public record CausePlan(
-        boolean active,
-        Set<String> held,
-        Map<String, String> causes,
+        Duration causeWait,
+        Map<String, List<Relation>> relations,
+        Map<String, Victim> victims,
         Map<String, CauseSuspect> diagnoses,
-        Map<String, String> severities,
-        Map<String, List<LateFailure>> lateFailures) {
+        Map<String, String> severities) {
     /** The rule of the alerts that stand for incidents. */
-    public static final String RULE = "root_cause";
+    public static final String RULE = PagingLimits.INCIDENT_RULE;
 
     /** The rule of the alerts of objectives. */
-    public static final String OBJECTIVE_RULE = "objective_burn";
+    public static final String OBJECTIVE_RULE = PagingLimits.OBJECTIVE_RULE;
 
-    public static final CausePlan NONE = new CausePlan(false, Set.of(), Map.of(), Map.of(), Map.of(), Map.of());
+    public static final CausePlan NONE = new CausePlan(PagingLimits.CAUSE_WAIT, Map.of(), Map.of(), Map.of(), Map.of());
 
     public static String trouble(String rule, String key) {
         return rule + " " + key;
+    }
+
+    public static String trouble(AlertRecordOrBuilder alert) {
+        return trouble(alert.getRule(), alert.getKey());
     }
 }

@@ -1,6 +1,7 @@
 package io.gossamer.alerting.rule;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.config.RuleNames;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.detect.Detection;
@@ -36,27 +37,24 @@ public final class DetectorRegistry {
 
     private volatile Function<List<Detection>, CausePlan> causes = detections -> CausePlan.NONE;
 
-    private volatile Inhibitor inhibitor = (picture, rule, key) -> "";
+    private volatile List<Relations> relations = List.of();
 
     private volatile Optional<QueryAlerts> queries = Optional.empty();
 
-    /** Lets a feature say that one alert speaks for another. */
-    public interface Inhibitor {
-        /** The id of the alert that speaks for this trouble, words if that alert is about to open, or empty. */
-        String inhibitedBy(MeshPicture picture, String rule, String key);
+    /** Lets a feature say how its alerts relate to others. */
+    public interface Relations {
+        Optional<Relation> relationOf(MeshPicture picture, String rule, String key);
     }
 
-    /** Adds to what is asked when no built-in rule speaks for a trouble. It runs on the alert thread and must not block. */
-    public synchronized void inhibitWith(Inhibitor function) {
-        Inhibitor earlier = inhibitor;
-        inhibitor = (picture, rule, key) -> {
-            String speaker = earlier.inhibitedBy(picture, rule, key);
-            return speaker.isEmpty() ? function.inhibitedBy(picture, rule, key) : speaker;
-        };
+    /** Adds to what is asked when no built-in rule relates a trouble. It runs on the alert thread and must not block. */
+    public synchronized void relateWith(Relations source) {
+        relations = Stream.concat(relations.stream(), Stream.of(source)).toList();
     }
 
-    Inhibitor inhibitor() {
-        return inhibitor;
+    Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
+        return relations.stream()
+                .flatMap(source -> source.relationOf(picture, rule, key).stream())
+                .findFirst();
     }
 
     /** Sets where the alerts of rule groups come from. */

@@ -2,6 +2,7 @@ package io.gossamer.alerting.state;
 
 import io.gossamer.alerting.mute.Inhibition;
 import io.gossamer.alerting.mute.Silences;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRule;
 import io.gossamer.alerting.rule.AlertRules;
@@ -22,6 +23,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateMoment;
+import io.gossamer.text.Severities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,7 +75,7 @@ final class AlertBook {
     private final AlertRules rules;
     private final Outbox outbox;
     private ControlLimits limits = ControlLimits.SHIPPED;
-    private CauseLinks causes = new CauseLinks(CausePlan.NONE);
+    private CausePlan plan = CausePlan.NONE;
     private final AtomicLong notOpened = new AtomicLong();
     private Set<String> withoutRoom = Set.of();
 
@@ -93,22 +95,24 @@ final class AlertBook {
     }
 
     /** Sets the causes for the next step. */
-    void useCauses(CausePlan plan) {
-        causes = new CauseLinks(plan);
+    void useCauses(CausePlan next) {
+        plan = next;
     }
 
     /**
      * @param judge of an open alert's (rule, key) that is not detected
-     * @param inhibitedBy of any (rule, key): what speaks for it, or empty
+     * @param relations of any (rule, key), as the detectors state them
      */
     List<AlertChange> step(
             ControlView view,
             List<Detection> detections,
             BiFunction<String, String, Verdict> judge,
-            BiFunction<String, String, String> inhibitedBy,
+            BiFunction<String, String, Optional<Relation>> relations,
             StateMoment now) {
         outbox.prepare(view);
-        outbox.prepareInhibition(view, inhibitedBy, now);
+        outbox.prepareInhibition(view, (rule, key) -> inhibitor(relations.apply(rule, key)), now);
+        IncidentRecords incidents = new IncidentRecords(plan, view, now);
+        PagingRound round = new PagingRound(incidents, outbox, true);
         Map<String, Detection> detected = new LinkedHashMap<>();
         detections.forEach(detection -> detected.put(
                 trouble(detection.finding().kind(), detection.finding().key()), detection));
@@ -117,18 +121,26 @@ final class AlertBook {
         int open = view.open().size();
         for (AlertRecord before : view.open().values()) {
             Detection detection = detected.remove(trouble(before.getRule(), before.getKey()));
-            String inhibitor = inhibitedBy.apply(before.getRule(), before.getKey());
+            Optional<Relation> relation = relations.apply(before.getRule(), before.getKey());
             Optional<AlertRecord> after = detection == null
                     ? withoutDetection(before, judge.apply(before.getRule(), before.getKey()), now)
-                    : Optional.of(withDetection(before, detection, inhibitor, linksMayFire > 0, now));
+                    : Optional.of(withDetection(before, detection, inhibitor(relation), linksMayFire > 0, incidents));
             linksMayFire -= after.filter(alert -> isNewlyFiring(before, alert)).isPresent() ? 1 : 0;
-            change(view, before, after, Optional.ofNullable(detection), inhibitor, now)
-                    .ifPresent(changes::add);
+            if (after.isPresent()) {
+                relate(after.get(), Optional.ofNullable(detection), relation, incidents, round);
+            } else {
+                changes.add(AlertChange.newBuilder()
+                        .setExpectedRevision(before.getRevision())
+                        .setAfter(before)
+                        .setDrop(true)
+                        .build());
+            }
         }
         Set<String> refused = new HashSet<>();
         for (Detection detection : detected.values()) {
             Finding finding = detection.finding();
-            String inhibitor = inhibitedBy.apply(finding.kind(), finding.key());
+            Optional<Relation> relation = relations.apply(finding.kind(), finding.key());
+            String inhibitor = inhibitor(relation);
             boolean isLink = Inhibition.isLinkRule(finding.kind());
             boolean hasRoom = open < OPEN_WITH_LINKS_MAX + limits.alertsMax() - ControlLimits.SHIPPED.alertsMax();
             boolean mayFlood =
@@ -139,10 +151,9 @@ final class AlertBook {
                     refused.add(trouble(finding.kind(), finding.key())); // by the replicated state
                 }
                 AlertRecord opened =
-                        withDetection(open(view, finding, now), detection, inhibitor, linksMayFire > 0, now);
+                        withDetection(open(view, finding, now), detection, inhibitor, linksMayFire > 0, incidents);
                 linksMayFire -= opened.getPhase() == AlertPhase.PHASE_FIRING ? 1 : 0;
-                change(view, null, Optional.of(opened), Optional.of(detection), inhibitor, now)
-                        .ifPresent(changes::add);
+                relate(opened, Optional.of(detection), relation, incidents, round);
             } else if (inhibitor.isEmpty()) {
                 refused.add(trouble(finding.kind(), finding.key()));
             }
@@ -151,7 +162,19 @@ final class AlertBook {
                 .filter(trouble -> !withoutRoom.contains(trouble))
                 .count());
         withoutRoom = refused;
+        for (AlertRecord after : round.decide()) {
+            if (!after.equals(view.open().get(after.getId()))) {
+                changes.add(AlertChange.newBuilder()
+                        .setExpectedRevision(after.getRevision())
+                        .setAfter(after.toBuilder().setRevision(after.getRevision() + 1))
+                        .build());
+            }
+        }
         return changes;
+    }
+
+    private static String inhibitor(Optional<Relation> relation) {
+        return relation.map(Relation::inhibitor).orElse("");
     }
 
     private int linksMayFire(ControlView view) {
@@ -182,13 +205,19 @@ final class AlertBook {
     }
 
     private AlertRecord withDetection(
-            AlertRecord before, Detection detection, String inhibitor, boolean linksMayFire, StateMoment now) {
+            AlertRecord before,
+            Detection detection,
+            String inhibitor,
+            boolean linksMayFire,
+            IncidentRecords incidents) {
+        StateMoment now = incidents.now();
         Map<String, String> labels = detection.finding().labels();
         AlertRule rule = rules.rule(before.getRule(), before.getKey(), labels);
         AlertRule severityOf =
                 before.getRule().equals(Rules.MANY_ALERTS) ? rules.rule(before.getKey(), "", labels) : rule;
         AlertRecord.Builder after = before.toBuilder().clearClearSince().clearUnjudgedSince();
-        causes.setSeverity(after, severityOf.severity(), now);
+        incidents.setSeverity(
+                after, Severities.max(severityOf.severity(), detection.details().getSeverity()));
         long pendingNanos = now.getStateNanos() - before.getPendingAt().getStateNanos();
         boolean held = Math.max(pendingNanos, detection.lastedNanos())
                 >= rule.holdFor().toNanos();
@@ -290,44 +319,28 @@ final class AlertBook {
                 .build();
     }
 
-    /** Adds who mutes it and what it owes; empty when nothing changes. */
-    private Optional<AlertChange> change(
-            ControlView view,
-            AlertRecord before,
-            Optional<AlertRecord> decided,
+    /** Records who mutes and who explains an alert, and hands it to the decision on paging. */
+    private void relate(
+            AlertRecord alert,
             Optional<Detection> detection,
-            String inhibitor,
-            StateMoment now) {
-        long revision = before == null ? 0 : before.getRevision();
-        if (decided.isEmpty()) {
-            return Optional.of(AlertChange.newBuilder()
-                    .setExpectedRevision(revision)
-                    .setAfter(before)
-                    .setDrop(true)
-                    .build());
-        }
-        AlertRecord.Builder after = decided.get().toBuilder();
-        String silencedBy = Silences.silencedBy(view, decided.get(), detection, now.getStateNanos());
-        after.setInhibitedBy(inhibitor.isEmpty() ? outbox.inhibitedBy(decided.get()) : inhibitor)
-                .setSilencedBy(silencedBy);
-        causes.link(view, after, now);
-        // What is clear already and fires on for its time is no news, when nobody speaks for it any more.
-        boolean isDetected = !after.hasClearSince();
-        boolean isMuted = !after.getInhibitedBy().isEmpty() || !silencedBy.isEmpty();
-        if (after.getPhase() == AlertPhase.PHASE_FIRING && isDetected && !isMuted) {
-            int earlier = after.getNotificationsCount();
-            outbox.oweFiring(after, now);
-            causes.withhold(view, after, earlier, now);
-        } else if (after.getPhase() == AlertPhase.PHASE_RESOLVED) {
-            outbox.oweResolved(after, now);
-        }
-        if (before != null && after.build().equals(before)) {
-            return Optional.empty();
-        }
-        return Optional.of(AlertChange.newBuilder()
-                .setExpectedRevision(revision)
-                .setAfter(after.setRevision(revision + 1))
-                .build());
+            Optional<Relation> stated,
+            IncidentRecords incidents,
+            PagingRound round) {
+        List<Relation> relations = Stream.concat(
+                        plan.relations().getOrDefault(CausePlan.trouble(alert), List.of()).stream(), stated.stream())
+                .toList();
+        AlertRecord.Builder after = alert.toBuilder()
+                .setSilencedBy(Silences.silencedBy(
+                        incidents.view(), alert, detection, incidents.now().getStateNanos()))
+                .setInhibitedBy(Stream.concat(stated.stream(), relations.stream())
+                        .map(Relation::inhibitor)
+                        .filter(inhibitor -> !inhibitor.isEmpty())
+                        .findFirst()
+                        .orElseGet(() -> outbox.inhibitedBy(alert)));
+        List<String> causes =
+                incidents.link(after, incidents.view().open().getOrDefault(alert.getId(), alert), relations);
+        incidents.diagnose(after);
+        round.add(after.build(), causes, relations);
     }
 
     private static String trouble(String rule, String key) {

@@ -2,6 +2,7 @@ package io.gossamer.alerting.state;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.mute.Inhibition;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -198,7 +200,7 @@ public final class Evaluator {
                 view,
                 detections,
                 (rule, key) -> judge(picture, detections, rule, key),
-                (rule, key) -> inhibitedBy(picture, rule, key),
+                (rule, key) -> relationOf(picture, rule, key),
                 now);
         for (Command part : Commands.alertsInParts(stamp, changes)) {
             commands.add(extended ? Commands.withExtendedLimits(part) : part);
@@ -210,9 +212,9 @@ public final class Evaluator {
         return commands;
     }
 
-    private String inhibitedBy(MeshPicture picture, String rule, String key) {
-        String builtIn = inhibition.inhibitedBy(rule, key);
-        return builtIn.isEmpty() ? rules.inhibitedBy(picture, rule, key) : builtIn;
+    private Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
+        String whole = inhibition.inhibitedBy(rule, key);
+        return whole.isEmpty() ? rules.relationOf(picture, rule, key) : Optional.of(new Relation.PartOf(whole));
     }
 
     /** A rule that is switched off here is over; one that only another version knows is left alone. */

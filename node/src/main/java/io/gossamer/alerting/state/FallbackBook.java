@@ -1,6 +1,7 @@
 package io.gossamer.alerting.state;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.ControlView;
@@ -112,7 +113,9 @@ public final class FallbackBook {
                 view,
                 detections,
                 (rule, key) -> judge(picture, rule, key),
-                (rule, key) -> alone && rule.equals(Rules.NO_QUORUM) ? Rules.ALONE : "",
+                (rule, key) -> alone && rule.equals(Rules.NO_QUORUM)
+                        ? Optional.of(new Relation.PartOf(Rules.ALONE))
+                        : Optional.empty(),
                 now);
         changes.forEach(change -> make(picture, change));
     }

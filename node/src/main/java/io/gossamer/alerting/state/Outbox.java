@@ -1,5 +1,8 @@
 package io.gossamer.alerting.state;
 
+import io.gossamer.alerting.paging.Announcements;
+import io.gossamer.alerting.paging.Outcome;
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.control.ControlView;
 import io.gossamer.notify.LogNotifier;
@@ -7,13 +10,15 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateMoment;
+import io.gossamer.text.Severities;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Decides which notifications an alert owes: one of firing to each receiver, repeats while nobody has acknowledged it, another one
@@ -27,7 +32,10 @@ final class Outbox {
     private static final long GROWTH_NANOS_MAX = Duration.ofMinutes(10).toNanos();
     private static final int GROWTH_SHIFT_MAX = 10;
 
-    static final String FIRING = "firing";
+    /** A message that has waited for longer, as under a rate limit, no longer counts as about to arrive. */
+    private static final long QUEUED_NANOS_MAX = Duration.ofMinutes(2).toNanos();
+
+    static final String FIRING = Paging.FIRING;
     static final String RESOLVED = "resolved";
 
     private final List<Receiver> receivers;
@@ -80,7 +88,7 @@ final class Outbox {
             }
             // A rate limit can hold a message for hours.
             boolean held = record.getState() == NotificationState.NOTIFICATION_QUEUED
-                    && now.getStateNanos() - record.getQueuedAt().getStateNanos() >= CauseLinks.QUEUED_NANOS_MAX;
+                    && now.getStateNanos() - record.getQueuedAt().getStateNanos() >= QUEUED_NANOS_MAX;
             if (held || record.getState() == NotificationState.NOTIFICATION_FAILED) {
                 able.remove(record.getReceiver());
             }
@@ -89,8 +97,8 @@ final class Outbox {
         able.removeAll(routed.failingForLong());
         return alert.getSilencedBy().isEmpty()
                 && (queued || !alert.hasClearSince())
-                && Stream.concat(receivers.stream().map(Receiver::name), routed.receiversOf(alert, now))
-                        .anyMatch(able::contains);
+                && receiversOf(alert, now).entrySet().stream()
+                        .anyMatch(each -> each.getValue() && able.contains(each.getKey()));
     }
 
     /** The id of the alert that inhibits this one by a rule of the user, or "". */
@@ -107,15 +115,46 @@ final class Outbox {
         return receivers.size() + routing.receivers().size();
     }
 
-    /** What is owed while it fires and is not muted. */
-    void oweFiring(AlertRecord.Builder alert, StateMoment now) {
+    /** Where an alert's routes lead, without escalations. A receiver has false while all its routes are in a mute time. */
+    Map<String, Boolean> receiversOf(AlertRecord alert, StateMoment now) {
+        Map<String, Boolean> found = routed.receiversOf(alert, now);
+        receivers.stream()
+                .map(Receiver::name)
+                .filter(name -> !(alert.getRule().equals(Routing.RECEIVER_FAILING)
+                        && name.equals(alert.getLabelsOrDefault("receiver", ""))))
+                .forEach(name -> found.put(name, true));
+        return found;
+    }
+
+    /** The receivers of the escalations that are due, given the outcomes for the routes' own receivers. */
+    List<String> escalations(AlertRecord alert, Map<String, Outcome> outcomes, StateMoment now) {
+        return routed.escalations(alert, outcomes, now);
+    }
+
+    /** The alert's firing records for a receiver, oldest first. Those from before 0.7 get the alert's severity. */
+    List<NotificationRecord> messages(AlertRecord alert, String receiver) {
+        if (alert.getNotificationsCount() == 0) {
+            return List.of();
+        }
+        String recorded = routing.names().recordedAs(alert, receiver);
+        return alert.getNotificationsList().stream()
+                .filter(record -> record.getReceiver().equals(recorded)
+                        && record.getTransition().equals(FIRING))
+                .map(record -> record.getSeverity().isEmpty()
+                        ? record.toBuilder().setSeverity(alert.getSeverity()).build()
+                        : record)
+                .toList();
+    }
+
+    /** Queues first messages, repeats and updates for the receivers to which the alert is to be sent. */
+    void oweFiring(AlertRecord.Builder alert, Predicate<String> send, StateMoment now) {
         if (!tellsFiring) {
             return;
         }
-        routed.queueFiring(alert, now);
+        int earlier = alert.getNotificationsCount();
+        routed.queueFiring(alert, send, now);
         for (Receiver receiver : receivers) {
-            if (alert.getRule().equals(Routing.RECEIVER_FAILING)
-                    && receiver.name().equals(alert.getLabelsOrDefault("receiver", ""))) {
+            if (!send.test(receiver.name())) {
                 continue;
             }
             NotificationRecord last = last(alert, routing.names().recordedAs(alert, receiver.name()), FIRING);
@@ -125,6 +164,9 @@ final class Outbox {
             } else if (isRepeatDue(alert, last, now) || hasGrown(alert, last, now)) {
                 alert.addNotifications(following(last, FIRING, last.getSequence() + 1, now));
             }
+        }
+        for (int i = earlier; i < alert.getNotificationsCount(); i++) {
+            alert.getNotificationsBuilder(i).setSeverity(alert.getSeverity());
         }
     }
 
@@ -138,16 +180,19 @@ final class Outbox {
 
     /**
      * The nodes that it speaks for are muted: nobody else would tell of them. After many messages the next one waits longer, for a host that
-     * comes and goes.
+     * comes and goes. A new victim does not wait longer, and a rise of the severity does not wait at all.
      */
     static boolean hasGrown(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
-        if (LateFailureUpdates.isDue(alert, last, now)) {
-            return true;
+        if (last.getState() == NotificationState.NOTIFICATION_QUEUED) {
+            return false;
         }
+        long sinceNanos = now.getStateNanos() - last.getQueuedAt().getStateNanos();
         long gap = Math.min(GROWTH_NANOS_MAX, GROWTH_NANOS << Math.min(GROWTH_SHIFT_MAX, last.getSequence() - 1));
-        return alert.getGrownAt().getStateNanos() > last.getQueuedAt().getStateNanos()
-                && last.getState() != NotificationState.NOTIFICATION_QUEUED
-                && now.getStateNanos() - last.getQueuedAt().getStateNanos() >= gap;
+        return (!last.getSeverity().isEmpty() && !Severities.isAtLeast(last.getSeverity(), alert.getSeverity()))
+                || (sinceNanos >= GROWTH_NANOS && Announcements.hasNewsAfter(alert, last))
+                || (sinceNanos >= gap
+                        && alert.getGrownAt().getStateNanos()
+                                > last.getQueuedAt().getStateNanos());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.gossamer.alerting.state;
 
+import io.gossamer.alerting.paging.Outcome;
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.route.Route;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.control.ControlView;
@@ -11,14 +13,17 @@ import io.gossamer.proto.AlertRecordOrBuilder;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateMoment;
+import io.gossamer.text.Severities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Queues firing notifications for routed receivers: first messages, repeats and escalations. Used by one thread. */
 final class RoutedOutbox {
@@ -75,14 +80,61 @@ final class RoutedOutbox {
         return failingForLong;
     }
 
-    /** Where the routes send an alert at this time of day, without escalations. */
-    Stream<String> receiversOf(AlertRecord alert, StateMoment now) {
-        return routes(alert).stream()
-                .filter(route -> !route.isMuted(now.getWallUnixMillis()))
-                .map(Route::receiver);
+    /** See {@link Outbox#receiversOf}. */
+    Map<String, Boolean> receiversOf(AlertRecord alert, StateMoment now) {
+        Map<String, Boolean> found = new LinkedHashMap<>();
+        routes(alert).stream()
+                .filter(route -> routing.receivers().contains(route.receiver()))
+                .forEach(route ->
+                        found.merge(route.receiver(), !route.isMuted(now.getWallUnixMillis()), Boolean::logicalOr));
+        return found;
     }
 
-    void queueFiring(AlertRecord.Builder alert, StateMoment now) {
+    /** See {@link Outbox#escalations}. */
+    List<String> escalations(AlertRecord alert, Map<String, Outcome> outcomes, StateMoment now) {
+        List<String> due = new ArrayList<>();
+        for (Route route : routes(alert)) {
+            Outcome outcome = outcomes.get(route.receiver());
+            boolean applies = outcome instanceof Outcome.Covered covered
+                    ? !escalatesInstead(covered.by(), route)
+                    : firstMessage(alert, route).isPresent();
+            route.escalations().stream()
+                    .filter(step ->
+                            applies && !route.isMuted(now.getWallUnixMillis()) && isDue(alert, route, step, now))
+                    .map(Route.Escalation::receiver)
+                    .filter(routing.receivers()::contains)
+                    .forEach(due::add);
+        }
+        return due;
+    }
+
+    /** Whether the covering alert makes a route's escalations unnecessary: someone has it in hand, it is over, or it escalates the same way. */
+    private static boolean escalatesInstead(AlertRecord cover, Route route) {
+        return cover.hasAcknowledged()
+                || cover.hasResolvedAt()
+                || (!Paging.isMuted(cover)
+                        && cover.getNotificationsList().stream()
+                                .anyMatch(record -> record.getRoute().equals(route.id())));
+    }
+
+    private boolean isDue(AlertRecordOrBuilder alert, Route route, Route.Escalation step, StateMoment now) {
+        StateMoment since =
+                firstMessage(alert, route).map(NotificationRecord::getQueuedAt).orElse(alert.getFiringAt());
+        return !alert.hasAcknowledged()
+                && now.getStateNanos() - since.getStateNanos() >= step.after().toNanos();
+    }
+
+    /** The first one at the present severity, so that the route's receiver has its time again after a rise. */
+    private Optional<NotificationRecord> firstMessage(AlertRecordOrBuilder alert, Route route) {
+        String receiver = routing.names().recordedAs(alert, route.receiver());
+        return alert.getNotificationsList().stream()
+                .filter(record -> record.getReceiver().equals(receiver)
+                        && (record.getSeverity().isEmpty()
+                                || Severities.isAtLeast(record.getSeverity(), alert.getSeverity())))
+                .findFirst();
+    }
+
+    void queueFiring(AlertRecord.Builder alert, Predicate<String> send, StateMoment now) {
         if (routing.receivers().isEmpty()) {
             return;
         }
@@ -90,12 +142,14 @@ final class RoutedOutbox {
             if (route.isMuted(now.getWallUnixMillis())) {
                 continue;
             }
-            queue(alert, route, route.receiver(), List.of(), now);
+            if (send.test(route.receiver()) && routing.receivers().contains(route.receiver())) {
+                queue(alert, route, route.receiver(), List.of(), now);
+            }
             List<String> earlier = new ArrayList<>(List.of(route.receiver()));
             for (Route.Escalation step : route.escalations()) {
-                if (!alert.hasAcknowledged()
-                        && waitedNanos(alert, routing.names().recordedAs(alert, route.receiver()), now)
-                                >= step.after().toNanos()) {
+                if (send.test(step.receiver())
+                        && routing.receivers().contains(step.receiver())
+                        && isDue(alert, route, step, now)) {
                     queue(alert, route, step.receiver(), earlier, now);
                     earlier.add(step.receiver());
                 }
@@ -111,24 +165,10 @@ final class RoutedOutbox {
         return routing.matchAvoiding(AlertLabels.of(alert), failing);
     }
 
-    private static long waitedNanos(AlertRecord.Builder alert, String receiver, StateMoment now) {
-        for (NotificationRecord record : alert.getNotificationsList()) {
-            if (record.getReceiver().equals(receiver)) {
-                // The first record of an alert with a cause may have been withheld until now.
-                boolean first = record.getSequence() == 1 && alert.getCauseId().isEmpty();
-                StateMoment since = first ? record.getQueuedAt() : alert.getFiringAt();
-                return now.getStateNanos() - since.getStateNanos();
-            }
-        }
-        return 0;
-    }
-
     /** An alert stays in its first group, so two routes to one receiver produce one message. */
     private void queue(
             AlertRecord.Builder alert, Route route, String receiver, List<String> escalatedFrom, StateMoment now) {
-        if (!routing.receivers().contains(receiver)) {
-            return;
-        }
+
         NotificationRecord last = Outbox.last(alert, routing.names().recordedAs(alert, receiver), Outbox.FIRING);
         if (last == null) {
             alert.addNotifications(Outbox.queued(receiver, Outbox.FIRING, 1, now).toBuilder()

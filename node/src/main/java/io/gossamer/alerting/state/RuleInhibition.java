@@ -5,6 +5,7 @@ import io.gossamer.control.ControlView;
 import io.gossamer.notify.AlertLabels;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.text.Severities;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,9 +27,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RuleInhibition {
 
-    private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
     private static final Comparator<AlertRecord> MOST_URGENT_FIRST = Comparator.comparingInt(
-                    (AlertRecord alert) -> -SEVERITIES.indexOf(alert.getSeverity()))
+                    (AlertRecord alert) -> -Severities.rank(alert.getSeverity()))
             .thenComparingLong(alert -> alert.getFiringAt().getStateNanos())
             .thenComparing(AlertRecord::getId);
 

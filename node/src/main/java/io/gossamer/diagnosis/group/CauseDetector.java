@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.group;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
@@ -103,16 +104,22 @@ public final class CauseDetector implements Detector {
     @Override
     public List<Detection> detect(MeshPicture picture) {
         plan.set(Optional.empty());
-        List<AlertRecord> symptoms = picture.raft().isLeader()
-                ? SymptomAlerts.withSigns(picture.control(), picture.wallUnixMillis())
-                : List.of();
-        analyst.watch(sinceRelapse(symptoms, picture));
+        List<AlertRecord> symptoms = picture.raft().isLeader() ? SymptomAlerts.withSigns(picture.control()) : List.of();
+        analyst.watch(sinceRelapse(
+                symptoms.stream()
+                        .filter(alert -> !FloodAlerts.isEffect(alert, picture.control()))
+                        .toList(),
+                picture));
         long now = stateNanos.getAsLong();
+        Set<String> fading = symptoms.stream()
+                .filter(alert -> isFading(alert, picture.wallUnixMillis()))
+                .map(AlertRecord::getId)
+                .collect(Collectors.toSet());
         // One that outlasts a resolved cause begins to wait for an analysis only when that link ends.
         Set<String> due = symptoms.stream()
                 .filter(SymptomAlerts::isDue)
                 .filter(alert -> !WorkloadAlerts.awaitsReplacement(alert, analyst.findings()))
-                .filter(alert -> !isFading(alert, picture.wallUnixMillis()))
+                .filter(alert -> !fading.contains(alert.getId()))
                 .filter(alert ->
                         alert.getCauseId().isEmpty() || picture.control().open().containsKey(alert.getCauseId()))
                 .map(AlertRecord::getId)
@@ -128,6 +135,7 @@ public final class CauseDetector implements Detector {
                 now,
                 picture.wallUnixMillis(),
                 monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a)),
+                monitor.sites(),
                 id -> now - dueNanos.getOrDefault(id, now),
                 onsetsMillis,
                 target -> picture.targets().getOrDefault(target, List.of()).stream()
@@ -142,7 +150,7 @@ public final class CauseDetector implements Detector {
                 .retainAll(symptoms.stream().map(AlertRecord::getId).collect(Collectors.toSet()));
         symptoms.forEach(alert -> mesh.counts(alert)
                 .ifPresent(counts -> onsetsMillis.putIfAbsent(alert.getId(), counts.onsetUnixMillis())));
-        IncidentPlan current = new IncidentPlan(mesh, analyst.findings(), config, waitMax);
+        IncidentPlan current = new IncidentPlan(mesh, analyst.findings(), config, waitMax, fading);
         plan.set(Optional.of(current));
         return current.detections;
     }
@@ -151,6 +159,9 @@ public final class CauseDetector implements Detector {
     private boolean isFading(AlertRecord alert, long nowMillis) {
         return alert.getCauseId().isEmpty()
                 && SymptomAlerts.isSymptom(alert)
+                && alert.hasFiringAt()
+                && alert.getNotificationsList().stream()
+                        .allMatch(message -> message.getReceiver().equals(Paging.LOG))
                 && nowMillis
                                 - clearMillis.getOrDefault(
                                         alert.getId(), alert.getFiringAt().getWallUnixMillis())
@@ -193,10 +204,14 @@ public final class CauseDetector implements Detector {
         if (open.isEmpty()) {
             return Verdict.cleared("the diagnosis was not confirmed");
         }
-        List<AlertRecord> symptoms = Stream.concat(control.open().values().stream(), control.resolved().stream())
+        List<AlertRecord> linked = Stream.concat(control.open().values().stream(), control.resolved().stream())
                 .filter(alert -> alert.getCauseId().equals(open.get().getId())
                         && alert.hasFiringAt()
                         && (SymptomAlerts.isSymptom(alert) || SymptomAlerts.isSign(alert)))
+                .toList();
+        boolean onlyFloods = linked.stream().allMatch(FloodAlerts::isFlood);
+        List<AlertRecord> symptoms = linked.stream()
+                .filter(alert -> onlyFloods || !FloodAlerts.isFlood(alert))
                 .toList();
         List<AlertRecord> lasting =
                 symptoms.stream().filter(alert -> !alert.hasResolvedAt()).toList();
@@ -222,7 +237,10 @@ public final class CauseDetector implements Detector {
                         > config.step().toNanos()) {
             return Verdict.blind();
         }
-        return Verdict.clearedFor("it no longer affects any service", clearNanos);
+        // It sees its symptoms an evaluation late, so it must not be due to resolve before they are.
+        return Verdict.clearedFor(
+                "it no longer affects any service",
+                Math.max(0, clearNanos - config.interval().toNanos()));
     }
 
     /** A symptom that returns waits for an analysis. If its incident resolved meanwhile, it would page again. */

@@ -3,7 +3,6 @@ package io.gossamer.diagnosis.group;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.topology.ServiceId;
-import io.gossamer.topology.WorkloadName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,22 +32,26 @@ public record Findings(Set<String> examined, Explanation explanation, Set<String
         return confirmed.contains(cause.suspect().getIdentity());
     }
 
-    /** Whether there is a dependency graph, but the service is not in it. */
-    boolean lacks(ServiceId service) {
-        return !explanation.components().isEmpty() && !explanation.components().containsKey(service);
+    /** Whether the analysis has seen both services, and no calls between them. */
+    boolean areApart(ServiceId one, ServiceId other) {
+        return explanation.components().containsKey(one)
+                && explanation.components().containsKey(other)
+                && !areConnected(one, other);
     }
 
-    /** Without a dependency graph, services of one environment and namespace count as connected. */
+    /** What the analysis has not seen is not connected. */
     boolean areConnected(ServiceId one, ServiceId other) {
         Integer first = explanation.components().get(one);
-        Integer second = explanation.components().get(other);
         boolean otherEnvironment = !one.environment().isEmpty()
                 && !other.environment().isEmpty()
                 && !one.environment().equals(other.environment());
         return !otherEnvironment
-                && (first == null || second == null
-                        ? !WorkloadName.areOfTwoNamespaces(one.name(), other.name())
-                        : first.equals(second));
+                && ((one.name().equals(other.name())
+                                && (one.equals(other)
+                                        || one.namespace().isEmpty()
+                                        || other.namespace().isEmpty()))
+                        || (first != null
+                                && first.equals(explanation.components().get(other))));
     }
 
     private static List<String> identities(Explanation explanation) {

@@ -11,9 +11,11 @@ import io.gossamer.diagnosis.explain.rules.Proof;
 import io.gossamer.notify.Digest;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.services.Impact;
 import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
+import io.gossamer.text.Severities;
 import io.gossamer.topology.ServiceId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +34,10 @@ final class IncidentAlerts {
     private static final int OTHER_LOSSES_MAX = 3;
 
     final List<Detection> detections = new ArrayList<>();
+
+    /** The id of each alert's lead. The keys of these maps are {@link CausePlan#trouble troubles}. */
     final Map<String, String> links = new HashMap<>();
+
     final Map<String, CauseSuspect> diagnoses = new HashMap<>();
     final Map<String, String> severities = new HashMap<>();
 
@@ -55,10 +60,14 @@ final class IncidentAlerts {
         List<AlertRecord> related = incident.cause.map(groups::related).orElse(List.of());
         Stream.concat(incident.symptoms.stream(), related.stream()).forEach(alert -> link(alert, incident));
         if (!incident.isOwn()) {
+            AlertRecord lead = incident.lead.orElseThrow();
             incident.cause
-                    .filter(cause -> !SymptomGroups.isAftermath(cause, incident.lead.orElseThrow()))
-                    .ifPresent(
-                            cause -> diagnoses.put(incident.lead.orElseThrow().getId(), cause.suspect()));
+                    .filter(cause -> !SymptomGroups.isAftermath(cause, lead))
+                    .ifPresent(cause -> diagnoses.put(CausePlan.trouble(lead), cause.suspect()));
+            String severity = severity(incident, List.of(), 0);
+            if (!lead.hasClearSince() && !Severities.isAtLeast(lead.getSeverity(), severity)) {
+                severities.put(CausePlan.trouble(lead), severity);
+            }
             return;
         }
         if (incident.cause.isEmpty() && incident.symptoms.stream().noneMatch(SymptomAlerts::isFiring)) {
@@ -84,29 +93,33 @@ final class IncidentAlerts {
         }
         open.flatMap(mesh::leadOf)
                 .filter(earlier -> incident.cause.isPresent())
-                .ifPresent(earlier -> diagnoses.put(earlier.getId(), suspect));
+                .ifPresent(earlier -> diagnoses.put(CausePlan.trouble(earlier), suspect));
         detections.add(new Detection(IncidentText.finding(key, suspect, labels, open, mesh.self()), true));
-        diagnoses.put(open.map(AlertRecord::getId).orElse(CausePlan.trouble(CausePlan.RULE, key)), suspect);
+        diagnoses.put(CausePlan.trouble(CausePlan.RULE, key), suspect);
+        severities.put(
+                CausePlan.trouble(CausePlan.RULE, key), severity(incident, related, loss(incident, explanation)));
+        incident.symptoms.forEach(symptom -> link(symptom, incident));
+    }
 
-        long firedNanos = open.map(
-                        alert -> mesh.stateNanos() - alert.getFiringAt().getStateNanos())
+    /** The highest of its alerts' severities, and of what the analysis says that users lose. */
+    private String severity(OpenIncident incident, List<AlertRecord> related, double loss) {
+        long firedNanos = incident.lead
+                .map(alert -> mesh.stateNanos() - alert.getFiringAt().getStateNanos())
                 .orElse(0L);
         boolean sent = firedNanos > SymptomGroups.OPENING_NANOS / 2;
         // A queue builds up and drains by turns, so slowness pages again only once it has lasted.
         boolean wavers = sent
                 && firedNanos < 2 * config.window().toNanos()
                 && incident.symptoms.stream().allMatch(alert -> alert.getRule().equals(ServiceRule.LATENCY.ruleName));
-        double loss = wavers ? 0 : loss(incident, explanation);
-        severities.put(
-                CausePlan.trouble(CausePlan.RULE, key),
-                Stream.of(
-                                open.stream(),
-                                related.stream(),
-                                signs.stream().filter(sign -> !sent || mayRaise(sign, incident)))
-                        .flatMap(each -> each)
-                        .map(AlertRecord::getSeverity)
-                        .reduce(Severity.of(loss, sent, config), Severity::max));
-        signs.forEach(sign -> link(sign, incident));
+        Stream<AlertRecord> symptoms = incident.symptoms.stream()
+                .filter(alert -> !SymptomAlerts.isMuted(alert))
+                .filter(alert -> SymptomAlerts.isSign(alert)
+                        ? !sent || mayRaise(alert, incident)
+                        : SymptomAlerts.isFiring(alert));
+        return Stream.of(incident.lead.stream(), related.stream(), symptoms)
+                .flatMap(each -> each)
+                .map(AlertRecord::getSeverity)
+                .reduce(Impact.severity(wavers ? 0 : loss, sent, config), Severities::max);
     }
 
     /** While a part of the requests fails, a few probes in a row fail by chance. */
@@ -117,17 +130,11 @@ final class IncidentAlerts {
                         || counts(incident).noneMatch(symptom -> symptom.rule() == ServiceRule.ERRORS));
     }
 
-    /** A sudden rise of the counts may be a second fault, so it counts against an explained incident only once it has lasted. */
     private double loss(OpenIncident incident, CauseSuspect explanation) {
-        if (counts(incident).anyMatch(Severity::staysCritical)) {
-            return 1;
-        }
-        return explanation.getKind().equals(Cause.UNKNOWN)
-                ? incident.symptoms.stream().mapToDouble(mesh::loss).max().orElse(0)
-                : incident.cause
-                        .filter(cause -> cause.suspect().getLoss().equals(explanation.getLoss()))
-                        .map(Cause::loss)
-                        .orElse(0.0);
+        return incident.cause
+                .filter(cause -> cause.suspect().getLoss().equals(explanation.getLoss()))
+                .map(Cause::loss)
+                .orElse(0.0);
     }
 
     /** An analysis gives the loss since the onset, and its explanation outlives it. The counts say how it is now. */
@@ -151,9 +158,9 @@ final class IncidentAlerts {
                         || suspect.getService().equals(symptom.service().name())
                         || suspect.getAffectedServicesList()
                                 .contains(symptom.service().name()))
-                .filter(symptom -> Severity.staysCritical(symptom)
+                .filter(symptom -> Impact.staysCritical(symptom)
                         || (outdated && suspect.getSymptom().equals("errors")))
-                .max(Comparator.comparingDouble(Severity::loss)
+                .max(Comparator.comparingDouble(Impact::loss)
                         .thenComparing(symptom -> symptom.subject().equals(suspect.getLossSubject())))
                 .map(symptom -> Phrases.summarise(suspect.toBuilder()
                                 .setLoss(Phrases.loss(symptom))
@@ -214,14 +221,15 @@ final class IncidentAlerts {
         incident.lead
                 .filter(lead -> !lead.getId().equals(alert.getId())
                         && !lead.getCauseId().equals(alert.getId()))
-                // A sign is held until its incident has risen to the same severity.
-                .filter(lead -> !incident.isOwn()
-                        || !SymptomAlerts.isSign(alert)
+                // Until its incident has risen to the same severity, a sign would be sent beside it.
+                .filter(lead -> !SymptomAlerts.isSign(alert)
                         || SymptomAlerts.isMuted(alert)
-                        || Severity.rank(lead.getSeverity()) >= Severity.rank(alert.getSeverity()))
-                .ifPresent(lead -> links.put(alert.getId(), lead.getId()));
+                        || lead.hasClearSince()
+                        || Severities.isAtLeast(lead.getSeverity(), alert.getSeverity()))
+                .ifPresent(lead -> links.put(CausePlan.trouble(alert), lead.getId()));
         if (!incident.opening.isEmpty()
-                && Severity.rank(alert.getSeverity()) >= Severity.rank(severities.getOrDefault(incident.opening, ""))
+                && severities.containsKey(incident.opening)
+                && Severities.isAtLeast(alert.getSeverity(), severities.get(incident.opening))
                 && SymptomAlerts.isDue(alert)
                 && alert.getNotificationsList().stream()
                         .anyMatch(record -> !record.getReceiver().equals("log")
@@ -272,7 +280,9 @@ final class IncidentAlerts {
     private Set<ServiceId> lateServices(OpenIncident incident) {
         return incident.lead.stream()
                 .flatMap(lead -> lead.getLateFailuresList().stream())
+                .filter(failure -> failure.getAddedStateNanos() > 0)
                 .flatMap(failure -> mesh.find(failure.getAlertId()).stream())
+                .filter(alert -> SymptomAlerts.isSymptom(alert) || SymptomAlerts.isSign(alert))
                 .map(SymptomAlerts::service)
                 .collect(Collectors.toSet());
     }

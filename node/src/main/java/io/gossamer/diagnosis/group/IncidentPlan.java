@@ -1,167 +1,167 @@
 package io.gossamer.diagnosis.group;
 
+import io.gossamer.alerting.paging.Relation;
+import io.gossamer.alerting.paging.Victim;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Rules;
 import io.gossamer.model.Finding;
 import io.gossamer.proto.AlertRecord;
-import io.gossamer.proto.LateFailure;
-import io.gossamer.proto.StateMoment;
 import io.gossamer.services.ServiceAlertConfig;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The incidents of one evaluation. It decides which alerts are held back because they are about to join one. */
+/** The incidents of one evaluation, and how each alert relates to them. It does not decide what is sent. */
 final class IncidentPlan {
+    private static final Relation ANALYSIS = new Relation.Awaits("an analysis of its cause");
+
     final List<Detection> detections;
 
     private final Mesh mesh;
     private final Findings findings;
-    private final long waitNanos;
+    private final Duration wait;
     private final SymptomGroups groups;
     private final IncidentAlerts alerts;
+    private final Map<String, List<Relation>> relations = new HashMap<>();
+    private final Map<String, Victim> victims = new HashMap<>();
 
-    /** @param wait the longest that a symptom waits for an analysis */
-    IncidentPlan(Mesh mesh, Findings findings, ServiceAlertConfig config, Duration wait) {
+    /**
+     * @param wait the longest that a symptom waits for an analysis
+     * @param fading the ids of the service alerts that only have yet to prove their recovery
+     */
+    IncidentPlan(Mesh mesh, Findings findings, ServiceAlertConfig config, Duration wait, Set<String> fading) {
         this.mesh = mesh;
         this.findings = findings;
-        waitNanos = wait.toNanos();
+        this.wait = wait;
         groups = new SymptomGroups(mesh, findings, config, wait);
         alerts = new IncidentAlerts(mesh, findings, config, groups);
         detections = alerts.detections;
+        mesh.oldestFirst(alert -> fading.contains(alert.getId()))
+                .forEach(alert -> add(alert, new Relation.Expected("it has had no new bad requests")));
     }
 
-    /** The links and holds of this evaluation. Some of its detections have no alert yet, and may fire at once. */
+    /** Some of the evaluation's detections have no alert yet, and may fire at once. */
     CausePlan finish(List<Detection> all) {
-        Set<String> held = new HashSet<>();
-        // A symptom that has cleared returns without a detection when its service falls silent.
-        mesh.oldestFirst(alert ->
-                        alert.hasClearSince() && (SymptomAlerts.isSymptom(alert) || SymptomAlerts.isSign(alert)))
-                .forEach(alert -> held.add(SymptomAlerts.id(alert)));
+        for (OpenIncident incident : groups.incidents) {
+            incident.symptoms.forEach(symptom -> Victims.of(symptom, incident, mesh)
+                    .ifPresent(victim -> victims.put(CausePlan.trouble(symptom), victim)));
+        }
+        groups.effects.forEach((flood, outage) -> {
+            alerts.links.put(CausePlan.trouble(flood), outage.getId());
+            Victims.ofFlood(flood, outage).ifPresent(victim -> victims.put(CausePlan.trouble(flood), victim));
+        });
+        List<AlertRecord> open = List.copyOf(mesh.control().open().values());
+        open.forEach(this::linkWorkload);
+        open.stream()
+                .filter(alert -> !alerts.links.containsKey(CausePlan.trouble(alert)))
+                .forEach(alert -> awaited(alert).ifPresent(awaits -> add(alert, awaits)));
         for (Detection detection : all) {
             Finding finding = detection.finding();
-            Optional<AlertRecord> open = mesh.control().open(finding.kind(), finding.key());
-            Optional<AlertRecord> incident = WorkloadAlerts.incidentAbout(finding.labels(), mesh);
-            open.ifPresent(alert -> incident.filter(lead -> !lead.getCauseId().equals(alert.getId()))
-                    .ifPresent(lead -> alerts.links.putIfAbsent(alert.getId(), lead.getId())));
-            boolean linked = open.filter(alert -> alerts.links.containsKey(alert.getId()))
-                    .isPresent();
-            if (!linked
-                    && (SymptomAlerts.RULES.contains(finding.kind())
-                            || (incident.isPresent() && open.isEmpty())
-                            || isAboutToJoin(finding, open)
-                            || open.filter(alert -> WorkloadAlerts.awaitsReplacement(alert, findings))
-                                    .isPresent()
-                            || awaitsAnalysis(finding, open))) {
-                held.add(CausePlan.trouble(finding.kind(), finding.key()));
+            Optional<AlertRecord> alert = mesh.control().open(finding.kind(), finding.key());
+            if (alert.isEmpty()) {
+                holdUntilOpen(finding, open.size() + all.size() > 1);
+            } else if (QueryAlerts.owns(finding.key()) || finding.kind().equals(Rules.CERTIFICATE_EXPIRING)) {
+                linkRuleAlert(finding, alert.get());
             }
         }
-        for (AlertRecord symptom : groups.symptoms) {
-            boolean overdue = mesh.waitedNanos().applyAsLong(symptom.getId()) > waitNanos + SymptomGroups.OPENING_NANOS;
-            if ((alerts.links.containsKey(symptom.getId()) && !awaitsItsLead(symptom))
-                    || overdue
-                    || standsAlone(symptom)) {
-                held.remove(SymptomAlerts.id(symptom));
-            } else {
-                held.add(SymptomAlerts.id(symptom));
-            }
-        }
-        all.stream()
-                .map(Detection::finding)
-                .filter(finding ->
-                        QueryAlerts.owns(finding.key()) || finding.kind().equals(Rules.CERTIFICATE_EXPIRING))
-                .forEach(finding -> joinRuleAlert(finding, held));
-        Map<String, List<LateFailure>> late = LateFailures.of(mesh, groups, alerts.severities);
-        linkEchoes(all, held, late);
-        return new CausePlan(true, held, alerts.links, alerts.diagnoses, alerts.severities, late);
+        alerts.links.forEach((trouble, lead) -> relationsOf(trouble).add(new Relation.ExplainedBy(lead)));
+        open.forEach(this::linkReplica);
+        return new CausePlan(wait, relations, victims, alerts.diagnoses, alerts.severities);
     }
 
-    /** An echo joins the incident of the alert that it repeats, and waits for as long as that one does. A further replica is announced. */
-    private void linkEchoes(List<Detection> all, Set<String> held, Map<String, List<LateFailure>> late) {
-        for (Detection detection : all) {
-            Finding finding = detection.finding();
-            String trouble = CausePlan.trouble(finding.kind(), finding.key());
-            AlertRecord echo =
-                    mesh.control().open(finding.kind(), finding.key()).orElse(null);
-            if (echo == null) {
-                if (Echoes.mayRepeat(finding, all)) {
-                    held.add(trouble);
-                }
-                continue;
-            }
-            Optional<AlertRecord> replica = Echoes.ofReplica(echo, mesh.control());
-            replica.or(() -> Echoes.ofFlood(echo, mesh.control(), mesh.wallUnixMillis()))
-                    .ifPresent(first -> {
-                        AlertRecord lead = mesh.find(alerts.links.getOrDefault(first.getId(), first.getCauseId()))
-                                .orElse(first);
-                        if (!lead.getId().equals(echo.getId())) {
-                            alerts.links.putIfAbsent(echo.getId(), lead.getId());
-                            boolean unsent = lead.getNotificationsList().stream()
-                                    .allMatch(each -> each.getReceiver().equals("log"));
-                            held.remove(trouble);
-                            if (first.hasClearSince()
-                                    || first.hasResolvedAt()
-                                    || (unsent
-                                            && mesh.stateNanos()
-                                                            - echo.getPendingAt()
-                                                                    .getStateNanos()
-                                                    < waitNanos + SymptomGroups.OPENING_NANOS)) {
-                                held.add(trouble);
-                            } else if (replica.isPresent()
-                                    && SymptomAlerts.isDue(echo)
-                                    && !lead.getRule().equals(CausePlan.RULE)) {
-                                late.computeIfAbsent(lead.getId(), id -> new ArrayList<>())
-                                        .add(LateFailure.newBuilder()
-                                                .setAlertId(echo.getId())
-                                                .setText(echo.getSubject() + " has the same fault")
-                                                .build());
-                            }
-                        }
-                    });
+    private List<Relation> relationsOf(String trouble) {
+        return relations.computeIfAbsent(trouble, first -> new ArrayList<>());
+    }
+
+    private void add(AlertRecord alert, Relation relation) {
+        relationsOf(CausePlan.trouble(alert)).add(relation);
+    }
+
+    /** Only alerts that are open can be related. Nothing explains an incident or a partition. */
+    private void holdUntilOpen(Finding finding, boolean othersExist) {
+        AlertRecord alert = AlertRecord.newBuilder()
+                .setRule(finding.kind())
+                .setKey(finding.key())
+                .putAllLabels(finding.labels())
+                .build();
+        if (SymptomAlerts.isSymptom(alert)
+                || SymptomAlerts.isSign(alert)
+                || QueryAlerts.owns(finding.key())
+                || finding.kind().equals(Rules.CERTIFICATE_EXPIRING)
+                || (othersExist
+                        && !List.of(CausePlan.RULE, Rules.PARTITION, Rules.ALONE)
+                                .contains(finding.kind()))) {
+            add(alert, ANALYSIS);
         }
     }
 
-    /** A sign that leads an incident may itself be waiting for an analysis, and must not be overtaken. */
-    private boolean awaitsItsLead(AlertRecord symptom) {
-        return mesh.find(alerts.links.getOrDefault(symptom.getId(), ""))
-                .filter(lead -> SymptomAlerts.isSign(lead)
-                        && lead.getNotificationsList().stream()
-                                .allMatch(record -> record.getReceiver().equals("log")))
-                .isPresent();
+    /** What an alert without an incident waits for. A service alert always gets one. A sign says enough by itself. */
+    private Optional<Relation> awaited(AlertRecord alert) {
+        boolean sign = SymptomAlerts.isSign(alert);
+        if (!sign && !SymptomAlerts.isSymptom(alert)) {
+            return Optional.empty();
+        }
+        if (WorkloadAlerts.awaitsReplacement(alert, findings)) {
+            return Optional.of(new Relation.Awaits("the end of a deploy"));
+        }
+        boolean waits = !sign
+                || alert.hasClearSince()
+                || (groups.symptoms.contains(alert) ? !standsAlone(alert) : !wasExamined(alert));
+        return waits ? Optional.of(ANALYSIS) : Optional.empty();
     }
 
-    /** A sign may be a victim, so it waits for one analysis. That has usually ended before the sign fires. */
-    private boolean awaitsAnalysis(Finding finding, Optional<AlertRecord> open) {
-        return SymptomAlerts.isSign(AlertRecord.newBuilder()
-                        .setRule(finding.kind())
-                        .setKey(finding.key())
-                        .putAllLabels(finding.labels())
-                        .build())
-                && open.filter(alert -> findings.examined().contains(alert.getId())
-                                || mesh.waitedNanos().applyAsLong(alert.getId())
-                                        > Math.min(waitNanos, SymptomGroups.OPENING_NANOS))
-                        .isEmpty();
+    /** The analysis has usually ended before a target fires. A flood is in no hurry. */
+    private boolean wasExamined(AlertRecord sign) {
+        return findings.examined().contains(sign.getId())
+                || mesh.waitedNanos().applyAsLong(sign.getId())
+                        > (FloodAlerts.isFlood(sign)
+                                ? wait.toNanos()
+                                : Math.min(wait.toNanos(), SymptomGroups.OPENING_NANOS));
     }
 
     /** Whether a sign leads its incident, or has waited in vain for one. */
     private boolean standsAlone(AlertRecord sign) {
         boolean examined =
                 SymptomAlerts.isOfProgram(sign) && findings.examined().contains(sign.getId());
-        return SymptomAlerts.isSign(sign)
-                && (groups.find(sign).isPresent()
-                        || (!groups.assigned.contains(sign.getId()) && (examined || groups.hasWaited(sign))));
+        return groups.find(sign).isPresent()
+                || (!groups.assigned.contains(sign.getId()) && (examined || groups.hasWaited(sign)));
     }
 
-    /** Links an alert of a rule group, or holds it for an incident of its service that is about to open. */
-    private void joinRuleAlert(Finding finding, Set<String> held) {
-        Optional<AlertRecord> open = mesh.control().open(finding.kind(), finding.key());
-        long began = open.map(alert -> alert.getPendingAt().getWallUnixMillis()).orElse(mesh.wallUnixMillis());
+    private void linkWorkload(AlertRecord alert) {
+        WorkloadAlerts.incidentAbout(alert.getLabelsMap(), mesh)
+                .filter(lead -> !lead.getCauseId().equals(alert.getId()) && !lead.equals(alert))
+                .ifPresent(lead -> alerts.links.putIfAbsent(CausePlan.trouble(alert), lead.getId()));
+    }
+
+    /** A further replica is announced, unless an incident's cause stands for all that are alike. */
+    private void linkReplica(AlertRecord alert) {
+        ReplicaAlerts.first(alert, mesh).ifPresent(first -> {
+            add(alert, new Relation.ExplainedBy(first.getId()));
+            boolean alike = ReplicaAlerts.areAlike(alert, first);
+            if (!alike
+                    || mesh.leadOf(first)
+                            .filter(lead -> lead.getRule().equals(CausePlan.RULE))
+                            .isEmpty()) {
+                victims.put(
+                        CausePlan.trouble(alert),
+                        new Victim(
+                                alert.getId(),
+                                alike ? alert.getSubject() + " has the same fault" : alert.getSummary(),
+                                alert.getPendingAt().getStateNanos(),
+                                false));
+            }
+        });
+    }
+
+    /** Links an alert of a rule group, or has it wait for an incident of its service that is about to open. */
+    private void linkRuleAlert(Finding finding, AlertRecord alert) {
+        long began = alert.getPendingAt().getWallUnixMillis();
         Optional<OpenIncident> incident = groups.incidents.stream()
                 .filter(each -> each.cause
                                 .filter(cause -> RuleAlertLinks.isOnPath(finding, began, cause))
@@ -181,58 +181,25 @@ final class IncidentPlan {
         Optional<AlertRecord> lead = incident.flatMap(each -> each.lead)
                 .or(() -> RuleAlertLinks.outage(finding, began, mesh))
                 .or(() -> incident.isPresent() ? Optional.empty() : RuleAlertLinks.endedIncident(finding, began, mesh));
-        boolean fresh = open.filter(alert -> alert.hasFiringAt()
-                        && mesh.stateNanos() - alert.getFiringAt().getStateNanos()
-                                > waitNanos + SymptomGroups.OPENING_NANOS)
-                .isEmpty();
+        if (incident.isPresent()) {
+            alerts.link(alert, incident.get());
+        } else {
+            lead.ifPresent(cause -> alerts.links.put(CausePlan.trouble(alert), cause.getId()));
+        }
         // One probe shows that a certificate has expired, but it takes several to call its target down.
-        boolean expected = (finding.kind().equals(Rules.CERTIFICATE_EXPIRING)
+        boolean expected = incident.filter(each -> each.lead.isEmpty()).isPresent()
+                || (finding.kind().equals(Rules.CERTIFICATE_EXPIRING)
                         && mesh.probeFails().test(finding.key()))
                 || groups.symptoms.stream()
-                        .anyMatch(symptom -> held.contains(SymptomAlerts.id(symptom))
-                                && RuleAlertLinks.isAbout(finding, SymptomAlerts.service(symptom)));
-        if (open.isPresent() && incident.isPresent()) {
-            alerts.link(open.get(), incident.get());
-            if (fresh && incident.get().lead.isEmpty()) {
-                held.add(CausePlan.trouble(finding.kind(), finding.key()));
-            }
-        } else if (open.isPresent() && lead.isPresent()) {
-            // That alert may itself have been withheld behind an incident.
-            alerts.links.put(
-                    open.get().getId(),
-                    mesh.leadOf(lead.get())
-                            .filter(top -> top.getRule().equals(CausePlan.RULE)
-                                    && !top.getCauseId().equals(open.get().getId()))
-                            .orElse(lead.get())
-                            .getId());
-        } else if (fresh && (lead.isPresent() || incident.isPresent() || expected)) {
-            held.add(CausePlan.trouble(finding.kind(), finding.key()));
+                        .anyMatch(symptom ->
+                                relationsOf(CausePlan.trouble(symptom)).contains(ANALYSIS)
+                                        && RuleAlertLinks.isAbout(finding, SymptomAlerts.service(symptom)));
+        boolean unlinked = !alerts.links.containsKey(CausePlan.trouble(alert));
+        boolean fresh = !alert.hasFiringAt()
+                || mesh.stateNanos() - alert.getFiringAt().getStateNanos()
+                        <= wait.toNanos() + SymptomGroups.OPENING_NANOS;
+        if ((unlinked && expected && fresh) || RuleAlertLinks.isJustRenewed(finding, mesh)) {
+            add(alert, ANALYSIS);
         }
-        if (RuleAlertLinks.isJustRenewed(finding, mesh)) {
-            held.add(CausePlan.trouble(finding.kind(), finding.key()));
-        }
-    }
-
-    /** Whether an alert about a host, program or link will be linked to an incident at the next evaluation. */
-    private boolean isAboutToJoin(Finding finding, Optional<AlertRecord> open) {
-        if (groups.incidents.isEmpty()
-                || open.filter(alert -> alert.hasFiringAt()
-                                && mesh.stateNanos() - alert.getFiringAt().getStateNanos()
-                                        > SymptomGroups.OPENING_NANOS)
-                        .isPresent()) {
-            return false;
-        }
-        AlertRecord alert = open.orElseGet(() -> AlertRecord.newBuilder()
-                .setRule(finding.kind())
-                .setKey(finding.key())
-                .putAllLabels(finding.labels())
-                .setPendingAt(StateMoment.newBuilder().setWallUnixMillis(mesh.wallUnixMillis()))
-                .build());
-        return groups.incidents.stream()
-                .filter(incident -> incident.lead
-                        .filter(lead -> lead.getId().equals(alert.getId()))
-                        .isEmpty())
-                .flatMap(incident -> incident.cause.stream())
-                .anyMatch(cause -> mesh.reports(alert, cause));
     }
 }

@@ -7,6 +7,7 @@ import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.Incident;
+import io.gossamer.text.Severities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ public final class Incidents {
 
     private static final Comparator<Incident> ORDER = Comparator.comparing(Incident::hasResolvedAt)
             .thenComparing(incident -> incident.getAlertsList().stream().allMatch(Alert::getSilenced))
-            .thenComparingInt(incident -> -Severity.rank(incident.getSeverity()))
+            .thenComparingInt(incident -> -Severities.rank(incident.getSeverity()))
             .thenComparing(Incident::getOnset, Timestamps.comparator().reversed())
             .thenComparing(Incident::getId);
 
@@ -101,7 +102,7 @@ public final class Incidents {
                 .setSeverity((firing.isEmpty() ? alerts : firing)
                         .stream()
                                 .map(Alert::getSeverity)
-                                .max(Comparator.comparingInt(Severity::rank))
+                                .max(Comparator.comparingInt(Severities::rank))
                                 .orElseThrow())
                 .setSubject(lead.getSubject())
                 .setSummary(lead.getSummary())

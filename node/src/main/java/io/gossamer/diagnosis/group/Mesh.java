@@ -10,6 +10,7 @@ import io.gossamer.inventory.HostRule;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.services.Impact;
 import io.gossamer.services.Symptom;
 import io.gossamer.topology.ServiceId;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * The mesh at one evaluation.
  *
  * @param symptoms by {@link Symptom#id}, as the latest counts show them
+ * @param sites the keys of the services that take their requests from users
  * @param waitedNanos for how long this leader has known a service alert to be due, by its id
  * @param onsetsMillis the onset that the counts first gave for a service alert, by its id
  * @param probeFails whether the latest probe of a target has failed somewhere, by the target's name
@@ -40,6 +42,7 @@ record Mesh(
         long stateNanos,
         long wallUnixMillis,
         Map<String, Symptom> symptoms,
+        Set<String> sites,
         ToLongFunction<String> waitedNanos,
         Map<String, Long> onsetsMillis,
         Predicate<String> probeFails,
@@ -47,6 +50,10 @@ record Mesh(
         Map<String, Set<String>> pairsByKey,
         Function<NodeId, Set<ServiceId>> servicesOn,
         ToLongFunction<String> startedMillis) {
+    static final Comparator<AlertRecord> BY_START = Comparator.comparingLong(
+                    (AlertRecord alert) -> alert.getPendingAt().getStateNanos())
+            .thenComparing(AlertRecord::getKey);
+
     /** The alert that a symptom is linked to, if it has fired. It may have resolved since. */
     Optional<AlertRecord> leadOf(AlertRecord symptom) {
         String id = symptom.getCauseId();
@@ -76,6 +83,11 @@ record Mesh(
         return Optional.ofNullable(symptoms.get(SymptomAlerts.id(symptom)));
     }
 
+    /** Whether a service alert is about requests that come from users. */
+    boolean isSite(AlertRecord symptom) {
+        return SymptomAlerts.isSymptom(symptom) && sites.contains(symptom.getKey());
+    }
+
     /** When a symptom began, in replicated time. On a quiet service, that is long before its alert. */
     long onsetNanos(AlertRecord symptom) {
         long pending = symptom.getPendingAt().getWallUnixMillis();
@@ -85,7 +97,7 @@ record Mesh(
 
     /** From 0 to 1, how much users lose by a symptom. */
     double loss(AlertRecord symptom) {
-        return counts(symptom).map(Severity::loss).orElse(0.0);
+        return counts(symptom).map(Impact::loss).orElse(0.0);
     }
 
     /** Whether an alert about a host, a program or a link reports the same fault as the cause. */
@@ -95,12 +107,12 @@ record Mesh(
         }
         return reports(alert, cause.suspect())
                 || (HostAlerts.reports(alert, cause, name -> isService(name, alert))
-                        && !isSecondOfItsName(alert, cause))
+                        && !(cause.suspect().getKind().equals(Cause.PROGRAM) && isSecondOfItsName(alert)))
                 || isLostWith(alert, cause);
     }
 
     /** The current alerts of other servers that have the same name and host. An analysis takes them all for one program. */
-    Stream<AlertRecord> namesakes(AlertRecord alert) {
+    private Stream<AlertRecord> namesakes(AlertRecord alert) {
         if (!alert.getRule().startsWith("program_") || !alert.containsLabels("ports")) {
             return Stream.empty();
         }
@@ -113,13 +125,9 @@ record Mesh(
                                 .equals(alert.getLabelsOrDefault(label, ""))));
     }
 
-    /** A cause stands for only one such server, so that it does not hide the faults of the others. */
-    private boolean isSecondOfItsName(AlertRecord alert, Cause cause) {
-        Comparator<AlertRecord> byStart = Comparator.comparingLong(
-                        (AlertRecord each) -> each.getPendingAt().getWallUnixMillis())
-                .thenComparing(AlertRecord::getKey);
-        return cause.suspect().getKind().equals(Cause.PROGRAM)
-                && namesakes(alert).anyMatch(other -> byStart.compare(other, alert) < 0);
+    /** An analysis stands for only one such server, so that it does not hide the faults of the others. */
+    boolean isSecondOfItsName(AlertRecord alert) {
+        return namesakes(alert).anyMatch(other -> BY_START.compare(other, alert) < 0);
     }
 
     /** Whether a service of this name sends spans from the node of an alert about a program. */

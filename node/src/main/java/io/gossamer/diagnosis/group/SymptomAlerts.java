@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.group;
 
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlView;
@@ -49,10 +50,9 @@ public final class SymptomAlerts {
     }
 
     /** The service alerts and signs that are pending or firing, and whose condition has not cleared. */
-    public static List<AlertRecord> withSigns(ControlView view, long nowMillis) {
+    public static List<AlertRecord> withSigns(ControlView view) {
         return view.open().values().stream()
                 .filter(alert -> (isSymptom(alert) || isSign(alert)) && !alert.hasClearSince())
-                .filter(alert -> Echoes.ofFlood(alert, view, nowMillis).isEmpty())
                 .toList();
     }
 
@@ -118,7 +118,7 @@ public final class SymptomAlerts {
     }
 
     static boolean isMuted(AlertRecord alert) {
-        return !alert.getSilencedBy().isEmpty() || !alert.getInhibitedBy().isEmpty();
+        return Paging.isMuted(alert);
     }
 
     /** Whether it would notify someone by itself. */

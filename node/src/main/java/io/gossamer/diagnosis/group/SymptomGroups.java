@@ -1,8 +1,10 @@
 package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.alerting.paging.PagingLimits;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.QueryAlerts;
+import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
@@ -12,6 +14,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.services.ServiceRule;
+import io.gossamer.text.Severities;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.ServiceId;
 import java.time.Duration;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,7 +33,7 @@ import java.util.stream.Stream;
  */
 final class SymptomGroups {
     /** An unexplained symptom that begins this long after an incident is a new one. */
-    static final long CLOSE_NANOS = Duration.ofMinutes(3).toNanos();
+    static final long CLOSE_NANOS = PagingLimits.SAME_OUTAGE_NANOS;
 
     /** The alert of an incident takes an evaluation to open, and its symptoms another to be linked. */
     static final long OPENING_NANOS = Duration.ofSeconds(5).toNanos();
@@ -43,16 +47,21 @@ final class SymptomGroups {
 
     final Set<String> assigned = new HashSet<>();
 
+    /** Each flood of errors that only follows from an outage, with the alert that leads that. */
+    final Map<AlertRecord, AlertRecord> effects;
+
     /** @param wait the longest that a symptom waits for an analysis */
     SymptomGroups(Mesh mesh, Findings findings, ServiceAlertConfig config, Duration wait) {
         this.mesh = mesh;
         this.findings = findings;
         this.config = config;
         waitNanos = wait.toNanos();
-        symptoms = SymptomAlerts.withSigns(mesh.control(), mesh.wallUnixMillis()).stream()
+        List<AlertRecord> open = SymptomAlerts.withSigns(mesh.control());
+        effects = FloodAlerts.effects(open, mesh, findings);
+        symptoms = open.stream()
+                .filter(alert -> !FloodAlerts.isFlood(alert) || !effects.containsKey(alert))
                 .filter(alert -> !WorkloadAlerts.awaitsReplacement(alert, findings))
-                .filter(alert -> mesh.leadOf(alert).isPresent()
-                        || mesh.namesakes(alert).findAny().isEmpty())
+                .filter(alert -> mesh.leadOf(alert).isPresent() || !mesh.isSecondOfItsName(alert))
                 .filter(alert -> SymptomAlerts.isSymptom(alert)
                         || findings.explanation().components().containsKey(SymptomAlerts.service(alert))
                         || mesh.leadOf(alert).isPresent())
@@ -91,9 +100,13 @@ final class SymptomGroups {
                                         <= CauseThresholds.SLACK_NANOS);
     }
 
+    /** A site that outlived the first one by far has an outage of its own, whatever the analysis says. */
     private List<AlertRecord> explainedBy(Cause cause) {
-        return symptoms.stream()
+        List<AlertRecord> blamed = symptoms.stream()
                 .filter(symptom -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)
+                .toList();
+        return blamed.stream()
+                .filter(symptom -> !Victims.isLaterOutage(symptom, blamed, mesh))
                 .toList();
     }
 
@@ -123,8 +136,10 @@ final class SymptomGroups {
 
     private void addCause(Cause cause, List<Cause> all) {
         List<AlertRecord> explained = explainedBy(cause);
-        Optional<AlertRecord> lead =
-                withIdentity(cause).or(() -> superseded(cause, explained)).or(() -> reporting(cause, explained));
+        Optional<AlertRecord> lead = withIdentity(cause)
+                .filter(known -> explained.stream().anyMatch(symptom -> mayMove(symptom, Optional.of(known))))
+                .or(() -> superseded(cause, explained))
+                .or(() -> reporting(cause, explained));
         if (lead.isEmpty() && !isNews(cause, explained)) {
             return;
         }
@@ -141,17 +156,29 @@ final class SymptomGroups {
             boolean main = all.stream()
                     .noneMatch(other -> other.share(id) > cause.share(id)
                             && withIdentity(other).isPresent());
-            // A symptom stays with an incident that was sent until its new one has been.
-            if (main && (lead.isPresent() || mesh.leadOf(symptom).isEmpty()) && assigned.add(symptom.getId())) {
+            if (main && mayMove(symptom, lead) && assigned.add(symptom.getId())) {
                 incident.add(symptom);
             }
         }
     }
 
+    /** A symptom stays with its incident until a newer one has opened. If it went back to an older one, its own would resolve too early. */
+    private boolean mayMove(AlertRecord symptom, Optional<AlertRecord> next) {
+        return mesh.leadOf(symptom)
+                .map(own -> next.filter(other ->
+                                !own.getRule().equals(CausePlan.RULE) || Mesh.BY_START.compare(other, own) >= 0)
+                        .isPresent())
+                .orElse(true);
+    }
+
     /** The incident of the same symptoms whose explanation this one replaces. One that has only just opened has no symptoms yet. */
     private Optional<AlertRecord> superseded(Cause cause, List<AlertRecord> explained) {
         return Stream.concat(
-                        explained.stream().flatMap(symptom -> mesh.leadOf(symptom).stream()), opening(cause.service()))
+                        explained.stream().flatMap(symptom -> mesh.leadOf(symptom).stream()),
+                        opening(cause.service()).filter(lead -> symptoms.stream()
+                                .noneMatch(symptom ->
+                                        SymptomAlerts.service(symptom).equals(SymptomAlerts.service(lead))
+                                                && Victims.isLaterOutage(symptom, explained, mesh))))
                 .filter(lead -> !isUnrelated(lead, cause))
                 .filter(lead -> lead.getRule().equals(CausePlan.RULE)
                         && (!lead.hasClearSince() || lead.getCause().getKind().equals(Cause.UNKNOWN))
@@ -165,13 +192,13 @@ final class SymptomGroups {
                 .findFirst();
     }
 
-    /** Before a leader's first analysis, a symptom may have joined an incident with which it has no calls in common. */
+    /** A symptom may be in an incident with which it has no calls in common, as after a wrong analysis. */
     private boolean isUnrelated(AlertRecord lead, Cause cause) {
         return !lead.containsLabels("target")
                 && lead.getCause().getMechanism().isEmpty()
                 && cause.suspect().getMechanism().isEmpty()
                 && !lead.getCause().getKind().equals(Cause.UNKNOWN)
-                && !findings.areConnected(SymptomAlerts.service(lead), cause.service());
+                && findings.areApart(SymptomAlerts.service(lead), cause.service());
     }
 
     /** The connected incidents that have only just opened, so that no symptom is linked to them yet. */
@@ -191,7 +218,8 @@ final class SymptomGroups {
         long dueNanos = mesh.stateNanos() - mesh.waitedNanos().applyAsLong(symptom.getId());
         return isFailureBesideSlowLink(symptom, lead)
                 || (!symptom.getRule().equals(ServiceRule.LATENCY.ruleName)
-                        && SymptomAlerts.isSymptom(symptom)
+                        && (SymptomAlerts.isSymptom(symptom)
+                                || symptom.getRule().equals(Rules.TARGET_DOWN))
                         && !lead.getCause().getKind().equals(Cause.UNKNOWN)
                         && dueNanos - lead.getFiringAt().getStateNanos()
                                 > config.window().toNanos());
@@ -259,7 +287,7 @@ final class SymptomGroups {
     }
 
     private boolean canLead(AlertRecord alert) {
-        return !SymptomAlerts.isMuted(alert) && Severity.rank(alert.getSeverity()) >= Severity.rank(config.severity());
+        return !SymptomAlerts.isMuted(alert) && Severities.isAtLeast(alert.getSeverity(), config.severity());
     }
 
     /** Beside a connected incident, a cause needs a second analysis and trouble of its own to page. */
@@ -341,19 +369,10 @@ final class SymptomGroups {
     }
 
     private void joinOrOpen(AlertRecord symptom) {
-        if (findings.equals(Findings.NONE) && !hasWaited(symptom)) {
-            return; // until the first analysis, all services seem connected
-        }
         if (SymptomAlerts.isMuted(symptom)
                 && findings.confident().stream()
                         .anyMatch(cause -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)) {
             return; // its own cause gets an incident when the silence ends
-        }
-        if (symptom.getRule().equals(ServiceRule.ABSENT.ruleName)
-                && findings.lacks(SymptomAlerts.service(symptom))
-                && !findings.examined().contains(symptom.getId())
-                && !hasWaited(symptom)) {
-            return; // the next analysis may show that it is not connected
         }
         Optional<OpenIncident> connected = incidents.stream()
                 .filter(incident -> isConnected(incident, SymptomAlerts.service(symptom)) && mayJoin(symptom, incident))
@@ -366,7 +385,7 @@ final class SymptomGroups {
                 .findFirst()
                 .or(() -> opening(SymptomAlerts.service(symptom))
                         .filter(lead -> !isFailureBesideSlowLink(symptom, lead)
-                                && (!isUnseen(symptom) || findings.lacks(SymptomAlerts.service(lead))))
+                                && mayJoin(symptom, find(lead).orElseGet(() -> new OpenIncident(Optional.of(lead)))))
                         .findFirst()
                         .map(lead -> incident(Optional.of(lead))));
         if (connected.isPresent()) {
@@ -376,17 +395,15 @@ final class SymptomGroups {
         }
     }
 
-    /** Nothing ties the symptoms that the analysis sees to those that it does not, so neither may hide the other. */
+    /** Without a common cause, a flood of errors stands for no outage, and one site not for a later one. */
     private boolean mayJoin(AlertRecord symptom, OpenIncident incident) {
-        boolean unseen = incident.cause.isEmpty()
-                && !incident.symptoms.isEmpty()
-                && incident.symptoms.stream().allMatch(this::isUnseen);
-        return isUnseen(symptom) == unseen || incident.services.contains(SymptomAlerts.service(symptom));
-    }
-
-    /** Its service's requests are counted, but their spans are not in the sample, as when the sender's clock is wrong. */
-    private boolean isUnseen(AlertRecord symptom) {
-        return !symptom.getRule().equals(ServiceRule.ABSENT.ruleName) && findings.lacks(SymptomAlerts.service(symptom));
+        List<AlertRecord> members = new ArrayList<>(incident.symptoms);
+        incident.lead.ifPresent(lead ->
+                members.addAll(mesh.oldestFirst(alert -> alert.getCauseId().equals(lead.getId()))));
+        return (incident.symptoms.isEmpty()
+                        || FloodAlerts.isFlood(symptom)
+                        || !incident.symptoms.stream().allMatch(FloodAlerts::isFlood))
+                && !Victims.isLaterOutage(symptom, members, mesh);
     }
 
     /** A link that only slows requests must not hide failures that nothing ties to it. */

@@ -88,7 +88,7 @@ public final class HostAlertsModule implements NodeModule {
                         "reports were cut short",
                         "see `gossamer programs` for the rest",
                         dropped::get);
-        rules.inhibitWith(reports::inhibitedBy);
+        rules.relateWith(reports::relationOf);
         prepareReload(context.config()).run();
     }
 

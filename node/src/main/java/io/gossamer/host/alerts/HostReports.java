@@ -1,6 +1,7 @@
 package io.gossamer.host.alerts;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.config.RuleNames;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
@@ -12,7 +13,6 @@ import io.gossamer.detect.Verdict;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
-import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.HostCondition;
 import java.time.Duration;
@@ -147,58 +147,38 @@ public final class HostReports {
                 .findFirst();
     }
 
-    /** The id of the alert that speaks for this one, words if that alert is about to open, or empty. A silenced alert speaks for none. */
-    String inhibitedBy(MeshPicture picture, String rule, String key) {
+    /** The condition of the same host that has caused this one. */
+    Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
+        ControlView view = picture.control();
         if (rule.equals(Rules.NODE_STORAGE)) {
-            return picture.control().open().values().stream()
+            return view.open().values().stream()
                     .filter(alert -> alert.getKey().startsWith(key + "|")
-                            && alert.containsLabels(HostAlertsModule.DATA_DIRECTORY_LABEL)
-                            && speaks(alert))
-                    .map(AlertRecord::getId)
+                            && alert.containsLabels(HostAlertsModule.DATA_DIRECTORY_LABEL))
                     .findFirst()
-                    .orElse("");
+                    .map(disk -> new Relation.ExplainedBy(disk.getId()));
         }
         if (key.indexOf('|') != 2 * NodeId.BYTES || !RuleNames.OF_HOSTS.contains(rule)) {
-            return "";
+            return Optional.empty();
         }
-        if (!received.containsKey(HostRule.nodeOf(key))) {
-            // After a restart or failover the host has not reported yet, so what spoke for the alert still does.
-            return picture.control()
-                    .open(rule, key)
-                    .flatMap(alert -> causeOf(picture.control(), alert))
-                    .filter(HostReports::speaks)
-                    .map(AlertRecord::getId)
-                    .orElse("");
+        NodeId node = HostRule.nodeOf(key);
+        if (!received.containsKey(node)) {
+            // After a restart or failover the host has not reported yet.
+            return view.open(rule, key)
+                    .flatMap(alert -> causeOf(view, alert))
+                    .map(cause -> new Relation.ExplainedBy(cause.getId()));
         }
-        HostCondition effect =
-                find(rule, key).filter(found -> !found.getCauseRule().isEmpty()).orElse(null);
-        if (effect == null) {
-            return "";
-        }
-        String causeKey = key(HostRule.nodeOf(key), effect.getCauseId());
-        Optional<AlertRecord> cause = picture.control().open(effect.getCauseRule(), causeKey);
-        if (cause.isPresent()) {
-            return speaks(cause.get()) ? cause.get().getId() : "";
-        }
-        boolean opening = enabled.contains(effect.getCauseRule())
-                && find(effect.getCauseRule(), causeKey).isPresent();
-        return opening ? effect.getCauseRule() : "";
+        return find(rule, key)
+                .filter(effect -> enabled.contains(effect.getCauseRule()))
+                .flatMap(effect -> view.open(effect.getCauseRule(), key(node, effect.getCauseId()))
+                        .<Relation>map(cause -> new Relation.ExplainedBy(cause.getId()))
+                        .or(() -> find(effect.getCauseRule(), key(node, effect.getCauseId()))
+                                .map(cause -> new Relation.Awaits("the alert " + cause.getRule()))));
     }
 
-    /** The open alert of the same host that inhibits this one. */
+    /** The open alert of the same host that explains this one. */
     static Optional<AlertRecord> causeOf(ControlView view, AlertRecord effect) {
-        String host = key(HostRule.nodeOf(effect.getKey()), "");
-        return effect.getInhibitedBy().isEmpty()
-                ? Optional.empty()
-                : view.open().values().stream()
-                        .filter(cause -> cause.getId().equals(effect.getInhibitedBy())
-                                && cause.getKey().startsWith(host)
-                                && RuleNames.OF_HOSTS.contains(cause.getRule()))
-                        .findFirst();
-    }
-
-    private static boolean speaks(AlertRecord alert) {
-        return alert.getPhase() == AlertPhase.PHASE_FIRING
-                && alert.getSilencedBy().isEmpty();
+        return Optional.ofNullable(view.open().get(effect.getCauseId()))
+                .filter(cause -> cause.getKey().startsWith(key(HostRule.nodeOf(effect.getKey()), ""))
+                        && RuleNames.OF_HOSTS.contains(cause.getRule()));
     }
 }

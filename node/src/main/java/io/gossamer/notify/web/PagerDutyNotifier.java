@@ -19,8 +19,8 @@ import io.gossamer.notify.template.MessageModel;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Severities;
 import io.gossamer.text.Url;
-import java.util.List;
 
 /** Keeps one PagerDuty alert per group with the Events API v2. It resolves when the last alert of the group does. */
 public final class PagerDutyNotifier extends BlockingNotifier {
@@ -85,7 +85,7 @@ public final class PagerDutyNotifier extends BlockingNotifier {
                         "source",
                         alert.getSubject(),
                         "severity",
-                        List.of("info", "warning", "critical").get(Message.level(alert) - 1),
+                        Severities.NAMES.get(Message.level(alert) - 1),
                         "timestamp",
                         alert.getStartsAt(),
                         "group",

@@ -82,7 +82,7 @@ public final class DockerModule implements NodeModule {
         this.replication = replication;
         this.telemetry = telemetry;
         reports = new DockerReports(context.clock());
-        rules.inhibitWith(reports);
+        rules.relateWith(reports);
         toLeader = membership.relays().declare(WorkloadWatchGrpc.getReportWorkloadsMethod());
         DockerConfig config = context.config().section(DockerConfig.SECTION);
         HostsConfig paths = context.config().section(HostsConfig.SECTION);

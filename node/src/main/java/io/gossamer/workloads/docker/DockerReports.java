@@ -1,6 +1,7 @@
 package io.gossamer.workloads.docker;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.detect.SharedHosts;
@@ -15,11 +16,12 @@ import io.gossamer.workloads.rules.Troubles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** What the Docker hosts have told the leader. Thread-safe. */
-final class DockerReports implements Troubles, DetectorRegistry.Inhibitor {
+final class DockerReports implements Troubles, DetectorRegistry.Relations {
     private static final String STOPPED = "its containers were stopped or removed";
     private static final long FRESH_NANOS = Duration.ofSeconds(70).toNanos();
 
@@ -80,33 +82,43 @@ final class DockerReports implements Troubles, DetectorRegistry.Inhibitor {
     }
 
     @Override
-    public String inhibitedBy(MeshPicture picture, String rule, String key) {
+    public Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
         if (QueryAlerts.owns(key)) {
-            return "";
+            return Optional.empty();
         }
-        return switch (rule) {
-            case "service_absent" ->
-                picture.control().open(rule, key).map(this::ofAbsence).orElse("");
-            case "workload_unavailable" ->
-                current()
-                        .filter(found -> found.id().key().equals(key))
-                        .flatMap(found -> stuckPrograms(picture, found))
+        if (rule.equals("service_absent")) {
+            return picture.control()
+                    .open(rule, key)
+                    .filter(this::wasStopped)
+                    .map(alert -> new Relation.Expected(STOPPED));
+        }
+        return current()
+                .filter(found ->
+                        rule.startsWith("workload_") && found.id().key().equals(key))
+                .findFirst()
+                .flatMap(found -> stuckPrograms(picture, found)
                         .findFirst()
-                        .orElse("");
-            default -> "";
-        };
+                        .<Relation>map(Relation.ExplainedBy::new)
+                        .or(() -> ofDependencies(picture, found)));
+    }
+
+    /** A dependency's alert may be due later than that of its victim. */
+    private static Optional<Relation> ofDependencies(MeshPicture picture, Assessment found) {
+        return picture.control().open().values().stream()
+                .filter(alert -> found.needs().contains(alert.getKey()))
+                .findFirst()
+                .<Relation>map(alert -> new Relation.ExplainedBy(alert.getId()))
+                .or(() ->
+                        found.needs().stream().findAny().map(key -> new Relation.Awaits("the alert of a dependency")));
     }
 
     /** A removed service drops out of the reports after an hour. */
-    private String ofAbsence(AlertRecord alert) {
+    private boolean wasStopped(AlertRecord alert) {
         String service = alert.getLabelsOrDefault("service", "");
         return fresh().values().stream()
-                        .flatMap(each ->
-                                Stream.ofNullable(each.report().getStoppedMap().get(service)))
-                        .reduce(Boolean::logicalAnd)
-                        .orElse(alert.getInhibitedBy().equals(STOPPED))
-                ? STOPPED
-                : "";
+                .flatMap(each -> Stream.ofNullable(each.report().getStoppedMap().get(service)))
+                .reduce(Boolean::logicalAnd)
+                .orElse(alert.getInhibitedBy().equals(STOPPED));
     }
 
     /** A server that accepts no connections is noticed long before its third failed health check. */

@@ -145,7 +145,7 @@ public final class KubernetesModule implements NodeModule {
             telemetry.hostLogs().subscribe(pods::addLogs);
             telemetry.deletedLogs().subscribe(pods::forgetLogs);
         }
-        rules.inhibitWith(members);
+        rules.relateWith(members);
         rules.annotateWith(detection -> members.annotate(detection, membership.view()));
         replication.keepEphemeral(member -> members.isExpected(member)
                 || members.isReplaced(

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @param due the most telling trouble that has lasted long enough to alert
  * @param summary of that trouble, or empty
  * @param service the name in its spans, or else its own
+ * @param needs the alert keys of its declared dependencies that went down with it
  */
 public record Assessment(
         WorkloadId id,
@@ -22,7 +23,8 @@ public record Assessment(
         Optional<HostRule> due,
         String summary,
         List<String> evidence,
-        String service) {
+        String service,
+        List<String> needs) {
     /** A rule that this release does not know is left out. */
     public static Assessment of(String host, WorkloadReport.Trouble sent) {
         return new Assessment(
@@ -33,7 +35,8 @@ public record Assessment(
                 HostRule.labelled(sent.getDue()),
                 sent.getSummary(),
                 sent.getEvidenceList(),
-                sent.getService());
+                sent.getService(),
+                sent.getNeedsList());
     }
 
     public WorkloadReport.Trouble toMessage() {
@@ -46,6 +49,7 @@ public record Assessment(
                 .setSummary(summary)
                 .addAllEvidence(evidence)
                 .setService(service)
+                .addAllNeeds(needs)
                 .build();
     }
 }

@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class Assessor {
     private record Key(WorkloadId workload, HostRule rule) {}
 
-    /** After its dependency has recovered, a workload may wait for its next restart and its next check. */
-    private static final long RECOVERY_NANOS = Duration.ofSeconds(100).toNanos();
-
     /** Trouble that begins further from that of a dependency is taken to be a workload's own. */
     private static final long TOGETHER_NANOS = Duration.ofMinutes(5).toNanos();
 
@@ -37,8 +34,6 @@ final class Assessor {
     private final Map<Key, Long> sinceNanos = new HashMap<>();
     /** Those whose time has already started again at the end of a drain. */
     private final Set<Key> extended = new HashSet<>();
-    /** When each was last seen to fail together with a dependency. */
-    private final Map<WorkloadId, Long> excusedNanos = new HashMap<>();
 
     private boolean draining;
 
@@ -56,11 +51,10 @@ final class Assessor {
         addNeeded(troubled, rules, nowNanos);
         troubled.values().removeIf(List::isEmpty);
         time(troubled, rules.draining(), nowNanos);
-        excuseVictims(troubled, nowNanos);
+        Map<WorkloadId, Long> downNanos = downSince(troubled);
         Map<String, Assessment> found = new TreeMap<>();
         troubled.forEach((workload, troubles) -> {
             Optional<Trouble> due = troubles.stream()
-                    .filter(trouble -> !(excusedNanos.containsKey(workload.id) && DOWN.contains(trouble.rule())))
                     .filter(trouble -> (nowNanos - since(workload, trouble)) / 1e9 >= trouble.patienceSeconds())
                     .findFirst();
             found.put(
@@ -69,10 +63,7 @@ final class Assessor {
                             workload.id,
                             troubles.stream().map(Trouble::rule).collect(Collectors.toSet()),
                             due.map(Trouble::rule),
-                            due.or(() -> troubles.stream()
-                                            .filter(trouble -> isDown(trouble) && excusedNanos.containsKey(workload.id))
-                                            .findFirst())
-                                    .map(trouble ->
+                            due.map(trouble ->
                                             rules.sentence(workload, trouble) + neededBy(dependants.get(workload.id)))
                                     .orElse(""),
                             due.flatMap(Trouble::pod)
@@ -81,7 +72,8 @@ final class Assessor {
                                             pod,
                                             rules.reports().apply(pod).getLastLinesList()))
                                     .orElse(List.of()),
-                            services.apply(workload.id)));
+                            services.apply(workload.id),
+                            downWith(workload, downNanos)));
         });
         return found;
     }
@@ -93,8 +85,7 @@ final class Assessor {
     private Map<WorkloadId, SortedSet<String>> failingDependants(Map<Workload, List<Trouble>> troubled) {
         Map<WorkloadId, SortedSet<String>> dependants = new HashMap<>();
         troubled.forEach((workload, troubles) -> {
-            if (troubles.stream().anyMatch(Assessor::isDown)
-                    || (!troubles.isEmpty() && excusedNanos.containsKey(workload.id))) {
+            if (troubles.stream().anyMatch(Assessor::isDown)) {
                 dependencies(workload).forEach(needed -> dependants
                         .computeIfAbsent(needed, first -> new TreeSet<>())
                         .add(workload.id.name()));
@@ -110,19 +101,17 @@ final class Assessor {
                         + (names.size() > 3 ? " and " + (names.size() - 3) + " more" : "");
     }
 
-    /** A planned stop is an outage once it brings down a dependant. Any dependency's alert stays open while it speaks for one that is down. */
+    /** A planned stop is an outage once it brings down a dependant.  */
     private void addNeeded(Map<Workload, List<Trouble>> troubled, WorkloadRules rules, long nowNanos) {
         Map<WorkloadId, Long> missedNanos = new HashMap<>();
-        Set<WorkloadId> speaking = new HashSet<>();
+
         troubled.forEach((workload, troubles) -> troubles.stream()
                 .filter(Assessor::isDown)
-                .forEach(trouble -> dependencies(workload).forEach(needed -> {
-                    missedNanos.merge(
-                            needed, sinceNanos.getOrDefault(new Key(workload.id, trouble.rule()), nowNanos), Math::max);
-                    if (excusedNanos.containsKey(workload.id)) {
-                        speaking.add(needed);
-                    }
-                })));
+                .forEach(trouble -> dependencies(workload)
+                        .forEach(needed -> missedNanos.merge(
+                                needed,
+                                sinceNanos.getOrDefault(new Key(workload.id, trouble.rule()), nowNanos),
+                                Math::max))));
         HostRule rule = HostRule.WORKLOAD_UNAVAILABLE;
         troubled.replaceAll((workload, troubles) -> {
             Long missed = missedNanos.get(workload.id);
@@ -138,9 +127,7 @@ final class Assessor {
                 return List.of(new Trouble(
                         rule, "was stopped", Optional.empty(), rule.parameter(rules.config(), "sustain_seconds")));
             }
-            return known && speaking.contains(workload.id)
-                    ? List.of(new Trouble(rule, "is recovering", Optional.empty(), Trouble.FADING))
-                    : troubles;
+            return troubles;
         });
     }
 
@@ -176,22 +163,25 @@ final class Assessor {
         draining = drainingNow;
     }
 
-    /** A workload that goes down with one that it depends on leaves the page to that one. */
-    private void excuseVictims(Map<Workload, List<Trouble>> troubled, long nowNanos) {
+    private Map<WorkloadId, Long> downSince(Map<Workload, List<Trouble>> troubled) {
         Map<WorkloadId, Long> downNanos = new HashMap<>();
         troubled.forEach((workload, troubles) -> troubles.stream()
                 .filter(Assessor::isDown)
                 .forEach(trouble -> downNanos.merge(workload.id, since(workload, trouble), Math::min)));
-        excusedNanos.values().removeIf(nanos -> nowNanos - nanos > RECOVERY_NANOS);
-        for (Workload workload : troubled.keySet()) {
-            Long own = downNanos.get(workload.id);
-            if (own != null
-                    && dependencies(workload)
-                            .map(downNanos::get)
-                            .anyMatch(other -> other != null && Math.abs(own - other) <= TOGETHER_NANOS)) {
-                excusedNanos.put(workload.id, nowNanos);
-            }
-        }
+        return downNanos;
+    }
+
+    /** The alert keys of the dependencies that went down at about the same time as the workload. */
+    private static List<String> downWith(Workload workload, Map<WorkloadId, Long> downNanos) {
+        Long own = downNanos.get(workload.id);
+        return dependencies(workload)
+                .distinct()
+                .filter(needed -> {
+                    Long other = downNanos.get(needed);
+                    return own != null && other != null && Math.abs(own - other) <= TOGETHER_NANOS;
+                })
+                .map(WorkloadId::key)
+                .toList();
     }
 
     private static List<String> evidence(Workload workload, Pod pod, List<String> lines) {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AlertBookTest {
@@ -44,8 +45,8 @@ class AlertBookTest {
         for (int second = fromSecond; second < fromSecond + seconds; second++) {
             StateMoment now =
                     StateMoment.newBuilder().setStateNanos(second * SECOND).build();
-            List<io.gossamer.proto.AlertChange> changes =
-                    book.step(state.view(), detections, (rule, key) -> Verdict.blind(), (rule, key) -> "", now);
+            List<io.gossamer.proto.AlertChange> changes = book.step(
+                    state.view(), detections, (rule, key) -> Verdict.blind(), (rule, key) -> Optional.empty(), now);
             StateStamp stamp = StateStamp.getDefaultInstance();
             for (Command command : Commands.alertsInParts(stamp, changes)) {
                 state.apply(++index, command.toByteArray());

@@ -24,7 +24,8 @@ class OutboxTest {
 
     private static AlertRecord.Builder toldTo(String receiver) {
         AlertRecord.Builder alert = AlertRecord.newBuilder();
-        new Outbox(List.of(new Receiver(receiver, true)), Duration.ZERO, Routing.NONE).oweFiring(alert, NOW);
+        new Outbox(List.of(new Receiver(receiver, true)), Duration.ZERO, Routing.NONE)
+                .oweFiring(alert, any -> true, NOW);
         return alert;
     }
 

@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.control.Commands;
@@ -21,7 +22,6 @@ import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.proto.LateFailure;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.proto.StateStamp;
 import io.gossamer.services.ServiceAlertConfig;
@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,33 @@ class IncidentPlanTest {
     private Map<String, String> settings = Map.of();
     private String restartedNode = "";
     private IncidentPlan plan;
-    private CausePlan links;
+    private Links links;
+
+    /** A plan's relations. An open alert is given by its id, and another by its trouble. */
+    private record Links(CausePlan plan, Map<String, String> ids) {
+        /** The troubles that wait for something. */
+        List<String> held() {
+            return plan.relations().entrySet().stream()
+                    .filter(each -> each.getValue().stream().anyMatch(Relation.Awaits.class::isInstance))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
+        Map<String, String> causes() {
+            Map<String, String> causes = new HashMap<>();
+            plan.relations()
+                    .forEach((trouble, relations) -> relations.forEach(relation -> {
+                        if (relation instanceof Relation.ExplainedBy cause) {
+                            causes.putIfAbsent(ids.getOrDefault(trouble, trouble), cause.alertId());
+                        }
+                    }));
+            return causes;
+        }
+
+        Map<String, String> severities() {
+            return plan.severities();
+        }
+    }
 
     private AlertRecord.Builder alert(String id, String rule) {
         return alerts.computeIfAbsent(id, absent -> {
@@ -98,6 +125,10 @@ class IncidentPlanTest {
         return new Cause(suspect.build(), ServiceId.of(subject), shares, true, true, loss, Set.of(5432), true);
     }
 
+    private void connect(String... services) {
+        Stream.of(services).forEach(service -> components.put(ServiceId.of(service), 0));
+    }
+
     private Findings once(Cause... causes) {
         return Findings.NONE.next(alerts.keySet(), new Explanation(List.of(causes), components), 0);
     }
@@ -133,6 +164,7 @@ class IncidentPlanTest {
                 second * SECOND,
                 second * 1_000L,
                 symptoms,
+                Set.of(),
                 id -> waited * SECOND,
                 Map.of(),
                 target -> false,
@@ -142,8 +174,10 @@ class IncidentPlanTest {
                 node -> node.equals(restartedNode) ? 60_000 : 0);
         ServiceAlertConfig config =
                 ConfigLoader.load(Optional.empty(), Map.of(), settings).section(ServiceAlertConfig.SECTION);
-        plan = new IncidentPlan(mesh, findings, config, Duration.ofSeconds(30));
-        links = plan.finish(List.of(others));
+        plan = new IncidentPlan(mesh, findings, config, Duration.ofSeconds(30), Set.of());
+        links = new Links(
+                plan.finish(List.of(others)),
+                alerts.values().stream().collect(Collectors.toMap(CausePlan::trouble, AlertRecord.Builder::getId)));
         return plan.detections.stream()
                 .map(each -> each.finding().subject())
                 .sorted()
@@ -167,7 +201,8 @@ class IncidentPlanTest {
     }
 
     @Test
-    void connectedSymptomsAreOneIncidentEvenIfTheAnalysisFindsNothingOrFails() throws Exception {
+    void symptomsWithoutACauseAreOneIncidentOnlyIfTheyAreKnownToBeConnected() throws Exception {
+        connect("shop", "stock");
         slow("shop");
         slow("stock");
         assertThat(evaluate(9, once())).isEmpty();
@@ -175,7 +210,7 @@ class IncidentPlanTest {
         assertThat(plan.detections.get(0).finding().summary()).contains("; cause unclear, since", "; affects shop");
 
         assertThat(evaluate(29, Findings.NONE)).isEmpty();
-        assertThat(evaluate(30, Findings.NONE)).hasSize(1);
+        assertThat(evaluate(30, Findings.NONE)).containsExactly("shop", "stock");
     }
 
     private AlertRecord.Builder target() {
@@ -232,13 +267,11 @@ class IncidentPlanTest {
     }
 
     @Test
-    void aSymptomDoesNotOvertakeTheStuckProgramThatLeadsIt() throws Exception {
+    void aStuckProgramThatLeadsASymptomWaitsForNothing() throws Exception {
         alert("frozen", "program_stuck").putLabels("node", "n2").putLabels("program", "db");
         slow("shop");
         evaluate(1, once(cause("db", 0, "shop")));
-        assertThat(links.held()).containsExactly("service_latency shop");
-        alert("frozen", "").addNotificationsBuilder().setReceiver("ops");
-        evaluate(2, once(cause("db", 0, "shop")));
+        assertThat(links.causes()).isEqualTo(Map.of("shop", "frozen"));
         assertThat(links.held()).isEmpty();
     }
 
@@ -277,7 +310,11 @@ class IncidentPlanTest {
         incident("db").setCauseId("TooManyErrors");
         evaluate(21, once(cause("db", 0, "shop")), own);
         assertThat(links.causes()).isEqualTo(Map.of("shop", "incident db"));
-        assertThat(links.diagnoses().get("TooManyErrors").getSubject()).isEqualTo("db");
+        assertThat(links.plan()
+                        .diagnoses()
+                        .get(CausePlan.trouble(alerts.get("TooManyErrors")))
+                        .getSubject())
+                .isEqualTo("db");
     }
 
     private static Detection ofRule(String rule, String... labels) {
@@ -306,7 +343,7 @@ class IncidentPlanTest {
         slow("shop");
         Detection burn = ofRule("objective_burn", "service", "shop");
         Detection unrelated = ofRule("program_queue", "job", "blog", "node", "n1");
-        evaluate(1, Findings.NONE, burn, unrelated);
+        evaluate(1, Findings.NONE, open(burn, 0), open(unrelated, 0));
         assertThat(links.held())
                 .filteredOn(held -> held.contains("|"))
                 .singleElement()
@@ -337,13 +374,6 @@ class IncidentPlanTest {
     }
 
     @Test
-    void aSymptomThatNoIncidentTakesIsNotHeldForLong() throws Exception {
-        slow("shop");
-        evaluate(36, Findings.NONE);
-        assertThat(links.held()).isEmpty();
-    }
-
-    @Test
     void unconnectedSymptomsAreTwo() throws Exception {
         slow("shop");
         slow("blog");
@@ -365,6 +395,7 @@ class IncidentPlanTest {
         incident("db");
         slow("shop").setCauseId("incident db");
         slow("search");
+        connect("shop", "search", "db", "index");
         Cause db = cause("db", 0, "shop");
         Cause index = cause("index", 0, "search");
         assertThat(evaluate(60, once(db, index))).containsExactly("db");
@@ -379,6 +410,7 @@ class IncidentPlanTest {
     void anExplanationThatChangesBeforeTheSymptomsAreLinkedOpensNoSecondIncident() throws Exception {
         incident("payments");
         slow("shop");
+        connect("payments", "catalog", "shop");
         evaluate(1, once(cause("catalog", 0, "shop")));
         assertThat(plan.detections).extracting(each -> each.finding().key()).containsExactly("incident payments");
         assertThat(links.causes()).containsEntry("shop", "incident payments");
@@ -765,12 +797,24 @@ class IncidentPlanTest {
         Stream.of(crashes).forEach(crash -> alert(crash.finding().key(), "program_down")
                 .putAllLabels(crash.finding().labels()));
         evaluate(1, Findings.NONE, crashes);
-        assertThat(links.held()).containsExactly("program_down h2");
-
-        alerts.get("h1").addNotificationsBuilder().setReceiver("ops");
-        evaluate(2, Findings.NONE, crashes);
         assertThat(links.causes()).isEqualTo(Map.of("h2", "h1"));
-        assertThat(links.lateFailures().get("h1")).map(LateFailure::getText).containsExactly("h2 has the same fault");
+        assertThat(links.plan().victims().get("program_down h2").text()).isEqualTo("h2 has the same fault");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gunicorn, app@1.service, app@2.service, true",
+        "gunicorn, shop-1.service, shop-2.service, true",
+        "gunicorn, '', '', true",
+        "gunicorn, shop.service, blog.service, false",
+        "Redis, '', '', false"
+    })
+    void replicasOnOneHostDifferOnlyInTheirPortAndNumber(String program, String unit, String other, boolean replicas)
+            throws Exception {
+        alert("a", "program_down").putAllLabels(Map.of("node", "h1", "program", program, "ports", "1", "unit", unit));
+        alert("b", "program_down").putAllLabels(Map.of("node", "h1", "program", program, "ports", "2", "unit", other));
+        evaluate(1, Findings.NONE);
+        assertThat(links.causes()).isEqualTo(replicas ? Map.of("b", "a") : Map.of());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.proto.Change;
+import io.gossamer.proto.WorkloadReport;
 import io.gossamer.time.ManualClock;
 import io.gossamer.workloads.docker.helper.HelperFiles;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,15 +95,21 @@ class DockerWatcherTest {
     }
 
     @Test
-    void aDependencySpeaksForItsVictimUntilThatHasHadTimeToRecover() throws Exception {
+    void aVictimNamesTheDependencyThatIsDownWithIt() throws Exception {
         String web = container("web", "health: unhealthy, depends_on: 'db:service_started:false'");
         assertThat(alertsWithin(600, web, container("db", "status: paused")))
-                .containsExactly("shop/db on h1 is paused; also down: web");
-        assertThat(alertsWithin(90, web, container("db", "health: healthy"))).isEmpty();
-        assertThat(alertsWithin(30, web, container("db", "health: healthy")))
-                .singleElement()
-                .asString()
-                .startsWith("shop/web");
+                .contains("shop/db on h1 is paused; also down: web");
+        assertThat(needs()).isEqualTo(Map.of("db", 0, "web", 1));
+
+        alertsWithin(30, web, container("db", "health: healthy"));
+        assertThat(needs()).isEqualTo(Map.of("web", 0));
+    }
+
+    /** By workload, how many of its dependencies are down with it. */
+    private Map<String, Integer> needs() throws Exception {
+        GossamerConfig config = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+        return watcher.check(config).getTroublesList().stream()
+                .collect(Collectors.toMap(WorkloadReport.Trouble::getName, WorkloadReport.Trouble::getNeedsCount));
     }
 
     @Test
@@ -159,7 +167,7 @@ class DockerWatcherTest {
     }
 
     @Test
-    void aStoppedDependencyPagesOnceForAllThatCrashWithoutIt() throws Exception {
+    void aStoppedDependencyExplainsAllThatCrashWithoutIt() throws Exception {
         String crashing = "status: restarting, exitMillis: NOW, exitCode: 1, restarts: 3, depends_on: db";
 
         assertThat(alertsWithin(
@@ -167,7 +175,8 @@ class DockerWatcherTest {
                         container("mail", crashing),
                         container("pdf", crashing),
                         container("db", "status: exited, changedMillis: NOW, exitPlanned: true")))
-                .containsExactly("shop/db on h1 was stopped; also down: mail, pdf");
+                .contains("shop/db on h1 was stopped; also down: mail, pdf");
+        assertThat(needs()).isEqualTo(Map.of("db", 0, "mail", 1, "pdf", 1));
     }
 
     @Test
@@ -176,7 +185,8 @@ class DockerWatcherTest {
         String failed = "status: exited, exitMillis: NOW, exitCode: 1";
 
         assertThat(alertsWithin(60, app, container("migrate", failed)))
-                .containsExactly("shop/migrate on h1 has exited: exit code 1; also down: app");
+                .contains("shop/migrate on h1 has exited: exit code 1; also down: app");
+        assertThat(needs()).isEqualTo(Map.of("migrate", 0, "app", 1));
         assertThat(alertsWithin(120, app, container("migrate", failed + ", removedMillis: NOW")))
                 .containsExactly("shop/app on h1 was not started, because a service that it depends on failed");
     }

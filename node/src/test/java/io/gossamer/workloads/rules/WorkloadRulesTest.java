@@ -182,8 +182,8 @@ class WorkloadRulesTest {
     })
     void anOpenAlertSpeaksForOtherTroubleOfItsWeight(String open, String due, String speaker) {
         Function<String, HostRule> rule = name -> HostRule.valueOf("WORKLOAD_" + name);
-        Assessment found =
-                new Assessment(CART, Set.of(rule.apply(due)), Optional.of(rule.apply(due)), "", List.of(), "cart");
+        Assessment found = new Assessment(
+                CART, Set.of(rule.apply(due)), Optional.of(rule.apply(due)), "", List.of(), "cart", List.of());
         assertThat(WorkloadDetector.speaker(found, rule.apply(open)::equals)).contains(rule.apply(speaker));
     }
 

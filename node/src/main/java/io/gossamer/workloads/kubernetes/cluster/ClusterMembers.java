@@ -1,6 +1,7 @@
 package io.gossamer.workloads.kubernetes.cluster;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlLimits;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 
 /** Relates the mesh's members to the cluster, so that a lost node pages once and a drained or removed one does not. Thread-safe. */
 public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
-        implements DetectorRegistry.Inhibitor, Troubles {
+        implements DetectorRegistry.Relations, Troubles {
     private static final String LEAVING = "its Kubernetes node is drained or removed";
     private static final String STOPPED = "its workload was scaled to zero or deleted";
     private static final String RENAMED = "its spans now have a namespace";
@@ -97,10 +98,38 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
     }
 
     @Override
-    public String inhibitedBy(MeshPicture picture, String rule, String key) {
+    public Optional<Relation> relationOf(MeshPicture picture, String rule, String key) {
         if (QueryAlerts.owns(key)) {
-            return "";
+            return Optional.empty();
         }
+        if (OF_LOST_PODS.contains(rule) && WorkloadId.hostIn(key).isEmpty()) {
+            return ofLostPods(picture, rule, key);
+        }
+        return Optional.of(inhibitedBy(picture, rule, key))
+                .filter(inhibitor -> !inhibitor.isEmpty())
+                .map(inhibitor -> List.of(LEAVING, STOPPED, RENAMED).contains(inhibitor)
+                        ? new Relation.Expected(inhibitor)
+                        : new Relation.PartOf(inhibitor));
+    }
+
+    /** A workload is a victim of its node, and no part of it. */
+    private Optional<Relation> ofLostPods(MeshPicture picture, String rule, String key) {
+        Optional<Workload> workload = cluster.get()
+                .map(watcher -> watcher.tracker.assessments().get(key))
+                .flatMap(this::workload);
+        String cause = workload.map(found -> ofWorkload(picture, found))
+                .or(() -> picture.control().open(rule, key).map(AlertRecord::getCauseId))
+                .orElse("");
+        if (picture.control().open().containsKey(cause)) {
+            return Optional.of(new Relation.ExplainedBy(cause));
+        }
+        return cause.isEmpty() || workload.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Relation.Awaits("its node, because " + cause));
+    }
+
+    /** The alert that a member's or a node's trouble restates, or why it is no fault. */
+    private String inhibitedBy(MeshPicture picture, String rule, String key) {
         // What a new leader has yet to list, or what is about to resolve, must not be sent now.
         String earlier = picture.control()
                 .open(rule, key)
@@ -143,14 +172,7 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                         .map(found -> ofLostNodes(
                                 picture, Set.of(SharedHosts.tagOf(found.id().name())), !earlier.isEmpty()))
                         .orElse(earlier);
-            default ->
-                OF_LOST_PODS.contains(rule) && WorkloadId.hostIn(key).isEmpty()
-                        ? cluster.get()
-                                .map(watcher -> watcher.tracker.assessments().get(key))
-                                .flatMap(this::workload)
-                                .map(found -> ofWorkload(picture, found))
-                                .orElse(earlier)
-                        : "";
+            default -> "";
         };
     }
 
@@ -164,7 +186,7 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                 .map(agent -> alertOf(picture, agent))
                 .or(() -> Optional.of("its node has just returned")
                         .filter(text -> hasJustReturned(picture, SharedHosts.tagOf(member))
-                                && wasInhibited(
+                                && wasExplained(
                                         picture,
                                         Rules.NODE_UNREACHABLE,
                                         member.id().toString())))
@@ -213,10 +235,11 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                 .orElse("");
     }
 
-    private static boolean wasInhibited(MeshPicture picture, String rule, String key) {
+    private static boolean wasExplained(MeshPicture picture, String rule, String key) {
         return picture.control()
                 .open(rule, key)
-                .filter(alert -> !alert.getInhibitedBy().isEmpty())
+                .filter(alert ->
+                        !alert.getInhibitedBy().isEmpty() || !alert.getCauseId().isEmpty())
                 .isPresent();
     }
 
@@ -251,7 +274,7 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
         String lost = ofLostNodes(
                 picture,
                 nodes.stream().map(SharedHosts::tagOf).collect(Collectors.toSet()),
-                OF_LOST_PODS.stream().anyMatch(rule -> wasInhibited(picture, rule, workload.id.key())));
+                OF_LOST_PODS.stream().anyMatch(rule -> wasExplained(picture, rule, workload.id.key())));
         return !lost.isEmpty()
                 ? lost
                 : nodes.stream()
@@ -266,8 +289,8 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                         .orElse("");
     }
 
-    private String ofLostNodes(MeshPicture picture, Set<String> tags, boolean wasInhibited) {
-        boolean returning = wasInhibited && tags.stream().anyMatch(tag -> hasJustReturned(picture, tag));
+    private String ofLostNodes(MeshPicture picture, Set<String> tags, boolean wasExplained) {
+        boolean returning = wasExplained && tags.stream().anyMatch(tag -> hasJustReturned(picture, tag));
         return picture.members().stream()
                 .filter(member -> NodeTrait.EPHEMERAL.isOn(member)
                         && tags.contains(SharedHosts.tagOf(member))

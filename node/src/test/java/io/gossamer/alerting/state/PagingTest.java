@@ -3,6 +3,9 @@ package io.gossamer.alerting.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.paging.PagingLimits;
+import io.gossamer.alerting.paging.Relation;
+import io.gossamer.alerting.paging.Victim;
 import io.gossamer.alerting.route.Grouping;
 import io.gossamer.alerting.route.Route;
 import io.gossamer.alerting.route.Routing;
@@ -21,7 +24,6 @@ import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.Command;
-import io.gossamer.proto.LateFailure;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -30,15 +32,17 @@ import io.gossamer.proto.StateMoment;
 import io.gossamer.proto.StateStamp;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** When an alert with a cause is withheld from a receiver, and every reason for which it must still go out. */
-class CauseLinksTest {
+/** When an alert is held or covered for a receiver, and every reason for which it must still go out. */
+class PagingTest {
     private static final long SECOND = 1_000_000_000L;
     private static final String SYMPTOM = Rules.NODE_STORAGE;
     private static final String CRITICAL_SYMPTOM = Rules.TARGET_DOWN;
@@ -51,7 +55,8 @@ class CauseLinksTest {
             new Outbox(List.of(new Receiver("log", true)), Duration.ofHours(4), routing()));
     private Set<String> held = Set.of();
     private Map<String, String> causes = Map.of();
-    private Map<String, List<LateFailure>> late = Map.of();
+    private Map<String, Victim> victims = Map.of();
+    private Map<String, String> severities = Map.of();
     private String inhibitor = "";
     private long index;
     private int second;
@@ -83,7 +88,7 @@ class CauseLinksTest {
 
     private void link(String symptom) {
         run(1);
-        plan(Set.of(), Map.of(alert(symptom).getId(), alert(CAUSE).getId()));
+        plan(Set.of(), Map.of(CausePlan.trouble(symptom, symptom), alert(CAUSE).getId()));
     }
 
     private void plan(Set<String> held, Map<String, String> causes) {
@@ -91,17 +96,11 @@ class CauseLinksTest {
         this.causes = causes;
     }
 
-    /** Like the planner, holds a linked alert while its cause is about to be sent. */
     private CausePlan currentPlan() {
-        boolean opening = !causes.isEmpty()
-                && second < 30
-                && state.view()
-                        .open(CAUSE, CAUSE)
-                        .filter(cause ->
-                                !cause.hasFiringAt() && cause.getSilencedBy().isEmpty())
-                        .isPresent();
-        return new CausePlan(
-                true, opening ? Set.of(CausePlan.trouble(SYMPTOM, SYMPTOM)) : held, causes, Map.of(), Map.of(), late);
+        Map<String, List<Relation>> relations = new HashMap<>();
+        held.forEach(trouble -> relations.put(trouble, List.of(new Relation.Awaits("an analysis"))));
+        causes.forEach((trouble, cause) -> relations.put(trouble, List.of(new Relation.ExplainedBy(cause))));
+        return new CausePlan(PagingLimits.CAUSE_WAIT, relations, victims, Map.of(), severities);
     }
 
     private void linkedPair(String symptomTeam) {
@@ -121,7 +120,9 @@ class CauseLinksTest {
                                     state.view(),
                                     List.copyOf(detections.values()),
                                     (rule, key) -> Verdict.over("recovered"),
-                                    (rule, key) -> rule.equals(SYMPTOM) ? inhibitor : "",
+                                    (rule, key) -> rule.equals(SYMPTOM) && !inhibitor.isEmpty()
+                                            ? Optional.of(new Relation.PartOf(inhibitor))
+                                            : Optional.empty(),
                                     now))
                     .forEach(this::apply);
         }
@@ -204,7 +205,7 @@ class CauseLinksTest {
     void aCauseThatNeverFiresHidesNothing() {
         linkedPair("infra");
         detect(CAUSE, "infra", false);
-        run(45);
+        run(16 + 120);
         assertThat(receivers(SYMPTOM)).contains("ops");
     }
 
@@ -264,10 +265,11 @@ class CauseLinksTest {
     }
 
     @Test
-    void troubleThatStartsLongAfterItsCauseWasSentIsNews() {
+    void troubleThatStartsLongAfterItsCauseWasAcknowledgedIsNews() {
         detect(CAUSE, "infra", true);
         run(20);
         settleCause(NotificationState.NOTIFICATION_SENT);
+        apply(Commands.acknowledge(stamp(), alert(CAUSE).getId(), "me", ""));
         run(300);
         linkedPair("infra");
         run(16);
@@ -293,7 +295,7 @@ class CauseLinksTest {
         detect(CAUSE, "infra", true);
         detect(SYMPTOM, "infra", true);
         run(1);
-        plan(Set.of(alert(SYMPTOM).getId()), Map.of());
+
         inhibitor = alert(CAUSE).getId();
         run(20);
         assertThat(alert(SYMPTOM).getCauseId()).isEqualTo(inhibitor);
@@ -313,8 +315,9 @@ class CauseLinksTest {
                     .setSymptom(diagnosis.substring(diagnosis.indexOf(' ') + 1))
                     .build();
             StateMoment now = StateMoment.newBuilder().setStateNanos(++second).build();
-            new CauseLinks(new CausePlan(true, Set.of(), Map.of(), Map.of("c", suspect), Map.of(), Map.of()))
-                    .link(state.view(), cause, now);
+            CausePlan plan = new CausePlan(
+                    Duration.ZERO, Map.of(), Map.of(), Map.of(CausePlan.trouble(cause), suspect), Map.of());
+            new IncidentRecords(plan, state.view(), now).diagnose(cause);
             resent.add(cause.getGrownAt().equals(now));
         }
         assertThat(resent).containsExactly(false, false, true, false, true);
@@ -343,13 +346,13 @@ class CauseLinksTest {
                     .setKey("1-a|query-rule")
                     .setCauseId("c");
             assertThat(Stream.of(seconds - 1, seconds).map(at -> {
-                        new CauseLinks(CausePlan.NONE)
-                                .link(
+                        new IncidentRecords(
+                                        currentPlan(),
                                         state.view(),
-                                        alert,
                                         StateMoment.newBuilder()
                                                 .setStateNanos(at * SECOND)
-                                                .build());
+                                                .build())
+                                .link(alert, alert.build(), List.of());
                         return alert.getCauseId();
                     }))
                     .containsExactly("c", "");
@@ -379,11 +382,102 @@ class CauseLinksTest {
         assertThat(receivers(SYMPTOM)).contains("ops");
     }
 
+    @Test
+    void aSiteThatFailsLongAfterThePageIsANewOutage() {
+        detect(CAUSE, "infra", true);
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        run(300);
+        linkedPair("infra");
+        run(20);
+        assertThat(receivers(SYMPTOM)).as("a mere effect").containsExactly("log");
+
+        reportLateFailure();
+        run(1);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void aCauseThatHasNoRoomToNameAVictimDoesNotStandForIt() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        for (int i = 0; !receivers(SYMPTOM).contains("ops"); i++) {
+            assertThat(i).isLessThan(60);
+            victims =
+                    Map.of(CausePlan.trouble(SYMPTOM, SYMPTOM), new Victim("site " + i, "\u20ac".repeat(500), 0, true));
+            run(1);
+        }
+        assertThat(alert(CAUSE).getSerializedSize()).isLessThan(ControlLimits.SHIPPED.recordBytesMax() / 4);
+    }
+
+    @Test
+    void allHoldsShareOneDeadline() {
+        detect(CAUSE, "infra", false);
+        detect(SYMPTOM, "infra", true);
+        plan(Set.of(CausePlan.trouble(SYMPTOM, SYMPTOM)), Map.of());
+        run(16 + 60);
+        assertThat(alert(SYMPTOM).getDecisionsList()).singleElement().satisfies(held -> {
+            assertThat(held.getReason()).isEqualTo("an analysis");
+            assertThat(held.getUntil().getStateNanos()).isEqualTo((16 + 120) * SECOND);
+        });
+        link(SYMPTOM);
+        run(58);
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+        run(1);
+        assertThat(receivers(SYMPTOM)).contains("ops");
+    }
+
+    @Test
+    void alertsThatExplainEachOtherDoNotWaitForEachOther() {
+        linkedPair("infra");
+        causes = Map.of(
+                CausePlan.trouble(SYMPTOM, SYMPTOM), alert(CAUSE).getId(),
+                CausePlan.trouble(CAUSE, CAUSE), alert(SYMPTOM).getId());
+        run(17);
+        assertThat(Stream.of(CAUSE, SYMPTOM).filter(rule -> receivers(rule).contains("ops")))
+                .hasSize(1);
+    }
+
+    @Test
+    void aRiseIsSentAtOnceAndEndsTheAcknowledgement() {
+        detect(CAUSE, "infra", true);
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        apply(Commands.acknowledge(stamp(), alert(CAUSE).getId(), "me", ""));
+        severities = Map.of(CausePlan.trouble(CAUSE, CAUSE), "critical");
+        run(1);
+        assertThat(alert(CAUSE).hasAcknowledged()).isFalse();
+        assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(2);
+    }
+
+    /** Release 0.6 recorded neither decisions nor the severity of a message. */
+    @Test
+    void alertsOfAnEarlierLeaderAreNotSentAgainAndStillRise() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        for (String rule : List.of(CAUSE, SYMPTOM)) {
+            AlertRecord.Builder old = alert(rule).toBuilder().clearDecisions();
+            old.getNotificationsBuilderList().forEach(NotificationRecord.Builder::clearSeverity);
+            apply(Commands.alerts(
+                    stamp(),
+                    List.of(AlertChange.newBuilder()
+                            .setExpectedRevision(old.getRevision())
+                            .setAfter(old)
+                            .build())));
+        }
+        plan(Set.of(), Map.of());
+        run(10);
+        assertThat(receivers(SYMPTOM)).containsExactly("log");
+        assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(1);
+
+        severities = Map.of(CausePlan.trouble(CAUSE, CAUSE), "critical");
+        run(1);
+        assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(2);
+    }
+
     private void reportLateFailure() {
-        late = Map.of(
-                alert(CAUSE).getId(),
-                List.of(LateFailure.newBuilder()
-                        .setAlertId(alert(SYMPTOM).getId())
-                        .build()));
+        victims = Map.of(CausePlan.trouble(SYMPTOM, SYMPTOM), new Victim("blog", "blog fails", second * SECOND, true));
     }
 }

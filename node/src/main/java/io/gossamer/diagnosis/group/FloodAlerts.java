@@ -1,0 +1,87 @@
+package io.gossamer.diagnosis.group;
+
+import io.gossamer.alerting.paging.Paging;
+import io.gossamer.alerting.paging.PagingLimits;
+import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.alerting.rule.QueryAlerts;
+import io.gossamer.control.ControlView;
+import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.topology.ServiceId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Relates a flood of errors to the outage that it is an effect of. Such a flood neither explains that outage nor keeps it open. */
+@NullMarked
+final class FloodAlerts {
+    private FloodAlerts() {}
+
+    static boolean isFlood(AlertRecord alert) {
+        return alert.getRule().equals(SymptomAlerts.FLOOD) && !QueryAlerts.owns(alert.getKey());
+    }
+
+    /** Each of these alerts that is such a flood, with the alert that leads its outage. A flood that has an incident of its own keeps it. */
+    static Map<AlertRecord, AlertRecord> effects(List<AlertRecord> alerts, Mesh mesh, Findings findings) {
+        List<AlertRecord> floods = alerts.stream().filter(FloodAlerts::isFlood).toList();
+        Map<AlertRecord, AlertRecord> direct = new LinkedHashMap<>();
+        floods.forEach(flood -> outageOf(flood, mesh, findings).ifPresent(lead -> direct.put(flood, lead)));
+        Map<AlertRecord, AlertRecord> effects = new LinkedHashMap<>(direct);
+        direct.forEach((effect, lead) -> floods.stream()
+                .filter(flood -> flood.getCauseId().isEmpty() && isTied(flood, effect, mesh, findings))
+                .forEach(flood -> effects.putIfAbsent(flood, lead)));
+        return effects;
+    }
+
+    private static Optional<AlertRecord> outageOf(AlertRecord flood, Mesh mesh, Findings findings) {
+        if (!flood.getCauseId().equals(flood.getInhibitedBy())) {
+            return mesh.find(flood.getCauseId()).filter(lead -> isEffect(flood, mesh.control()));
+        }
+        return Stream.concat(mesh.control().open().values().stream(), mesh.control().resolved().stream())
+                .filter(other -> other.hasFiringAt()
+                        && PagingLimits.isCurrent(other, flood, false, mesh.stateNanos())
+                        && !Paging.isMuted(other)
+                        && !other.getRule().equals(CausePlan.RULE)
+                        && !isFlood(other)
+                        && endMillis(other) > SymptomAlerts.beganMillis(flood)
+                        && isTied(flood, other, mesh, findings))
+                .sorted(Comparator.comparing(AlertRecord::hasClearSince).thenComparing(Mesh.BY_START))
+                .map(other -> mesh.find(other.getCauseId()).orElse(other))
+                .filter(lead -> PagingLimits.isCurrent(lead, flood, false, mesh.stateNanos()))
+                .findFirst();
+    }
+
+    /** Whether an alert is a flood that has been linked to another kind of trouble. It needs no further analysis. */
+    static boolean isEffect(AlertRecord alert, ControlView view) {
+        return isFlood(alert)
+                && !alert.getCauseId().equals(alert.getInhibitedBy())
+                && view.alert(alert.getCauseId())
+                        .filter(lead -> !lead.getRule().equals(CausePlan.RULE)
+                                || Stream.concat(view.open().values().stream(), view.resolved().stream())
+                                        .anyMatch(other -> other.getCauseId().equals(lead.getId()) && !isFlood(other)))
+                        .isPresent();
+    }
+
+    /** Whether they are about one program, have one cause, or are connected by calls. */
+    private static boolean isTied(AlertRecord flood, AlertRecord other, Mesh mesh, Findings findings) {
+        ServiceId program = SymptomAlerts.service(flood);
+        boolean symptom = SymptomAlerts.isSymptom(other) || SymptomAlerts.isSign(other);
+        return program.name().equals(other.getLabelsOrDefault("program", other.getLabelsOrDefault("service", "")))
+                || (symptom && findings.areConnected(program, SymptomAlerts.service(other)))
+                || findings.explanation().causes().stream()
+                        .filter(cause -> cause.share(SymptomAlerts.id(flood)) > 0)
+                        .anyMatch((Cause cause) ->
+                                cause.share(SymptomAlerts.id(other)) > 0 || mesh.reports(other, cause));
+    }
+
+    /** An alert stays open for a while after its condition has cleared. */
+    private static long endMillis(AlertRecord alert) {
+        return alert.hasClearSince()
+                ? alert.getClearSince().getWallUnixMillis()
+                : alert.hasResolvedAt() ? alert.getResolvedAt().getWallUnixMillis() : Long.MAX_VALUE;
+    }
+}

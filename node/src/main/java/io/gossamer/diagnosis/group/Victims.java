@@ -1,0 +1,74 @@
+package io.gossamer.diagnosis.group;
+
+import io.gossamer.alerting.paging.Paging;
+import io.gossamer.alerting.paging.PagingLimits;
+import io.gossamer.alerting.paging.Victim;
+import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.NotificationRecord;
+import io.gossamer.services.ServiceRule;
+import io.gossamer.services.Symptom;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Says whom an incident's messages must name, so that a wrong explanation cannot hide an outage. */
+@NullMarked
+final class Victims {
+    private Victims() {}
+
+    /** Each site, each target that is not one of those, and each service that began to fail after the incident was sent. */
+    static Optional<Victim> of(AlertRecord symptom, OpenIncident incident, Mesh mesh) {
+        long onset = mesh.onsetNanos(symptom);
+        Optional<Symptom> counts = mesh.counts(symptom);
+        boolean site = mesh.isSite(symptom) || counts.filter(Symptom::entry).isPresent();
+        boolean named = symptom.getRule().equals(Rules.TARGET_DOWN)
+                ? incident.symptoms.stream()
+                        .noneMatch(other -> mesh.isSite(other)
+                                && Paging.isDue(other)
+                                && Math.abs(mesh.onsetNanos(other) - onset) <= PagingLimits.SITES_TOGETHER_NANOS)
+                : site
+                        || (symptom.getRule().equals(ServiceRule.ERRORS.ruleName)
+                                && incident.lead.filter(lead -> !lead.hasClearSince()).stream()
+                                        .flatMap(lead -> lead.getNotificationsList().stream())
+                                        .filter(NotificationRecord::hasDoneAt)
+                                        .anyMatch(sent -> sent.getDoneAt().getStateNanos() < onset));
+        return named
+                ? Optional.of(new Victim(
+                        SymptomAlerts.service(symptom).name(),
+                        counts.map(Phrases::loss).orElse(symptom.getSubject() + " is failing"),
+                        onset,
+                        site || SymptomAlerts.isSign(symptom)))
+                : Optional.empty();
+    }
+
+    /** A program that floods its log, unless the explanation of the outage leads through it. */
+    static Optional<Victim> ofFlood(AlertRecord flood, AlertRecord lead) {
+        String program = SymptomAlerts.service(flood).name();
+        CauseSuspect cause = lead.getCause();
+        boolean mentioned = Stream.concat(
+                        Stream.of(lead.getSubject(), cause.getSubject()),
+                        cause.getChainList().stream().map(CauseSuspect.Step::getTo))
+                .anyMatch(name -> name.equals(program) || name.startsWith(program + " on "));
+        return mentioned || lead.hasClearSince()
+                ? Optional.empty()
+                : Optional.of(new Victim(
+                        program, flood.getSummary(), flood.getPendingAt().getStateNanos(), false));
+    }
+
+    /** Whether a symptom is that of a site which went on working well after another one of these had failed. */
+    static boolean isLaterOutage(AlertRecord symptom, List<AlertRecord> others, Mesh mesh) {
+        if (!mesh.isSite(symptom)) {
+            return false;
+        }
+        List<AlertRecord> sites = others.stream().filter(mesh::isSite).toList();
+        long own = sites.stream()
+                .filter(other -> other.getKey().equals(symptom.getKey()))
+                .mapToLong(mesh::onsetNanos)
+                .reduce(mesh.onsetNanos(symptom), Math::min);
+        return sites.stream().anyMatch(other -> own - mesh.onsetNanos(other) > PagingLimits.SITES_TOGETHER_NANOS);
+    }
+}
