@@ -1,0 +1,256 @@
+package io.gossamer.alerting.simulation;
+
+import io.gossamer.alerting.simulation.Inbox.Entry;
+import io.gossamer.alerting.simulation.Scenario.Analysis;
+import io.gossamer.alerting.simulation.Scenario.Fault;
+import io.gossamer.alerting.simulation.Scenario.Kind;
+import io.gossamer.alerting.simulation.Scenario.Stack;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/** Judges what the receivers got. It knows only the injected faults and the user's settings. */
+final class Oracle {
+    /** Detection, the deadline of all holds, and a group's interval. */
+    static final int DEADLINE_SECONDS = 40 + 120 + 40;
+    /** Detection, the wait for a cause, and a group's interval. This holds while nothing else happens to the same sites. */
+    static final int USUAL_SECONDS = 30 + 40 + 40;
+    /** The longest back-off. */
+    private static final int RETRY_SECONDS = 62;
+    /** Counts cannot tell outages apart that begin within this time of each other. */
+    private static final int TOGETHER_SECONDS = 60;
+    /** A window, the time for which an alert goes on firing, and a group's interval. */
+    private static final int RESOLUTION_SECONDS = 90 + 60 + 40;
+
+    /**
+     * Something that its receivers must hear of.
+     *
+     * @param names a message must contain one of them
+     * @param labels those of the alert that reports it by itself
+     */
+    private record Outage(Stack stack, List<String> names, Map<String, String> labels, IntPredicate lasts) {
+        boolean isCritical() {
+            return labels.get("severity").equals("critical");
+        }
+
+        boolean isNamedBy(Entry entry) {
+            return entry.isFiring()
+                    && (entry.isCritical() || !isCritical())
+                    && names.stream().anyMatch(entry.text()::contains);
+        }
+    }
+
+    private final Scenario scenario;
+    private final SimulatedMesh mesh;
+    private final List<String> violations = new ArrayList<>();
+
+    private Oracle(Scenario scenario, SimulatedMesh mesh) {
+        this.scenario = scenario;
+        this.mesh = mesh;
+    }
+
+    /** Each begins with the number of the property that it violates. */
+    static List<String> violations(Scenario scenario, SimulatedMesh mesh) {
+        Oracle oracle = new Oracle(scenario, mesh);
+        for (Outage outage : oracle.outages()) {
+            oracle.receivers(outage).forEach(receiver -> oracle.checkReached(outage, receiver));
+            oracle.checkEscalated(outage);
+        }
+        for (Inbox inbox : mesh.inboxes) {
+            oracle.checkWokenOnce(inbox);
+            oracle.checkResolved(inbox);
+        }
+        return oracle.violations;
+    }
+
+    private List<Outage> outages() {
+        List<Outage> outages = new ArrayList<>();
+        for (Stack stack : scenario.stacks) {
+            for (String site : stack.sites()) {
+                // A target's URL is that of the first site.
+                List<String> names = site.startsWith("shop") ? List.of(site, stack.name("home")) : List.of(site);
+                Map.of("warning", 0.1, "critical", 0.5)
+                        .forEach((severity, share) -> outages.add(new Outage(
+                                stack,
+                                names,
+                                Map.of("service", site, "rule", "service_errors", "severity", severity),
+                                second -> scenario.failedShare(site, second) > share)));
+            }
+        }
+        for (Fault fault : scenario.faults) {
+            Stack stack = fault.stack();
+            boolean flood = fault.kind() == Kind.LOG_FLOOD;
+            if (flood || fault.kind() == Kind.DATABASE_CRASH || fault.kind() == Kind.DISK_FULL) {
+                outages.add(new Outage(
+                        stack,
+                        // While a crash takes its sites down, a page about those will do.
+                        flood
+                                ? List.of(stack.name("mailer"))
+                                : List.of(stack.name("db"), stack.name("shop"), stack.name("blog"), stack.name("home")),
+                        Map.of(
+                                "node",
+                                stack.name("host"),
+                                "rule",
+                                flood ? "error_flood" : "program_down",
+                                "severity",
+                                flood ? "warning" : "critical"),
+                        second -> fault.isReported(second) && !isHostLost(stack, second)));
+            }
+        }
+        return outages;
+    }
+
+    private boolean isHostLost(Stack stack, int second) {
+        return scenario.faults.stream()
+                .anyMatch(fault -> fault.kind() == Kind.HOST_LOST
+                        && fault.stack().equals(stack)
+                        && second >= fault.start()
+                        && second < fault.end() + 30);
+    }
+
+    private List<String> receivers(Outage outage) {
+        return scenario.diversions.stream()
+                .filter(each -> each.value().equals(outage.labels().get(each.label())))
+                .findFirst()
+                .map(each -> each.receiver().equals("nobody") ? List.<String>of() : List.of(each.receiver()))
+                .orElse(outage.isCritical() ? List.of("pager", "chat") : List.of("chat"));
+    }
+
+    private boolean isOwed(Outage outage, String receiver, int second) {
+        return outage.lasts().test(second)
+                && scenario.silences.stream()
+                        .noneMatch(silence -> silence.period().has(second)
+                                && silence.value().equals(outage.labels().get(silence.label())))
+                && scenario.breakdowns.stream()
+                        .noneMatch(each -> each.receiver().equals(receiver)
+                                && second >= each.period().start()
+                                && second < each.period().end() + RETRY_SECONDS);
+    }
+
+    private List<Fault> faultsOf(Stack stack) {
+        return scenario.faults.stream()
+                .filter(fault -> fault.stack().equals(stack))
+                .toList();
+    }
+
+    /** Properties 1 and 2. What an outage is owed depends on nothing but itself, so whatever else happens takes nothing away. */
+    private void checkReached(Outage outage, String receiver) {
+        boolean plain = faultsOf(outage.stack()).size() == 1
+                && scenario.analysis != Analysis.WRONG
+                && !scenario.sharedProxy
+                && scenario.failovers.isEmpty();
+        int deadline = plain ? USUAL_SECONDS : DEADLINE_SECONDS;
+        Inbox inbox = mesh.inbox(receiver);
+        Map<String, Entry> open = new HashMap<>();
+        int next = 0;
+        int untold = 0;
+        int owed = 0;
+        for (int second = 0; second < scenario.lastRepair(); second++) {
+            for (; next < inbox.entries.size() && inbox.entries.get(next).second() <= second; next++) {
+                open.put(inbox.entries.get(next).alert().getAlertId(), inbox.entries.get(next));
+            }
+            owed = isOwed(outage, receiver, second) ? owed + 1 : 0;
+            untold = owed > 0 && open.values().stream().noneMatch(outage::isNamedBy) ? untold + 1 : 0;
+            if (untold > deadline) {
+                violations.add("1: at %d s, %s has had no open alert about %s for %d s"
+                        .formatted(second, receiver, outage.labels(), deadline));
+                return;
+            }
+            if (owed == DEADLINE_SECONDS && needsItsOwnPage(outage.stack()) && !hasOwnPage(outage, inbox)) {
+                violations.add("2: %s was only sent an update about %s".formatted(receiver, outage.labels()));
+            }
+        }
+    }
+
+    /** An analysis that connects two faults is believed, unless sites fail well after each other. */
+    private boolean needsItsOwnPage(Stack stack) {
+        List<Fault> own = faultsOf(stack);
+        return (scenario.analysis != Analysis.WRONG && !scenario.sharedProxy)
+                || (own.size() == 1
+                        && own.get(0).kind() != Kind.LOG_FLOOD
+                        && scenario.faults.stream()
+                                .filter(other -> !other.stack().equals(stack))
+                                .allMatch(other -> other.kind() != Kind.LOG_FLOOD
+                                        && other.start() + other.failureLag() + TOGETHER_SECONDS
+                                                < own.get(0).start()));
+    }
+
+    private static boolean hasOwnPage(Outage outage, Inbox inbox) {
+        return inbox.pages().stream()
+                .anyMatch(page -> (page.isCritical() || !outage.isCritical()) && isAbout(page, outage.stack()));
+    }
+
+    private static boolean isAbout(Entry entry, Stack stack) {
+        return entry.text().contains("-" + stack.id());
+    }
+
+    /** Property 1 for an escalation. Only an acknowledgement of something critical stops it. */
+    private void checkEscalated(Outage outage) {
+        Predicate<Entry> own =
+                entry -> entry.isCritical() && (isAbout(entry, outage.stack()) || !needsItsOwnPage(outage.stack()));
+        if (!receivers(outage).contains("pager")
+                || scenario.acknowledgements.stream().anyMatch(at -> mesh.inboxes.stream()
+                        .flatMap(inbox -> inbox.entries.stream())
+                        .anyMatch(entry -> entry.second() <= at + DEADLINE_SECONDS / 5 && own.test(entry)))) {
+            return;
+        }
+        int owed = 0;
+        for (int second = 0; second < scenario.lastRepair(); second++) {
+            owed = isOwed(outage, "pager", second) ? owed + 1 : 0;
+            if (owed > DEADLINE_SECONDS + SimulatedMesh.ESCALATION_SECONDS) {
+                int now = second;
+                if (mesh.inbox("lead").entries.stream().noneMatch(entry -> entry.second() <= now && own.test(entry))) {
+                    violations.add("1: %s was not escalated by %d s".formatted(outage.labels(), second));
+                }
+                return;
+            }
+        }
+    }
+
+    private boolean isUndisturbed(Stack stack) {
+        return scenario.analysis == Analysis.RIGHT
+                && faultsOf(stack).size() == 1
+                && (!scenario.sharedProxy || scenario.faults.size() == 1)
+                && scenario.breakdowns.isEmpty()
+                && scenario.silences.isEmpty();
+    }
+
+    /** Property 3. A warning that becomes critical is the same alert. */
+    private void checkWokenOnce(Inbox inbox) {
+        for (Stack stack : scenario.stacks) {
+            Set<String> alerts = new TreeSet<>();
+            inbox.pages().stream()
+                    .filter(page -> isAbout(page, stack))
+                    .forEach(page -> alerts.add(page.alert().getAlertId()));
+            if (alerts.size() > 1 && isUndisturbed(stack)) {
+                violations.add("3: %s was woken by %d alerts for one fault of %s"
+                        .formatted(inbox.name(), alerts.size(), stack.id()));
+            }
+        }
+    }
+
+    /** Property 4. */
+    private void checkResolved(Inbox inbox) {
+        if (inbox.hasOpenAlerts()) {
+            violations.add("4: %s never heard that %s ended".formatted(inbox.name(), inbox.openIds()));
+        }
+        for (Entry end : inbox.entries) {
+            List<Stack> named = scenario.stacks.stream()
+                    .filter(stack -> isAbout(end, stack))
+                    .toList();
+            if (end.isFiring() || named.size() != 1 || !isUndisturbed(named.get(0))) {
+                continue;
+            }
+            int repair = faultsOf(named.get(0)).get(0).end();
+            if (end.second() < repair || end.second() > repair + RESOLUTION_SECONDS) {
+                violations.add("4: %s heard at %d s that %.4s ended, which was repaired at %d s"
+                        .formatted(inbox.name(), end.second(), end.alert().getAlertId(), repair));
+            }
+        }
+    }
+}

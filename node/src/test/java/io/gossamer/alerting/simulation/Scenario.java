@@ -1,0 +1,212 @@
+package io.gossamer.alerting.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** A small system, what goes wrong with it, and what its users have set. Times are seconds from the start. */
+final class Scenario {
+    static final List<String> STACKS = List.of("x", "y", "z");
+
+    /** Sites that call one service, which uses one database. Every name in it ends with a dash and its id. */
+    record Stack(String id, int siteCount, boolean hasTarget) {
+        List<String> sites() {
+            return Stream.of("shop", "blog").limit(siteCount).map(this::name).toList();
+        }
+
+        String name(String role) {
+            return role + "-" + id;
+        }
+    }
+
+    enum Kind {
+        SITE_BUG,
+        SERVICE_BUG,
+        DATABASE_CRASH,
+        DISK_FULL,
+        REPLICAS_EXIT,
+        QUEUES_FULL,
+        LOSSY_LINK,
+        HOST_LOST,
+        LOG_FLOOD
+    }
+
+    /**
+     * @param alertLag until a host reports it
+     * @param failureLag until requests fail
+     * @param severeAfter until 90% of the requests fail; before that, 12% do
+     */
+    record Fault(Kind kind, Stack stack, int start, int end, int alertLag, int failureLag, int severeAfter) {
+        static final int NEVER = 100_000;
+
+        boolean isOn(int second) {
+            return second >= start && second < end;
+        }
+
+        boolean isReported(int second) {
+            return isOn(second) && second >= start + alertLag;
+        }
+
+        boolean hurts(String service) {
+            return kind == Kind.SITE_BUG
+                    ? service.equals(stack.sites().get(0))
+                    : kind != Kind.LOG_FLOOD && service.endsWith("-" + stack.id());
+        }
+
+        double failedShare(String service, int second) {
+            if (!hurts(service) || !isOn(second) || second < start + failureLag) {
+                return 0;
+            }
+            return second >= start + failureLag + severeAfter ? 0.9 : 0.12;
+        }
+    }
+
+    enum Analysis {
+        RIGHT,
+        LATE,
+        /** It finishes, and finds nothing. */
+        EMPTY,
+        /** It never finishes. */
+        ABSENT,
+        /** It blames every symptom on the first fault. */
+        WRONG
+    }
+
+    record Period(int start, int end) {
+        boolean has(int second) {
+            return second >= start && second < end;
+        }
+    }
+
+    record Silence(String label, String value, Period period) {}
+
+    record Breakdown(String receiver, Period period) {}
+
+    /** A route before those of the manual: alerts with this label go only to that receiver. */
+    record Diversion(String label, String value, String receiver) {}
+
+    final List<Stack> stacks = new ArrayList<>();
+    final List<Fault> faults = new ArrayList<>();
+    final List<Silence> silences = new ArrayList<>();
+    final List<Breakdown> breakdowns = new ArrayList<>();
+    final List<Diversion> diversions = new ArrayList<>();
+    /** At each of these times, every alert that has been sent is acknowledged. */
+    final List<Integer> acknowledgements = new ArrayList<>();
+
+    final List<Integer> failovers = new ArrayList<>();
+    Analysis analysis = Analysis.RIGHT;
+    /** Whether all sites are behind one proxy, so that an analysis finds them connected. */
+    boolean sharedProxy;
+
+    long seed;
+
+    static Scenario draw(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Scenario drawn = new Scenario();
+        drawn.seed = seed;
+        int faults = 1 + random.nextInt(3);
+        STACKS.stream()
+                .limit(1 + random.nextInt(faults + 1) % faults + (faults == 1 ? 0 : random.nextInt(2)))
+                .forEach(id -> drawn.stacks.add(new Stack(id, 1 + random.nextInt(3) / 2, random.nextInt(3) == 0)));
+        for (int i = 0; i < faults; i++) {
+            drawn.faults.add(fault(drawn.stacks.get(i % drawn.stacks.size()), i == 0, random));
+        }
+        drawn.analysis = random.nextBoolean() ? Analysis.RIGHT : pick(List.of(Analysis.values()), random);
+        drawn.sharedProxy = random.nextInt(4) == 0;
+        if (random.nextInt(4) > 0) {
+            drawn.drawSettings(random);
+        }
+        return drawn;
+    }
+
+    private static Fault fault(Stack stack, boolean first, SplittableRandom random) {
+        int start = 20 + (first ? 0 : random.nextInt(random.nextBoolean() ? 40 : 240));
+        return new Fault(
+                pick(List.of(Kind.values()), random),
+                stack,
+                start,
+                start + 100 + random.nextInt(300),
+                random.nextBoolean() ? 0 : random.nextInt(60),
+                random.nextBoolean() ? 0 : random.nextInt(90),
+                pick(List.of(0, 0, 0, 40 + random.nextInt(80), Fault.NEVER), random));
+    }
+
+    private void drawSettings(SplittableRandom random) {
+        for (int i = random.nextInt(3); i > 0; i--) {
+            String[] matcher = matcher(random);
+            int start = random.nextBoolean() ? 0 : random.nextInt(200);
+            int end = random.nextInt(3) > 0 ? Fault.NEVER : start + 30 + random.nextInt(200);
+            silences.add(new Silence(matcher[0], matcher[1], new Period(start, end)));
+        }
+        if (random.nextInt(3) == 0) {
+            String[] matcher = matcher(random);
+            diversions.add(new Diversion(matcher[0], matcher[1], random.nextBoolean() ? "nobody" : "team"));
+        }
+        if (random.nextInt(3) == 0) {
+            acknowledgements.add(40 + random.nextInt(200));
+        }
+        if (random.nextInt(4) == 0) {
+            failovers.add(20 + random.nextInt(300));
+        }
+        if (random.nextInt(6) == 0) {
+            int start = random.nextInt(120);
+            breakdowns.add(new Breakdown(
+                    random.nextBoolean() ? "pager" : "chat", new Period(start, start + 20 + random.nextInt(160))));
+        }
+    }
+
+    private String[] matcher(SplittableRandom random) {
+        Stack stack = pick(stacks, random);
+        return switch (random.nextInt(5)) {
+            case 0 -> new String[] {"service", pick(stack.sites(), random)};
+            case 1 -> new String[] {"service", stack.name("api")};
+            case 2 -> new String[] {"node", stack.name("host")};
+            default ->
+                new String[] {
+                    "rule",
+                    pick(
+                            List.of(
+                                    "root_cause",
+                                    "host_disk_full",
+                                    "program_down",
+                                    "link_loss",
+                                    "node_unreachable",
+                                    "target_down",
+                                    "error_flood"),
+                            random)
+                };
+        };
+    }
+
+    private static <T> T pick(List<T> choices, SplittableRandom random) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    double failedShare(String service, int second) {
+        double share = 0;
+        for (Fault fault : faults) {
+            share = Math.max(share, fault.failedShare(service, second));
+        }
+        return share;
+    }
+
+    int lastRepair() {
+        return faults.stream().mapToInt(Fault::end).max().orElse(0);
+    }
+
+    @Override
+    public String toString() {
+        return "seed %d, analysis %s%s%n  %s%n  %s %s %s, acknowledged at %s, new leader at %s"
+                .formatted(
+                        seed,
+                        analysis,
+                        sharedProxy ? ", shared proxy" : "",
+                        String.join("\n  ", faults.stream().map(Fault::toString).toList()),
+                        silences,
+                        diversions,
+                        breakdowns,
+                        acknowledgements,
+                        failovers);
+    }
+}
