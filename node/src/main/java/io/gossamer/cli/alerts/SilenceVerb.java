@@ -12,10 +12,13 @@ import io.gossamer.cli.output.Csv;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.proto.ServiceStatsRequest;
+import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +31,9 @@ import picocli.CommandLine.Parameters;
             "Example: gossamer alerts silence rule=link_loss 'from=db*' --for 2h -m \"line is being replaced\""
         })
 public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
+    private static final Duration MAP_LOOKBACK = Duration.ofMinutes(15);
+    private static final Duration MAP_TIMEOUT = Duration.ofSeconds(3);
+
     @Parameters(
             arity = "1..*",
             paramLabel = "MATCHER",
@@ -60,7 +66,27 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
                 .setBy(author(by))
                 .setComment(comment)
                 .build();
-        return mesh.ask(stub -> stub.addSilence(request));
+        AddSilenceReply.Builder reply = mesh.ask(stub -> stub.addSilence(request)).toBuilder();
+        dependants(mesh, Matchers.parse(labels)).ifPresent(reply::addWarnings);
+        return reply.build();
+    }
+
+    /** The silence is in force by now, so a map that does not come is no error. */
+    private static Optional<String> dependants(MeshClient mesh, Matchers matchers) {
+        try {
+            return Dependants.applyTo(matchers)
+                    ? Dependants.warning(
+                            matchers,
+                            mesh.call(
+                                    TraceQueryGrpc.getServiceDependenciesMethod(),
+                                    ServiceStatsRequest.newBuilder()
+                                            .setLookbackSeconds(MAP_LOOKBACK.toSeconds())
+                                            .build(),
+                                    MAP_TIMEOUT))
+                    : Optional.empty();
+        } catch (CommandException unanswered) {
+            return Optional.empty();
+        }
     }
 
     /** Simple matchers go into the map, which older daemons understand too. */
