@@ -39,10 +39,20 @@ final class Victims {
         return named
                 ? Optional.of(new Victim(
                         SymptomAlerts.service(symptom).name(),
-                        counts.map(Phrases::loss).orElse(symptom.getSubject() + " is failing"),
+                        failures(symptom, incident, mesh).or(() -> counts).map(Phrases::loss).orElse(symptom.getSubject() + " is failing"),
                         onset,
                         site || SymptomAlerts.isSign(symptom)))
                 : Optional.empty();
+    }
+
+    /** Requests that time out are both slow and failed, and the failure is what matters. */
+    private static Optional<Symptom> failures(AlertRecord symptom, OpenIncident incident, Mesh mesh) {
+        return incident.symptoms.stream()
+                .filter(other -> other.getRule().equals(ServiceRule.ERRORS.ruleName)
+                        && other.getKey().equals(symptom.getKey())
+                        && Paging.isDue(other))
+                .findFirst()
+                .flatMap(mesh::counts);
     }
 
     /** A program that floods its log, unless the explanation of the outage leads through it. */
