@@ -3,6 +3,7 @@ package io.gossamer.lab.stock;
 import io.gossamer.detect.Rules;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.text.Severities;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,11 @@ public final class OutageJudge {
     /** For these kinds of cause, the {@code service} is the worst-hit victim. */
     private static final Set<String> KINDS_WITH_VICTIM = Set.of("dependency", "host", "network", "program", LOAD);
 
-    private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
+    /** A service alert looks back over a minute, and then goes on firing for another. Quiet services take longer to prove their recovery. */
+    public static final long RESOLUTION_MS_MAX = 240_000;
+
+    /** The truth has the time at which a repair was complete. A host answers again while its programs are still starting. */
+    private static final long REPAIR_MS_MAX = 30_000;
 
     /**
      * What one notification says.
@@ -84,6 +89,25 @@ public final class OutageJudge {
                 scenario, pages, first.map(each -> answer(scenario, each)), last.map(each -> answer(scenario, each)));
     }
 
+    /**
+     * The pages of a scenario that were resolved before its repair, or not in time after it.
+     *
+     * @param lastMs when the recording ends; a resolution that is due later is not missed
+     */
+    public static List<Notification> wronglyResolved(
+            Truth.Scenario scenario, List<Notification> notifications, long lastMs) {
+        long dueMs = scenario.offMs() + RESOLUTION_MS_MAX;
+        return judge(scenario, notifications).pages().stream()
+                .filter(page -> scenario.isComplete())
+                .filter(page -> notifications.stream()
+                        .filter(each -> !each.isFiring()
+                                && each.alert().getId().equals(page.alert().getId()))
+                        .findFirst()
+                        .map(end -> end.atMs() < scenario.offMs() - REPAIR_MS_MAX || end.atMs() > dueMs)
+                        .orElse(lastMs > dueMs))
+                .toList();
+    }
+
     /** The pages outside every scenario, such as during the warm-up. */
     public static List<Notification> strayPages(Truth truth, List<Notification> notifications) {
         return pages(notifications).stream()
@@ -97,7 +121,7 @@ public final class OutageJudge {
         List<Notification> pages = new ArrayList<>();
         for (Notification each : notifications) {
             String id = each.alert().getId();
-            int severity = SEVERITIES.indexOf(each.alert().getSeverity());
+            int severity = Severities.rank(each.alert().getSeverity());
             if (!each.isFiring()) {
                 highest.remove(id);
             } else if (severity > highest.getOrDefault(id, Integer.MIN_VALUE)) {

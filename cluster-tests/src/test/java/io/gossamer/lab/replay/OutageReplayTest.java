@@ -138,7 +138,7 @@ class OutageReplayTest {
         assertThat(score.misses().stream().map(VariationScore.Miss::name).distinct())
                 .as("known-misses.txt against %s", score.misses())
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(LIBRARY.resolve("known-misses.txt")).stream()
-                        .filter(scored::contains)
+                        .filter(line -> scored.contains(line.replaceFirst(" resolution$", "")))
                         .toList());
     }
 }

@@ -34,11 +34,20 @@ public final class VariationScore {
         Truth truth = trial.run().truth();
         String prefix = variation.word() + " " + truth.application() + " ";
         String detail = trial.detail().isEmpty() ? "" : "(" + trial.detail() + ") ";
+        long lastMs = trial.run().frames().get(trial.run().frames().size() - 1).atMs();
         for (Truth.Scenario scenario : trial.scored()) {
             Verdict verdict = judge(scenario, sent);
             verdicts.add(verdict);
             if (!isAcceptable(verdict)) {
                 misses.add(new Miss(prefix + scenario.name(), detail + describe(verdict)));
+            }
+            // The variations stretch time, or take away the evidence of a recovery.
+            if (variation == Variation.RECORDED) {
+                OutageJudge.wronglyResolved(scenario, sent, lastMs)
+                        .forEach(page -> misses.add(new Miss(
+                                prefix + scenario.name() + " resolution",
+                                "should resolve within " + OutageJudge.RESOLUTION_MS_MAX / 1000 + " s after its repair"
+                                        + quote("page", page, scenario.onMs()))));
             }
         }
         OutageJudge.strayPages(truth, sent)
