@@ -19,6 +19,7 @@ import io.gossamer.time.Clock;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -50,11 +51,22 @@ public record LokiDeletions(
         DeleteLogsRequest.Builder deletion = DeleteLogsRequest.newBuilder()
                 .setQuery(LogPipeline.parse(request.query()).toString())
                 .setSince(Timestamps.fromNanos(
-                        request.nanos("start").orElseThrow(() -> ApiParameters.invalid("start", "it is missing"))))
+                        time(request, "start").orElseThrow(() -> ApiParameters.invalid("start", "it is missing"))))
                 .setConfirmed(true);
-        request.nanos("end").ifPresent(end -> deletion.setUntil(Timestamps.fromNanos(end + 1)));
+        time(request, "end").ifPresent(end -> deletion.setUntil(Timestamps.fromNanos(end + 1)));
         return deleter.apply(deletion.build(), call.caller())
                 .thenApply(reply -> new HttpReply(204, "text/plain", new byte[0], Map.of()));
+    }
+
+    /** A query reads a number in another unit, or with a digit missing, as a time long ago. Here that would delete all earlier lines. */
+    private static Optional<Long> time(LokiRequest request, String name) {
+        if (request.parameters()
+                .text(name)
+                .filter(text -> text.matches("\\d{2,9}(\\.\\d*)?|\\d{11,18}"))
+                .isPresent()) {
+            throw ApiParameters.invalid(name, "expected Unix seconds with ten digits, or an RFC 3339 time");
+        }
+        return request.nanos(name);
     }
 
     private static HttpReply list(ListLogDeletionsReply reply) {

@@ -253,6 +253,14 @@ class LokiApiTest {
                 range -> HttpRequest.newBuilder(uri("http", "delete" + range, "{job=`leak`} |= `card`"))
                         .POST(HttpRequest.BodyPublishers.noBody());
         assertThat(send(delete.apply(""))).startsWith("400").contains("start");
+        for (String range : List.of(
+                "start=1700000000000",
+                "start=1700000000000000",
+                "start=170000000",
+                "start=1700000000&end=1790000000000")) {
+            assertThat(send(delete.apply("?" + range))).startsWith("400").contains("Unix seconds");
+        }
+        assertThat(get("query_range", "{job=`leak`}")).contains("card 4111");
         assertThat(send(delete.apply("?start=1"))).isEqualTo("204 ");
         push("leak", "card 4242");
         assertThat(get("query_range", "{job=`leak`}")).contains("harmless").doesNotContain("card");
