@@ -28,7 +28,7 @@ final class DeletedLines implements LogSelection {
     DeletedLines(LogDeletionRecord deletion, String node) {
         this.deletion = deletion;
         this.node = node;
-        filter = Suppliers.memoize(() -> new EntryFilter(deletion.getLogql(), node));
+        filter = Suppliers.memoize(() -> new EntryFilter(LogPipeline.parseStored(deletion.getLogql()), node));
     }
 
     @Override
@@ -56,7 +56,7 @@ final class DeletedLines implements LogSelection {
     }
 
     private final class Scan extends LogScan<LogStream> {
-        private final LogPipeline pipeline = LogPipeline.parse(deletion.getLogql());
+        private final LogPipeline pipeline = LogPipeline.parseStored(deletion.getLogql());
         private final WantedLabels wanted = pipeline.wanted(List.of());
         private final Consumer<LogRow> selected;
 

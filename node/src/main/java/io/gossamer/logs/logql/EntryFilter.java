@@ -21,7 +21,12 @@ public final class EntryFilter implements Predicate<LogEntry> {
 
     /** Throws {@link QueryException}. The node is the one whose own records these are. */
     public EntryFilter(String query, String node) {
-        pipeline = LogPipeline.parse(query);
+        this(LogPipeline.parse(query), node);
+    }
+
+    /** It takes the pipeline over. */
+    public EntryFilter(LogPipeline pipeline, String node) {
+        this.pipeline = pipeline;
         wanted = pipeline.wanted(List.of());
         this.node = node;
     }

@@ -4,26 +4,75 @@ import io.gossamer.promql.model.Matcher;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** Parses a label filter. As the language's documentation says, {@code and} and {@code or} apply from left to right. */
+/**
+ * Parses a label filter by Loki's grammar: {@code and} binds more tightly than {@code or}, and a comma or a space joins a comparison to all that
+ * follows it. Releases up to 0.6 go from left to right, so the pipeline's text gets parentheses wherever the two differ.
+ */
 record LabelFilter(QueryText in, LogPipeline pipeline) {
     Stage parse(int depth) {
         in.checkDepth(depth);
+        return pipeline.leftToRight ? fromLeftToRight(depth) : alternatives(depth, false);
+    }
+
+    /** @param joined whether a comma or a space comes before them */
+    private Stage alternatives(int depth, boolean joined) {
+        int start = in.start();
+        Stage first = conjunction(depth, false);
+        if (!in.acceptWord("or")) {
+            return first;
+        }
+        Stage any = first;
+        do {
+            any = either(any, conjunction(depth, true));
+        } while (in.acceptWord("or"));
+        if (joined) {
+            in.enclose(start);
+        }
+        return any;
+    }
+
+    private Stage conjunction(int depth, boolean afterOr) {
+        int start = in.start();
+        Stage all = operand(depth);
+        boolean several = false;
+        for (; in.acceptWord("and"); several = true) {
+            all = both(all, operand(depth));
+        }
+        if (acceptJoin()) {
+            all = both(all, alternatives(depth, true));
+            several = true;
+        }
+        if (several && afterOr) {
+            in.enclose(start);
+        }
+        return all;
+    }
+
+    private Stage fromLeftToRight(int depth) {
         Stage all = operand(depth);
         while (true) {
-            Stage left = all;
             if (in.acceptWord("or")) {
-                Stage right = operand(depth);
-                all = line -> left.apply(line) || right.apply(line);
-            } else if (in.acceptWord("and")
-                    || in.accept(",")
-                    || in.at("(")
-                    || !in.peekName().isEmpty()) {
-                Stage right = operand(depth);
-                all = line -> left.apply(line) && right.apply(line);
+                all = either(all, operand(depth));
+            } else if (in.acceptWord("and") || acceptJoin()) {
+                all = both(all, operand(depth));
             } else {
                 return all;
             }
         }
+    }
+
+    private boolean acceptJoin() {
+        return in.accept(",")
+                || in.at("(")
+                || !(in.peekName().isEmpty() || in.peekName().equalsIgnoreCase("or"));
+    }
+
+    private static Stage either(Stage left, Stage right) {
+        return line -> left.apply(line) || right.apply(line);
+    }
+
+    private static Stage both(Stage left, Stage right) {
+        return line -> left.apply(line) && right.apply(line);
     }
 
     private Stage operand(int depth) {

@@ -28,6 +28,7 @@ public final class LogPipeline {
     final Set<String> labelsRead = new HashSet<>();
     boolean readsAllLabels;
     boolean rewritesLine;
+    boolean leftToRight;
 
     @Nullable
     TraceId trace;
@@ -36,8 +37,19 @@ public final class LogPipeline {
 
     /** Parses a log query. Throws {@link QueryException}. */
     public static LogPipeline parse(String text) {
+        return parse(text, false);
+    }
+
+    /** Parses what {@link #toString} of any release has written. Up to 0.6, {@code and} and {@code or} applied from left to right. */
+    public static LogPipeline parseStored(String text) {
+        return parse(text, true);
+    }
+
+    private static LogPipeline parse(String text, boolean leftToRight) {
         QueryText in = new QueryText(text);
-        LogPipeline pipeline = new PipelineParser(in).logQuery();
+        PipelineParser parser = new PipelineParser(in);
+        parser.pipeline.leftToRight = leftToRight;
+        LogPipeline pipeline = parser.logQuery();
         in.expectEnd();
         return pipeline;
     }

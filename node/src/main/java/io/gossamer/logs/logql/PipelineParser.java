@@ -68,7 +68,7 @@ final class PipelineParser {
                 return;
             }
             pipeline.stages.add(operator.equals("|") ? stage() : LineFilter.parse(in, operator, pipeline));
-            pipeline.stagesText.append(' ').append(in.since(start));
+            pipeline.stagesText.append(' ').append(in.enclosedSince(start));
         }
     }
 

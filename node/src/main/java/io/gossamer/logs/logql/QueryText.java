@@ -8,6 +8,8 @@ import io.gossamer.promql.syntax.QueryException;
 import io.gossamer.promql.syntax.Steps;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.text.Escape;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -17,6 +19,9 @@ final class QueryText {
     private int position;
     private int tokenEnd;
     private int conditions;
+
+    /** The parentheses that {@link #enclose} has added, by the offset before which they stand. */
+    private final NavigableMap<Integer, String> parentheses = new TreeMap<>();
 
     QueryText(String text) {
         if (text.length() > LogLimits.LENGTH_MAX) {
@@ -41,6 +46,22 @@ final class QueryText {
     /** The text from an offset to the end of the last token taken. */
     String since(int start) {
         return text.substring(start, tokenEnd);
+    }
+
+    /** Notes that the text from an offset to the end of the last token taken is one operand. */
+    void enclose(int start) {
+        parentheses.merge(start, "(", String::concat);
+        parentheses.merge(tokenEnd, ")", String::concat);
+    }
+
+    /** As {@link #since}, with parentheses around what was {@linkplain #enclose enclosed}. */
+    String enclosedSince(int start) {
+        StringBuilder result = new StringBuilder(since(start));
+        parentheses
+                .subMap(start, false, tokenEnd, true)
+                .descendingMap()
+                .forEach((offset, added) -> result.insert(offset - start, added));
+        return result.toString();
     }
 
     void moveTo(int offset) {

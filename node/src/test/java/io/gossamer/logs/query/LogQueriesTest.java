@@ -98,7 +98,8 @@ class LogQueriesTest {
     size 2KiB                  ¦ | regexp `e (?P<s>.+)` | s > 2KB                          ¦ {s=2KiB}
     a=x                        ¦ | logfmt | a > 1 | drop __error_details__                 ¦ {__error__=LabelFilterErr, a=x}
     a=1                        ¦ | logfmt | b < 1                                          ¦
-    a=1 b=1                    ¦ | logfmt | a=1 or a=2 and b=2                             ¦
+    a=1 b=1                    ¦ | logfmt | a=1 or a=2 and b=2                             ¦ {a=1, b=1}
+    a=1 b=1                    ¦ | logfmt | (a=1 or a=2) and b=2                           ¦
     a=1 b=2                    ¦ | logfmt | label_format c=a, b="{{add .b 1}}"             ¦ {b=3, c=1}
     a=1 b=2 c=3                ¦ | logfmt | drop a="1", b="1" | keep b, c="4"              ¦ {b=2}
     hello                      ¦ | line_format "{{__line__ | upper | trunc -3}}" |= "LLO"  ¦ LLO{}
