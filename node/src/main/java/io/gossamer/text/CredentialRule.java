@@ -35,6 +35,7 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             + "(?:(?<=\")(?:[^\"\\\\]++|\\\\.)++|(?<=')[^']++|[^\\s&;\"']++))";
 
     private static final String ASSIGNED = " ?+[\"']?+" + VALUE;
+    private static final String ENCODED_VALUE = "(?i)%(?:25)?3d((?:[^\\s&;\"'%]++|%(?!(?:25)?(?:26|3b)))++)";
     private static final String TAG_END = "(?: [^<>]{0,512}+(?<!/))?>";
     static final String AUTH_ARGUMENTS = " (?:[^\\s]++ )?(?!\\?\\s*+$)(\"[^\"\\r\\n]++\"|\\S++) *+$";
 
@@ -42,6 +43,28 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
     private static final String CURL_USER =
             "(?:(?!curl).){0,1024}?[ '\"](?:-[sSfkLvi]{0,6}+u|--user(?!-))(?:['\"], ?+|[ =])?+";
 
+    /** In a URL, these name a secret too. Elsewhere they mostly do not. */
+    private static final String URL_SECRETS = "key|auth|jwt|otp|pass|pw|sid|session|sessionid|session_id|ticket|"
+            + "activation|reset|login|license|client|app|subscription".replaceAll("\\w+", "$0key|$0-key|$0_key");
+
+    /** Also as HTML, Go's JSON and another URL escape them. */
+    private static final List<String> PARAMETER_SEPARATORS =
+            List.of("?", "&", "&amp;", "\\u0026", "%26", "%3f", "%2526", "%253f");
+
+    private static final Pattern SECRET_COLUMN = Pattern.compile("(?i)(?:" + ALL_SECRETS
+            + "|pwd|(?<![a-z])pass|activation_key)(?:_?(?:hash|digest))?+[\"`\\]\\\\]*+\\s*+[,)]");
+
+    private static final String SQL_STRING = "'(?:[^'\\\\]++|\\\\.|'')*+'?";
+    private static final String SQL_PLACEHOLDER =
+            "\\s*+(?:\\?|[$:@]\\w++|%(?:\\(\\w++\\))?s|default|null|true|false|\\d|\\w++\\(\\)|current_\\w++)(?:::\\w++)?+\\s*+";
+
+    /** What is between the outer parentheses of one or more rows. The text may have been cut short. */
+    private static final String SQL_ROWS = "((?:" + SQL_STRING + "|[^'()]++|\\)\\s*+,\\s*+\\(|\\((?:" + SQL_STRING
+            + "|[^'()]++|\\([^()]*+\\))*+\\)?)++)";
+
+    private static final String SQL_PLACEHOLDERS = "(?:" + SQL_PLACEHOLDER + ",)*+" + SQL_PLACEHOLDER + "\\)";
+
+    private static final int COLUMNS_LENGTH_MAX = 4_096;
     private static final int NAME_LENGTH_MAX = 64;
     private static final int PASSWORD_LENGTH_MAX = 256;
     private static final int COMMAND_LENGTH_MAX = 1_024;
@@ -63,6 +86,21 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     AT_WORD,
                     "(?i)(?<!['\\w])(?:password(?: |\\(| \\()|identified (?:with \\w++ )?(?:by|as) )[EN]?+'((?:[^'\\\\]++|\\\\.|'')++)'(?!\\w)"),
             of("identified", " ", AT_WORD, "\\bIDENTIFIED BY \"?+(?!PASSWORD |RANDOM |[:@])" + VALUE),
+            // All values of a row that has a secret, because some frameworks print them without quotation marks.
+            of(
+                    "values|values ",
+                    "(\n",
+                    CredentialRule::afterSecretColumn,
+                    "(?is)\\s*+\\((?:" + SQL_PLACEHOLDERS + "[^\\[\\]()]{0,256}+]\\s\\[parameters: \\[?+[({]|(?!"
+                            + SQL_PLACEHOLDERS + "))" + SQL_ROWS),
+            // How PostgreSQL and MySQL describe a row that they refuse. The first does not name its columns.
+            of("failing row contains ", "(", AFTER_WORD, "\\(((?:[^)\\r\\n]++|\\)(?!\\.(?:[\\s\"\\\\]|$)))++)"),
+            of(ALL_SECRETS, ")", AFTER_WORD, "\\)=\\(((?:[^)\\r\\n]++|\\)(?! (?:already|is) ))++)"),
+            of(
+                    "duplicate entry ",
+                    "'",
+                    AFTER_WORD,
+                    "(?i)'([^']{1,256}+)' for key '[\\w.]{0,128}?(?:" + ALL_SECRETS + ")"),
             // Command lines.
             of(SECRETS + "|token", " ", CredentialRule::afterOption, " (?!-)[\"']?+" + VALUE),
             of(
@@ -92,6 +130,15 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     "/",
                     CredentialRule::beforeUserInfo,
                     "/([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024}|(?<=https://)[\\w-]{20,256}+)@"),
+            // Links that sign in, or reset a password.
+            of(URL_SECRETS, "=", CredentialRule::afterParameter, "=([^\\s&;\"'#\\\\]++)"),
+            of("code", "=", CredentialRule::afterParameter, "=([\\w.~%/+-]{16,}+)"),
+            of(URL_SECRETS, "%", CredentialRule::afterParameter, ENCODED_VALUE),
+            of(
+                    "/reset|reset-password|reset_password|password-reset",
+                    "/",
+                    AFTER_WORD,
+                    "/(?:\\w{1,19}+/)?+([\\w-]{20,}+)"),
             // Headers.
             of("authorization|cookie", ":", AFTER_WORD, ": ?+([^\\r\\n]++)"),
             of(
@@ -116,11 +163,7 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             // A list of values, as Go writes headers in JSON.
             of(ALL_SECRETS, "\"'", AFTER_WORD, ". ?(?::|=>) ?\\[ ?[\"']((?:[^\"'\\\\]++|\\\\.|[\"'], ?[\"'])++)"),
             // A URL that is a parameter of another, encoded once or twice.
-            of(
-                    ALL_SECRETS + "|" + SESSIONS + "|pwd|signature",
-                    "%",
-                    AFTER_WORD,
-                    "(?i)%(?:25)?3d((?:[^\\s&;\"'%]++|%(?!(?:25)?(?:26|3b)))++)"),
+            of(ALL_SECRETS + "|" + SESSIONS + "|pwd|signature", "%", AFTER_WORD, ENCODED_VALUE),
             // Nested form fields, PHP's dumps, JSON as nginx escapes it, and a list of environment variables.
             of(ALL_SECRETS, "]%", AFTER_WORD, "(?:]|%5[dD])(?: =>|=)" + ASSIGNED),
             of(ALL_SECRETS, "\\", AFTER_WORD, "\\\\x22 ?: ?\\\\x22((?:[^\"\\\\]++|\\\\(?!x22))++)"),
@@ -162,6 +205,35 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             }
         }
         return NOWHERE;
+    }
+
+    /** A query that is a field of its own has nothing before its first parameter. */
+    private static int afterParameter(String text, int start, int end) {
+        if (start == 0) {
+            return text.indexOf(' ') < 0 ? end : NOWHERE;
+        }
+        for (String separator : PARAMETER_SEPARATORS) {
+            if (text.regionMatches(true, start - separator.length(), separator, 0, separator.length())) {
+                return end;
+            }
+        }
+        return NOWHERE;
+    }
+
+    /** After {@code (name, password) VALUES}. */
+    private static int afterSecretColumn(String text, int start, int end) {
+        int close = start - 1;
+        while (close > 0 && Character.isWhitespace(text.charAt(close))) {
+            close--;
+        }
+        if (!text.startsWith(")", close)) {
+            return NOWHERE;
+        }
+        int open = close - 1;
+        while (open > 0 && close - open < COLUMNS_LENGTH_MAX && "()".indexOf(text.charAt(open)) < 0) {
+            open--;
+        }
+        return SECRET_COLUMN.matcher(text).region(Math.max(0, open), close + 1).find() ? end : NOWHERE;
     }
 
     private static int afterTagName(String text, int start, int end) {

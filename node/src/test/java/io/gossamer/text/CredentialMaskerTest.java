@@ -3,6 +3,7 @@ package io.gossamer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CredentialMaskerTest {
@@ -26,5 +27,42 @@ class CredentialMaskerTest {
     void masksTheSecretAndNothingElse(String line) {
         assertThat(CredentialMasker.mask(line.replace("§", "hunter2hunter2hunter2")))
                 .isEqualTo(line.replace("§", "REDACTED"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET /wp-login.php?action=rp&key=§&login=bob HTTP/1.1",
+                "key=§&login=bob",
+                "{\"uri\":\"/a?b=1\\u0026key=§\\u0026c=2\"}",
+                "/login?next=%2Fwp-login.php%3Fkey%3D§%26login%3Dbob",
+                "/callback?code=§&state=1",
+                "/activate?activation_key=§",
+                "GET /accounts/reset/MQ/§/ 200",
+                "GET /reset-password/§?email=a",
+                "DETAIL:  Failing row contains (§).",
+                "DETAIL:  Key (api_token)=(§) already exists.",
+                "Duplicate entry '§' for key 'users.users_api_token_unique'",
+                "Duplicate entry 'bob' for key 'users.name'",
+                "GET /a?sort_key=name&code=404&monkey=1",
+                "cache miss key=user:7 code=connection_refused_by_peer",
+                "INSERT INTO users (name, password) VALUES ($1, $2::text, now())",
+                "insert into `users` (`name`, `password`) values (?, ?), (?, ?)",
+                "INSERT INTO orders (name, password_changed_at) VALUES ('bob', '2026-01-02')"
+            })
+    void masksTheSecretsOfLinksAndRefusedRows(String line) {
+        masksTheSecretAndNothingElse(line);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            STATEMENT:  INSERT INTO users (name, password) VALUES (§) RETURNING id | 'bob', 'a)b''c'
+            INSERT INTO wp_users(user_pass,user_login) VALUES(§);                  | md5(concat('a', 'b')),'bob'),('c','d'
+            (SQL: insert into "users" ("name", "password") values (§))             | Smith, Bob, $2y$12$abc
+            INSERT INTO users (password_hash, name) VALUES (§                      | 'cut sho
+            [SQL: INSERT INTO users (name, token) VALUES (?, ?)] [parameters: (§)] | 'bob', 'abc'
+            """)
+    void masksARowThatHasASecretColumn(String statement, String values) {
+        assertThat(CredentialMasker.mask(statement.replace("§", values))).isEqualTo(statement.replace("§", "REDACTED"));
     }
 }
