@@ -5,6 +5,7 @@ import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.internal.LogSelection;
 import io.gossamer.text.Escape;
+import io.gossamer.text.VisitorText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -98,7 +99,7 @@ public final class LastLines {
                 .toList();
         return own.stream()
                 .skip(Math.max(0, own.size() - LINES_MAX))
-                .map(line -> Escape.line(line.text()))
+                .map(line -> VisitorText.removeSentencesFrom(Escape.line(line.text())))
                 .toList();
     }
 
@@ -112,7 +113,7 @@ public final class LastLines {
         List<String> texts =
                 lines.stream().map(line -> TIME.matcher(line).replaceFirst("")).toList();
         return texts.stream()
-                .filter(FAILURE.asPredicate())
+                .filter(text -> FAILURE.matcher(VisitorText.removeFrom(text)).find())
                 .findFirst()
                 .filter(error -> !error.equals(texts.get(texts.size() - 1)))
                 .map(error -> "; before its last line: \"" + Escape.truncate(error, 100) + '"')

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain;
 
 import io.gossamer.text.Escape;
+import io.gossamer.text.VisitorText;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

@@ -7,6 +7,7 @@ import io.gossamer.services.Loss;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
 import io.gossamer.text.Escape;
+import io.gossamer.text.VisitorText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -131,7 +132,11 @@ public final class Phrases {
     public static String quote(String text) {
         return '"'
                 + Escape.truncate(
-                        ID.matcher(text).replaceAll("…").replaceAll("\\s+", " ").strip(), 100)
+                        ID.matcher(VisitorText.removeSentencesFrom(text))
+                                .replaceAll("…")
+                                .replaceAll("\\s+", " ")
+                                .strip(),
+                        100)
                 + '"';
     }
 

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.source;
 
 import io.gossamer.diagnosis.explain.ErrorMeaning;
-import io.gossamer.diagnosis.explain.VisitorText;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
+import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Product;

@@ -11,10 +11,12 @@ import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.MountSample;
 import io.gossamer.proto.Program;
+import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.telemetry.keep.CopiedTelemetry;
+import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
@@ -24,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -54,9 +57,18 @@ public record LastMinutesSource(
                 copy.receivedMillis(),
                 HostSampleFeed.samples(copy, range, 0),
                 ProgramCopies.last(copy).map(HostPrograms::getProgramsList).orElse(List.of()),
-                CopiedTelemetry.lastError(copy),
+                CopiedTelemetry.lastError(copy, LastMinutesSource::isOwnError),
                 ChangeFeed.changes(copy, range, change -> change.getHost().equals(node), 1)
                         .getChangesList());
+    }
+
+    /** Any visitor can make a server log a request, or an error such as a missing file. Those say nothing about the host. */
+    static boolean isOwnError(LogEntry log) {
+        return !AccessLogs.isRequest(log)
+                && new ErrorMessage(LogText.line(log.log()), UnaryOperator.identity())
+                        .kind(log.severity())
+                        .filter(kind -> kind == Observation.Kind.WARNING || kind == Observation.Kind.DOUBTFUL)
+                        .isEmpty();
     }
 
     @Override
@@ -84,7 +96,7 @@ public record LastMinutesSource(
         }
         lastError.ifPresent(log ->
                 facts.add(at(Entity.instance(node, log.service()), Observation.Kind.ERROR, log.timeNanos() / 1_000_000)
-                        .quoting(LogText.line(log.log()))));
+                        .quoting(VisitorText.removeSentencesFrom(LogText.line(log.log())))));
         changes.forEach(
                 change -> facts.add(at(Entity.host(node), Observation.Kind.CHANGED, Timestamps.toMillis(change.getAt()))
                         .quoting(change.getSummary())));

@@ -14,6 +14,7 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads the logs and spans in the copy of another node. */
 public final class CopiedTelemetry {
@@ -69,11 +70,11 @@ public final class CopiedTelemetry {
         store.summaries().update();
     }
 
-    /** The newest of the errors that arrived last. */
-    public static Optional<LogEntry> lastError(Copy copy) throws StorageException {
+    /** The newest of the errors that arrived last and are wanted. */
+    public static Optional<LogEntry> lastError(Copy copy, Predicate<LogEntry> wanted) throws StorageException {
         return copy.newest(LogFeed.ERRORS, LogsData.parser()).stream()
                 .flatMap(page -> Otlp.logs(page.getResourceLogsList()).stream())
-                .filter(log -> log.origin().node().isEmpty())
+                .filter(log -> log.origin().node().isEmpty() && wanted.test(log))
                 .reduce((earlier, later) -> later.timeNanos() >= earlier.timeNanos() ? later : earlier);
     }
 }

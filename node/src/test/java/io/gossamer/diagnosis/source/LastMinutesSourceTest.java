@@ -89,4 +89,28 @@ class LastMinutesSourceTest {
                         "it stopped answering at 03:12:00 UTC; memory had risen to 99%, mostly java; its last error was \"no heap\"");
         assertThat(withErrorAt.apply(DIED - 3_600_000)).endsWith("mostly java");
     }
+
+    private static LogEntry error(String body) {
+        return new LogEntry(
+                Origin.of("nginx"),
+                LogRecord.newBuilder()
+                        .setTimeUnixNano(DIED * 1_000_000)
+                        .setSeverityNumberValue(17)
+                        .setBody(AnyValue.newBuilder().setStringValue(body))
+                        .build());
+    }
+
+    @Test
+    void aVisitorDoesNotWriteTheLastError() {
+        String open = "2026/01/01 03:12:00 [error] 7#7: *1 open() \"/srv/call this number now\" failed ";
+        LogEntry own = error(open + "(24: Too many open files)");
+
+        assertThat(LastMinutesSource.isOwnError(error(open + "(2: No such file or directory), client: 192.0.2.1")))
+                .isFalse();
+        assertThat(LastMinutesSource.isOwnError(own)).isTrue();
+        assertThat(sentences(new LastMinutesSource("web-1", DIED, List.of(), List.of(), Optional.of(own), List.of())))
+                .last()
+                .asString()
+                .contains("open() \"…\" failed (24: Too many open files)");
+    }
 }

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
-import io.gossamer.diagnosis.explain.VisitorText;
+import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.Topology;
