@@ -58,6 +58,7 @@ final class DockerWatcher {
     private Fields state = Fields.NONE;
     private volatile Set<String> leftOut = Set.of();
     private volatile String blindness = "";
+    private volatile List<String> uninspected = List.of();
     private volatile List<String> gaps = List.of();
 
     DockerWatcher(String host, Clock clock, DockerConfig config, Cgroups cgroups, Consumer<Change> changes) {
@@ -150,6 +151,16 @@ final class DockerWatcher {
             ContainerEdits.between(before.at("containers", each.id()), each.fields())
                     .forEach(edit -> tracker.recordEdit(each.workload(), edit));
         }
+        uninspected = state.names("containers").stream()
+                .filter(id -> state.has("containers", id, "inspectProblem") && !removed.containsKey(id))
+                .limit(5)
+                .map(id -> "The container "
+                        + (state.has("containers", id, "name")
+                                ? state.text("containers", id, "name")
+                                : Escape.truncate(id, 13))
+                        + " on " + host + " is not watched: "
+                        + state.at("containers", id).message("inspectProblem") + ". Try `docker inspect`.")
+                .toList();
         gaps = Stream.concat(
                         containers.stream()
                                 .filter(each -> !removed.containsKey(each.id())
@@ -226,7 +237,7 @@ final class DockerWatcher {
 
     List<String> problems() {
         return blindness.isEmpty()
-                ? gaps
+                ? Stream.concat(uninspected.stream(), gaps.stream()).toList()
                 : isRemoved()
                         ? List.of()
                         : List.of("The containers of " + host + " and their alerts stay as they were last seen: "

@@ -189,4 +189,16 @@ class DockerWatcherTest {
         assertThat(alertsWithin(120, app, container("db", "status: exited, changedMillis: NOW")))
                 .containsExactly("shop/app on h1 has exited: exit code 1");
     }
+
+    @Test
+    void aContainerThatCannotBeInspectedIsNamedAndHidesNoOther() throws Exception {
+        assertThat(alertsWithin(
+                        60,
+                        container("web", "inspectProblem: 'the engine has not answered'"),
+                        container("db", "status: paused")))
+                .containsExactly("shop/db on h1 is paused");
+        assertThat(watcher.problems())
+                .containsExactly(
+                        "The container web on h1 is not watched: the engine has not answered. Try `docker inspect`.");
+    }
 }

@@ -97,13 +97,16 @@ final class ChosenFields {
         chosen.add("networks", networks);
         JsonArray published = new JsonArray();
         for (String port : settings.names("Ports")) {
-            if (port.endsWith("/tcp")) {
+            if (port.matches("\\d{1,5}/tcp")) {
                 for (Fields binding : settings.items("Ports", port).toList()) {
-                    JsonObject each = new JsonObject();
-                    each.addProperty("address", binding.text("HostIp"));
-                    each.addProperty("port", Integer.parseInt(binding.text("HostPort")));
-                    each.addProperty("target", Integer.parseInt(port.substring(0, port.indexOf('/'))));
-                    published.add(each);
+                    // On a routed network, a port is open at the container's own address and has none on the host.
+                    if (binding.text("HostPort").matches("\\d{1,5}")) {
+                        JsonObject each = new JsonObject();
+                        each.addProperty("address", binding.text("HostIp"));
+                        each.addProperty("port", Integer.parseInt(binding.text("HostPort")));
+                        each.addProperty("target", Integer.parseInt(port.substring(0, port.indexOf('/'))));
+                        published.add(each);
+                    }
                 }
             }
         }

@@ -95,13 +95,17 @@ final class ContainerTable {
                 }
             }
             case "oom" -> entry.addProperty("oomMillis", millis);
-            case "die" ->
-                setExit(
-                        entry,
-                        Long.parseLong(details.text("exitCode")),
-                        known.number("runMillis"),
-                        millis,
-                        isStopping(known, millis));
+            case "die" -> {
+                // Otherwise the inspection that follows finds the exit.
+                if (details.text("exitCode").matches("-?\\d{1,10}")) {
+                    setExit(
+                            entry,
+                            Long.parseLong(details.text("exitCode")),
+                            known.number("runMillis"),
+                            millis,
+                            isStopping(known, millis));
+                }
+            }
             case "stop" -> entry.addProperty("exitPlanned", true);
             default -> {}
         }
@@ -124,6 +128,7 @@ final class ContainerTable {
         Fields known = new Fields(entry);
         ChosenFields.of(inspected).asMap().forEach(entry::add);
         entry.remove("removedMillis");
+        entry.remove("inspectProblem");
         Fields state = inspected.at("State");
         if (state.isTrue("Running")) {
             entry.remove("endedWithEngine");
@@ -159,10 +164,15 @@ final class ContainerTable {
 
     void markRemoved(String id, long nowMillis) {
         if (!get(id).has("name")) {
-            containers.remove(id);
+            changed |= containers.remove(id) != null;
         } else if (!get(id).has("removedMillis")) {
             entry(id).addProperty("removedMillis", nowMillis);
         }
+    }
+
+    /** Says why its fields are out of date, until the next {@link #update}. */
+    void setInspectProblem(String id, String problem) {
+        entry(id).addProperty("inspectProblem", problem);
     }
 
     /** @param problem why its log cannot be passed on, or empty */

@@ -2,6 +2,7 @@ package io.gossamer.workloads.docker.helper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonParseException;
 import io.gossamer.workloads.model.Fields;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -43,16 +44,18 @@ public final class DockerHelper {
     private final Engine engine;
     private final HelperFiles files;
     private final ContainerTable table;
+    private final Inspector inspector;
     private final LogRelay logs;
     /** An empty one only wakes the loop. */
     private final BlockingQueue<Fields> events = new ArrayBlockingQueue<>(256);
 
     private String problem = "";
 
-    private DockerHelper(Engine engine, HelperFiles files) {
+    DockerHelper(Engine engine, HelperFiles files) {
         this.engine = engine;
         this.files = files;
         table = new ContainerTable(files.state(), System.currentTimeMillis());
+        inspector = new Inspector(engine, table);
         logs = new LogRelay(engine, files.logs(), () -> events.offer(Fields.NONE));
     }
 
@@ -76,13 +79,12 @@ public final class DockerHelper {
         }
     }
 
-    private void run() throws IOException, InterruptedException {
+    void run() throws IOException, InterruptedException {
         while (true) {
             try {
                 follow();
             } catch (IOException | RuntimeException e) {
-                String now = "cannot read " + engine.socket + ": "
-                        + Objects.requireNonNullElse(e.getMessage(), e.toString());
+                String now = "cannot read " + engine.socket + ": " + reason(e);
                 if (!now.equals(problem)) {
                     warn("The helper " + now + "; retrying every 2 s");
                 }
@@ -103,7 +105,7 @@ public final class DockerHelper {
         String since = table.eventCursor().isEmpty() ? "" : "&since=" + table.eventCursor();
         try (InputStream stream = engine.open("/events?filters=" + URLEncoder.encode(EVENTS, UTF_8) + since)) {
             AtomicBoolean ended = new AtomicBoolean();
-            spawn("events", () -> readEvents(stream, ended));
+            thread("events", () -> readEvents(stream, ended)).start();
             list(true);
             problem = "";
             table.setProblem(problem);
@@ -113,6 +115,7 @@ public final class DockerHelper {
                 table.save(System.currentTimeMillis());
                 logs.update(table, System.currentTimeMillis());
                 applyEvents();
+                inspector.applyLateReplies();
                 if (System.nanoTime() - listedNanos >= LIST_NANOS) {
                     listedNanos = System.nanoTime();
                     list(false);
@@ -126,7 +129,11 @@ public final class DockerHelper {
         try {
             BufferedReader lines = new BufferedReader(new InputStreamReader(stream, UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                events.put(Fields.parse(line));
+                try {
+                    events.put(Fields.parse(line));
+                } catch (JsonParseException malformed) {
+                    warn("Skipped an event that is not JSON");
+                }
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             if (!(e instanceof ClosedChannelException)) {
@@ -148,17 +155,21 @@ public final class DockerHelper {
                 if (table.get(id).has("name")) {
                     concerned.add(id);
                 }
-            } else if (event.has()) {
-                table.addEvent(event);
+            } else if (event.has("Actor", "ID")) {
+                try {
+                    table.addEvent(event);
+                } catch (RuntimeException malformed) {
+                    warn("Skipped an event of the container " + event.text("Actor", "ID") + ": " + malformed);
+                }
                 concerned.add(event.text("Actor", "ID"));
             }
         }
         for (String id : concerned) {
-            inspect(id);
+            inspector.inspect(id);
         }
     }
 
-    private void list(boolean inspectAll) throws IOException {
+    private void list(boolean inspectAll) throws IOException, InterruptedException {
         long now = System.currentTimeMillis();
         Map<String, String> states = engine.list();
         // The engine lists the newest first, and sorting keeps that order among equals.
@@ -170,8 +181,8 @@ public final class DockerHelper {
             boolean settled = known.text("status").equals("running")
                     ? !known.text("health").equals("unhealthy")
                     : now - known.number("changedMillis") > HelperFiles.REMOVED_MILLIS;
-            if (inspectAll || !settled || !known.text("status").equals(states.get(id))) {
-                inspect(id);
+            if (inspectAll || !settled || known.has("inspectProblem") || !known.text("status").equals(states.get(id))) {
+                inspector.inspect(id);
             }
         }
         for (String id : table.ids()) {
@@ -183,23 +194,14 @@ public final class DockerHelper {
         LogRelay.trim(files.logs(), Set.copyOf(table.ids()), HelperFiles.BACKLOG_BYTES_MAX);
     }
 
-    /** One damaged container must not hide the others. */
-    private void inspect(String id) throws IOException {
-        try {
-            table.update(id, engine.get("/containers/" + id + "/json"));
-        } catch (Engine.Refusal e) {
-            if (e.status == 404) {
-                table.markRemoved(id, System.currentTimeMillis());
-            } else {
-                warn("Failed to inspect the container " + id + ": " + e.getMessage());
-            }
-        }
-    }
-
-    static void spawn(String name, Runnable work) {
+    static Thread thread(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
-        thread.start();
+        return thread;
+    }
+
+    static String reason(Throwable failure) {
+        return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
     static void warn(String message) {

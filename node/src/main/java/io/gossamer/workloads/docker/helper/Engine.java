@@ -43,10 +43,18 @@ final class Engine {
         }
     }
 
+    /** No connection to the engine could be made, so the failure concerns every container. */
+    static final class Unreachable extends SocketException {
+        private static final long serialVersionUID = 1;
+
+        Unreachable(String reason) {
+            super(reason);
+        }
+    }
+
     /** The body of a reply as it arrives. With HTTP/1.0 it has no chunks, and ends with the connection. */
     InputStream open(String path) throws IOException {
-        requireRunning();
-        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        SocketChannel channel = connect();
         try {
             channel.write(UTF_8.encode("GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n"));
             InputStream in = new BufferedInputStream(Channels.newInputStream(channel), 4096);
@@ -65,6 +73,15 @@ final class Engine {
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    private SocketChannel connect() throws IOException {
+        try {
+            requireRunning();
+            return SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        } catch (SocketException e) {
+            throw new Unreachable(DockerHelper.reason(e));
         }
     }
 

@@ -74,7 +74,8 @@ final class LogRelay {
                 boolean young = nowMillis - container.number("createdMillis") < YOUNG_MILLIS;
                 progress.active = true;
                 progress.problem = "";
-                DockerHelper.spawn("logs", () -> run(copy, running, young, exitMillis, progress));
+                DockerHelper.thread("logs", () -> run(copy, running, young, exitMillis, progress))
+                        .start();
             }
         }
     }
@@ -86,7 +87,7 @@ final class LogRelay {
         } catch (SocketException engineStopped) {
             progress.copiedExitMillis = 0;
         } catch (IOException | RuntimeException e) {
-            progress.problem = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            progress.problem = DockerHelper.reason(e);
             progress.retryMillis = System.currentTimeMillis() + RETRY_MILLIS;
         } finally {
             LockSupport.parkNanos(PAUSE_MILLIS * 1_000_000);
