@@ -17,7 +17,7 @@ const PREDICATES = {
   program_down: "is down", program_crash_loop: "keeps crashing", program_stuck: "is stuck", program_descriptors: "is out of file descriptors",
   error_flood: "keeps logging an error",
   host_disk_full: "is full", host_disk_filling: "is filling up", host_read_only: "is read-only", host_memory: "is short of memory", host_cpu: "is short of CPU",
-  host_io: "waits for its disks", host_clock: "has a wrong clock", unit_failed: "failed", job_failed: "failed", job_missed: "did not run",
+  host_io: "waits for its disks", host_clock: "has a wrong clock", host_blind: "is not fully watched", unit_failed: "failed", job_failed: "failed", job_missed: "did not run",
   workload_crash_loop: "keeps crashing", workload_unavailable: "is unavailable", workload_volume_full: "has a full volume", workload_oom_kill: "ran out of memory",
   workload_image_pull: "cannot pull its image", workload_unschedulable: "cannot be scheduled", workload_rollout_stuck: "is stuck", workload_job_failed: "failed",
   workload_job_stuck: "does not finish", workload_degraded: "is only partly ready", workload_node_not_ready: "is not ready",

@@ -71,6 +71,7 @@ public final class RuleNames {
             .rule("host_io", Map.of("wait_ratio", RATIO, "sustain_seconds", SECONDS))
             .rule("host_table_full")
             .rule("host_clock", Map.of("offset_seconds", new Parameter(0.01, 86_400), "sustain_seconds", SECONDS))
+            .rule("host_blind", Map.of("sustain_seconds", SECONDS))
             .rule("program_down")
             .rule("program_crash_loop")
             .rule("program_stuck")

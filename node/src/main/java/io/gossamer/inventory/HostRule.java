@@ -49,6 +49,11 @@ public enum HostRule {
             120,
             "a clock is not synchronised, or differs from most peers by more than offset_seconds",
             Map.of("offset_seconds", 2.0, "sustain_seconds", 1800.0)),
+    HOST_BLIND(
+            "warning",
+            60,
+            "a source that a host's alerts depend on, such as the Docker helper or the journal, has failed for sustain_seconds",
+            Map.of("sustain_seconds", 300.0)),
     PROGRAM_DOWN(
             "critical",
             10,

@@ -5,7 +5,9 @@ import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.SocketSample;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The programs of this host, for the packages that do not scan them. Thread-safe; never blocks. */
@@ -23,4 +25,11 @@ public interface LocalPrograms {
     Topic<SocketSample> sockets();
 
     void watchClosely();
+
+    /**
+     * Raises {@code host_blind} while a source of alerts keeps failing. Call it while registering.
+     *
+     * @param problem says what is not watched and what to check, or is empty; it must not block
+     */
+    void warnIfBlind(String source, Supplier<Optional<String>> problem);
 }

@@ -68,6 +68,7 @@ class DockerIT {
                 breakThree();
                 compareLogs();
                 checkTheDaemonsAccess();
+                stopTheHelper();
             } finally {
                 System.out.println(host.sh("journalctl -n 30 -u gossamer-docker; journalctl -n 40 -u gossamer"));
             }
@@ -89,7 +90,7 @@ class DockerIT {
                 ln -s /opt/gossamer/bin/gossamer /usr/local/bin
                 printf 'GOSSAMER_CDS=off\\nGOSSAMER_JAVA_OPTS=-XX:TieredStopAtLevel=1\\n' >/etc/default/gossamer
                 # The machine's other tests share its counter of OOM kills.
-                gossamer init --service --set 'alerting.receivers=[{name: ops, type: webhook, url: "%s"}]' --set 'alerting.rules={host_oom_kill: {enabled: false},
+                gossamer init --service --set 'alerting.receivers=[{name: ops, type: webhook, url: "%s"}]' --set 'alerting.rules={host_oom_kill: {enabled: false}, host_blind: {parameters: {sustain_seconds: 25}},
                   workload_unavailable: {parameters: {sustain_seconds: 2}}, workload_crash_loop: {parameters: {sustain_seconds: 4}}}'
                 """.formatted(SystemdHost.WEBHOOK).replace(",\n", ",")))
                 .contains("Started gossamer-docker.service", "as good as root");
@@ -167,5 +168,11 @@ class DockerIT {
                 .doesNotContain("docker");
         assertThat(host.sh("find /var/lib/gossamer-docker -perm /027 -o ! -user gossamer-docker"))
                 .isEmpty();
+    }
+
+    private void stopTheHelper() throws IOException {
+        assertThat(host.pages("firing")).noneMatch(page -> page.text("rule").equals("host_blind"));
+        host.sh("systemctl stop gossamer-docker; touch -d '1 minute ago' /var/lib/gossamer-docker/containers.json");
+        host.awaitPages(WAIT_SECONDS, List.of("host_blind: web-1 is not fully watched.*the helper last reported.*"));
     }
 }

@@ -122,8 +122,13 @@ public final class HostAlertsModule implements NodeModule {
 
     /** Replaces what is wrong on this host, most important first. Does not block. */
     public void set(List<HostCondition> conditions) {
+        setOnly(additions.apply(conditions));
+    }
+
+    /** The same without the additions of other modules, for a host that is not scanned. */
+    public void setOnly(List<HostCondition> conditions) {
         GossamerConfig config = context.config();
-        List<HostCondition> enabled = additions.apply(conditions).stream()
+        List<HostCondition> enabled = conditions.stream()
                 .filter(condition ->
                         HostRule.labelled(condition.getRule()).orElseThrow().isEnabled(config))
                 .toList();

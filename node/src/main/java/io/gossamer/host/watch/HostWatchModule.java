@@ -24,6 +24,7 @@ import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramWatcher;
 import io.gossamer.host.programs.SocketLimits;
 import io.gossamer.host.programs.UnitJournal;
+import io.gossamer.host.resources.BlindSources;
 import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.inventory.FailedUnit;
 import io.gossamer.inventory.HostRule;
@@ -64,6 +65,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +78,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     /** The replicated state may still be catching up for this long after a leader is known. */
     private static final long CATCH_UP_NANOS = Duration.ofSeconds(4).toNanos();
 
+    private static final Duration BLIND_PERIOD = Duration.ofSeconds(30);
     private static final Duration URGENT_FOR = Duration.ofSeconds(40);
     private static final Duration CONFIG_PERIOD = Duration.ofMinutes(2);
     private static final Duration URGENT_CONFIG_PERIOD = Duration.ofSeconds(10);
@@ -99,6 +102,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private volatile Pods pods = Pods.NONE;
     private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
     private volatile long urgentUntilNanos;
+    private final BlindSources blind;
     private final UnitJournal journal = new UnitJournal();
     private final SocketLimits socketLimits = new SocketLimits();
     private final Topic<SocketSample> sockets = new Topic<>("socket samples");
@@ -121,6 +125,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         this.alerts = alerts;
         this.changes = changes;
         urgentUntilNanos = context.clock().monotonicNanos();
+        blind = new BlindSources(context.config().node().name());
         configFiles = new ConfigChanges(
                 context.config().node().name(),
                 root().resolve("etc"),
@@ -160,6 +165,8 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
             registry.addProblems(() -> failing
                     ? List.of("Checks of this host fail, so its alerts are out of date. See the log.")
                     : List.of());
+            warnIfBlind(
+                    "programs", () -> running().flatMap(all -> all.programs().failure()));
             socketLimits.register(registry.limits());
             registry.limits()
                     .watch(
@@ -194,6 +201,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     public void start() {
         if (!enabled) {
             alerts.set(List.of());
+            context.scheduler().every(BLIND_PERIOD, "source check", () -> alerts.setOnly(checkSources()));
             return;
         }
         context.scheduler().after(thread, Duration.ZERO, "host watch", () -> {
@@ -245,7 +253,9 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         GossamerConfig config = context.config();
         try {
             all.programs().scan(config.section(HostWatchConfig.SECTION));
-            List<HostCondition> conditions = all.resources().check(config);
+            List<HostCondition> conditions = Stream.concat(
+                            all.resources().check(config).stream(), checkSources().stream())
+                    .toList();
             if (resumed) {
                 alerts.set(conditions);
             } else {
@@ -267,6 +277,15 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         }
     }
 
+    private List<HostCondition> checkSources() {
+        return blind.check(context.config(), context.clock().monotonicNanos());
+    }
+
+    @Override
+    public void warnIfBlind(String source, Supplier<Optional<String>> problem) {
+        blind.add(source, problem);
+    }
+
     /** Nothing is reported until the alerts of the daemon's last run are taken over, because a report without them would resolve them. */
     private void resumeAlerts(Watchers all) {
         long now = context.clock().monotonicNanos();
@@ -276,6 +295,8 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
             for (HostCondition alert : open.get()) {
                 if (alert.getRule().startsWith("program_") || alert.getRule().equals(HostRule.UNIT_FAILED.label())) {
                     all.programs().resume(alert);
+                } else if (alert.getRule().equals(HostRule.HOST_BLIND.label())) {
+                    blind.resume(alert, now);
                 } else if (HostRule.labelled(alert.getRule())
                         .filter(rule -> rule != HostRule.ERROR_FLOOD)
                         .isPresent()) {

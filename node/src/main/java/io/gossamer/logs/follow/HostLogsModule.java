@@ -95,6 +95,8 @@ public final class HostLogsModule implements NodeModule {
                         host, context.config().section(HostLogsConfig.SECTION).discover())
                 : host);
         registry.addProblems(() -> failures);
+        hostWatch.warnIfBlind("logs", () -> failures.stream().findFirst().or(() -> Optional.ofNullable(follower)
+                .flatMap(LogFollower::journalProblem)));
         registry.addProblems(
                 () -> Optional.ofNullable(follower).map(LogFollower::problems).orElse(List.of()));
         registry.addProblems(() -> Optional.ofNullable(syslog).flatMap(SyslogListener::problem).stream()

@@ -23,6 +23,10 @@ final class Journal implements Closeable {
     private static final int LINE_BYTES_MAX = 1 << 20;
     private static final int BATCH_ENTRIES = 2_000;
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** A problem is over once journalctl has run for this long, so that one that fails at each start is a lasting problem. */
+    private static final long SETTLED_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final String FIELDS =
             "CONTAINER_ID,CONTAINER_NAME,MESSAGE,MESSAGE_ID,PRIORITY,SYSLOG_IDENTIFIER,UNIT,_COMM,_PID,_STREAM_ID,_SYSTEMD_UNIT";
 
@@ -96,8 +100,9 @@ final class Journal implements Closeable {
     }
 
     private void start() throws IOException {
-        problem = obstacle().orElse("");
-        if (problem.isEmpty()) {
+        Optional<String> obstacle = obstacle();
+        problem = obstacle.orElse(problem);
+        if (obstacle.isEmpty()) {
             line.reset();
             List<String> command = new ArrayList<>(
                     List.of("journalctl", "--quiet", "--all", "--output=json", "--output-fields=" + FIELDS));
@@ -130,6 +135,9 @@ final class Journal implements Closeable {
                     }
                 }
             }
+        }
+        if (alive && nowNanos - startedNanos >= SETTLED_NANOS) {
+            problem = "";
         }
         if (alive || in.available() > 0) {
             return;

@@ -57,6 +57,7 @@ final class LogFollower implements Closeable {
     private long journalLagNanos;
     private String journalWriter = "";
     private volatile List<String> problems = List.of();
+    private volatile Optional<String> journalProblem = Optional.empty();
     private volatile List<LogBacklog> backlogs = List.of();
 
     LogFollower(
@@ -142,6 +143,7 @@ final class LogFollower implements Closeable {
         }
         backlogs = Stream.concat(journalBacklog().stream(), files.backlogs().stream())
                 .toList();
+        journalProblem = journal.flatMap(Journal::problem);
         problems = Stream.of(
                         // Nobody asked for a discovered file, so only the list of programs reports it.
                         files.failures().stream()
@@ -150,7 +152,7 @@ final class LogFollower implements Closeable {
                                         + failure.description().getFix())
                                 .distinct()
                                 .limit(5),
-                        journal.flatMap(Journal::problem).stream(),
+                        journalProblem.stream(),
                         Stream.of(refusal, saveProblem, backlogProblem()))
                 .flatMap(each -> each)
                 .filter(text -> !text.isEmpty())
@@ -250,6 +252,11 @@ final class LogFollower implements Closeable {
     /** Any thread. */
     List<String> problems() {
         return problems;
+    }
+
+    /** Any thread. */
+    Optional<String> journalProblem() {
+        return journalProblem;
     }
 
     @Override

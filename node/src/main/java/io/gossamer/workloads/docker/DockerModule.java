@@ -90,7 +90,10 @@ public final class DockerModule implements NodeModule {
                 ? Optional.of(new DockerWatcher(
                         name(), context.clock(), config, new Cgroups(paths.procfs(), paths.sysfs()), changes::record))
                 : Optional.empty();
-        watcher.ifPresent(docker -> host.usePods(docker.pods));
+        watcher.ifPresent(docker -> {
+            host.usePods(docker.pods);
+            host.warnIfBlind("docker", docker::unplannedBlindness);
+        });
         lostLogs = watcher.filter(docker -> config.logs())
                 .map(docker -> new LostLogs(new HelperFiles(config.directory()), this::logPositions));
         heardNanos = context.clock().monotonicNanos();

@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -58,6 +59,7 @@ final class DockerWatcher {
     private Fields state = Fields.NONE;
     private volatile Set<String> leftOut = Set.of();
     private volatile String blindness = "";
+    private volatile boolean engineStopped;
     private volatile List<String> uninspected = List.of();
     private volatile List<String> gaps = List.of();
 
@@ -88,6 +90,7 @@ final class DockerWatcher {
     }
 
     private synchronized void refresh() {
+        boolean stopped = false;
         try {
             FileTime written = Files.getLastModifiedTime(files.state());
             if (pods.takeRenamed() || !written.equals(read)) {
@@ -103,7 +106,9 @@ final class DockerWatcher {
                 }
                 read = written;
             }
-            blindness = clock.wallMillis() - written.toMillis() > STALE_MILLIS
+            boolean stale = clock.wallMillis() - written.toMillis() > STALE_MILLIS;
+            stopped = !stale && state.isTrue("engineStopped");
+            blindness = stale
                     ? "the helper last reported " + Phrases.at(written.toMillis(), clock.wallMillis())
                     : state.text("problem").isEmpty() ? "" : "the helper " + state.message("problem");
         } catch (NoSuchFileException e) {
@@ -115,6 +120,7 @@ final class DockerWatcher {
                             : Escape.line(String.valueOf(e.getMessage())))
                     + ")";
         }
+        engineStopped = stopped;
     }
 
     private void update(Fields before) {
@@ -233,6 +239,13 @@ final class DockerWatcher {
         return workload.id.isJob()
                 || workload.pods.stream()
                         .allMatch(pod -> pod.deleting() || pod.phase().equals(Pod.STOPPED));
+    }
+
+    /** An engine that was stopped on purpose has no containers to watch. */
+    Optional<String> unplannedBlindness() {
+        return blindness.isEmpty()
+                ? uninspected.stream().findFirst()
+                : engineStopped ? Optional.empty() : problems().stream().findFirst();
     }
 
     List<String> problems() {

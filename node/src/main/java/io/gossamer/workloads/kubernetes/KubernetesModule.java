@@ -103,6 +103,8 @@ public final class KubernetesModule implements NodeModule {
         source = new WorkloadSource(context.config().node().name(), pods, usage);
         reports = new NodeReports(context.clock());
         service = new WorkloadService(context, membership, replication, reports, this::cluster);
+        // Only the leader warns, so that an outage of the API server is one alert.
+        host.warnIfBlind("kubernetes", () -> cluster.flatMap(ClusterWatcher::blindness));
         metrics.addDiscovery(SdConfig.KEY, entry -> discovery(SdConfig.read(entry)));
         if (watchesPods) {
             host.usePods(pods);

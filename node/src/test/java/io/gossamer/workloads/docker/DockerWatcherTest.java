@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.os.Cgroups;
+import io.gossamer.host.resources.BlindSources;
 import io.gossamer.proto.Change;
+import io.gossamer.proto.HostCondition;
 import io.gossamer.time.ManualClock;
 import io.gossamer.workloads.docker.helper.HelperFiles;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,5 +203,33 @@ class DockerWatcherTest {
         assertThat(watcher.problems())
                 .containsExactly(
                         "The container web on h1 is not watched: the engine has not answered. Try `docker inspect`.");
+    }
+
+    @Test
+    void blindnessIsWarnedOfUnlessTheEngineWasStoppedOnPurpose() throws Exception {
+        GossamerConfig config = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+        BlindSources sources = new BlindSources("h1");
+        sources.add("docker", watcher::unplannedBlindness);
+        IntFunction<List<HostCondition>> after = seconds -> {
+            clock.advance(Duration.ofSeconds(seconds).toNanos());
+            watcher.check(config);
+            return sources.check(config, clock.monotonicNanos());
+        };
+        alertsWithin(10, container("web", "restarts: 0"));
+
+        assertThat(after.apply(60)).isEmpty();
+        assertThat(after.apply(290)).isEmpty();
+        assertThat(after.apply(10))
+                .singleElement()
+                .extracting(HostCondition::getSummary)
+                .asString()
+                .startsWith("h1 is not fully watched.")
+                .contains("the helper last reported", "gossamer-docker");
+
+        for (boolean planned : List.of(false, true)) {
+            Files.writeString(file, "{version: 1, problem: 'cannot read it', engineStopped: " + planned + "}");
+            Files.setLastModifiedTime(file, FileTime.fromMillis(clock.wallMillis()));
+            assertThat(after.apply(10)).hasSize(planned ? 0 : 1);
+        }
     }
 }

@@ -182,10 +182,15 @@ final class ContainerTable {
         }
     }
 
-    /** @param problem why the engine cannot be read, or empty */
-    void setProblem(String problem) {
-        changed |= !new Fields(root).text("problem").equals(problem);
+    /**
+     * @param problem why the engine cannot be read, or empty
+     * @param planned whether it was stopped on purpose
+     */
+    void setProblem(String problem, boolean planned) {
+        Fields known = new Fields(root);
+        changed |= !known.text("problem").equals(problem) || known.isTrue("engineStopped") != planned;
         root.addProperty("problem", problem);
+        root.addProperty("engineStopped", planned);
     }
 
     /** The engine closes its socket before it stops the containers. Those without a restart policy will not come back with it. */

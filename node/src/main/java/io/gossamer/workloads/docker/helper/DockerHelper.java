@@ -92,7 +92,7 @@ public final class DockerHelper {
                     table.markEngineStopped();
                 }
                 problem = now;
-                table.setProblem(problem);
+                table.setProblem(problem, e instanceof Engine.Unreachable unreachable && unreachable.planned);
                 table.save(System.currentTimeMillis());
                 Thread.sleep(RETRY_MILLIS);
             }
@@ -108,7 +108,7 @@ public final class DockerHelper {
             thread("events", () -> readEvents(stream, ended)).start();
             list(true);
             problem = "";
-            table.setProblem(problem);
+            table.setProblem(problem, false);
             long listedNanos = System.nanoTime();
             while (!ended.get() || !events.isEmpty()) {
                 // The daemon must know a container before it finds that one's log.

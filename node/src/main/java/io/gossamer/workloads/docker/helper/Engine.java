@@ -9,6 +9,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.BindException;
 import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -26,6 +27,9 @@ final class Engine {
     private static final long RECHECK_NANOS = 100_000_000;
 
     final Path socket;
+    /** Whether systemd has stopped the engine, as opposed to finding it failed. */
+    private volatile boolean inactive;
+
     private long runningNanos = System.nanoTime() - RECHECK_NANOS;
 
     Engine(Path socket) {
@@ -46,9 +50,11 @@ final class Engine {
     /** No connection to the engine could be made, so the failure concerns every container. */
     static final class Unreachable extends SocketException {
         private static final long serialVersionUID = 1;
+        final boolean planned;
 
-        Unreachable(String reason) {
+        Unreachable(String reason, boolean planned) {
             super(reason);
+            this.planned = planned;
         }
     }
 
@@ -81,7 +87,8 @@ final class Engine {
             requireRunning();
             return SocketChannel.open(UnixDomainSocketAddress.of(socket));
         } catch (SocketException e) {
-            throw new Unreachable(DockerHelper.reason(e));
+            // Java reports a denied connection as a BindException.
+            throw new Unreachable(DockerHelper.reason(e), inactive && !(e instanceof BindException));
         }
     }
 
@@ -98,6 +105,7 @@ final class Engine {
         try (InputStream output = query.getInputStream()) {
             boolean activates = readLine(output, HEADER_BYTES_MAX).equals("active\n");
             String state = readLine(output, HEADER_BYTES_MAX).strip();
+            inactive = List.of("deactivating", "inactive").contains(state);
             if (activates && !List.of("active", "reloading").contains(state)) {
                 throw new SocketException("docker.service is " + state);
             }

@@ -151,6 +151,11 @@ public final class ClusterWatcher implements AutoCloseable {
         return tracker.isCurrent() && clock.monotonicNanos() - startedNanos > SETTLING_NANOS;
     }
 
+    /** Why no workload is judged now. */
+    public Optional<String> blindness() {
+        return tracker.isCurrent() ? Optional.empty() : problems().stream().findFirst();
+    }
+
     public List<String> problems() {
         return required.stream()
                 .flatMap(feed -> feed.problem().stream())
