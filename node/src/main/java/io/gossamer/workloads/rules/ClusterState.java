@@ -132,6 +132,7 @@ public final class ClusterState {
                     .forEach(pod -> readyByLabels.merge(pod.labels(), pod.ready(), Boolean::logicalOr));
             readyByLabels.forEach((labels, ready) -> {
                 for (ClusterService service : index.selecting(workload.id.namespace(), labels)) {
+                    workload.hasService = true;
                     behindServices.merge(
                             Name.of(service),
                             workload.id,

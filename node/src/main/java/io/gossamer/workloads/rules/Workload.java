@@ -28,6 +28,9 @@ public final class Workload {
     /** One of its services that has no ready pod at all. */
     Optional<ClusterService> unserved = Optional.empty();
 
+    /** Whether a service selects it. */
+    boolean hasService;
+
     /** The node of one of its pods, or of the last that it had. */
     String lastNode = "";
 

@@ -221,9 +221,12 @@ record WorkloadRules(
         List<Pod> unready = workload.live()
                 .filter(pod -> !pod.ready() && !pod.node().isEmpty())
                 .toList();
+        // A single pod behind a service is missed when the service has no other. One without a controller may be
+        // somebody's command.
+        boolean soleWorker = workload.controller.isPresent() && !workload.hasService;
         if (workload.id.isJob()
                 || workload.unserved.isPresent()
-                || workload.desired() < 2
+                || workload.desired() < (soleWorker ? 1 : 2)
                 || 2 * unready.size() < workload.desired()
                 || 2 * workload.ready() > workload.desired()) {
             return Optional.empty();

@@ -381,4 +381,17 @@ class WorkloadRulesTest {
                 .isEqualTo(
                         "5400 dump has not finished the run that began at 12:00 UTC; earlier runs took up to 30 minutes");
     }
+
+    @Test
+    void theOnlyPodOfAWorkerWithoutAServiceMustBeReady() throws Exception {
+        selector = Map.of("app", "other");
+        Pod failing = pod(CART, false, "", container(0, NOW - 60_000, Optional.empty()));
+
+        assertThat(firstAlert(pod(CART, true, ""))).isEmpty();
+        assertThat(firstAlert(failing)).startsWith("300 shop/cart has 0 of 1 pods ready");
+        assertThat(firstAlert(pod(CART, false, "", container(0, NOW, Optional.empty()))))
+                .startsWith("900 shop/cart has 0 of 1 pods ready");
+        controlled = false;
+        assertThat(firstAlert(failing)).isEmpty();
+    }
 }
