@@ -25,6 +25,9 @@ record DockerContainer(String host, String id, Fields fields) {
     private static final long SERVER_MILLIS_MIN = Duration.ofMinutes(5).toMillis();
 
     WorkloadId workload() {
+        if (fields.has("tool")) {
+            return new WorkloadId(fields.message("project"), fields.text("tool"), fields.message("service"), host);
+        }
         // An image that Compose has built passes the labels of its project and service on to any container.
         if (fields.text("config-hash").isEmpty() || fields.text("service").isEmpty()) {
             return new WorkloadId(
@@ -44,17 +47,18 @@ record DockerContainer(String host, String id, Fields fields) {
 
     /** Whether somebody has said that it is meant to stay. */
     boolean isDeclared() {
-        return workload().kind().equals("Compose")
+        return fields.has("tool")
+                || workload().kind().equals("Compose")
                 || (!workload().isJob() && !List.of("", "no").contains(fields.text("restartPolicy")));
     }
 
-    /** The beginnings of its image's id and of its configuration's hash. */
+    /** The beginnings of its image's id and of its configuration's hash. A tool's replicas have no such hash, and share one revision. */
     String revision() {
         return String.format(
                 Locale.ROOT,
                 "%.7s-%.7s",
                 fields.text("imageId").replace("sha256:", ""),
-                fields.text("config-hash").isEmpty() ? id : fields.text("config-hash"));
+                fields.text("config-hash").isEmpty() && !fields.has("tool") ? id : fields.text("config-hash"));
     }
 
     static Map<String, String> labels(WorkloadId workload) {

@@ -206,7 +206,7 @@ public final class DockerModule implements NodeModule {
     public WorkloadsReply list(WorkloadsRequest request) {
         return watcher.filter(docker -> !docker.isRemoved())
                 .map(docker -> new WorkloadMapper(docker.tracker)
-                        .list(request).toBuilder().addAllNotes(docker.problems()))
+                        .list(request).toBuilder().addAllNotes(docker.notes()))
                 .orElseGet(() -> WorkloadsReply.newBuilder()
                         .addAllNotes(
                                 watchesHost() && Files.exists(Path.of(HelperFiles.DEFAULT_SOCKET))

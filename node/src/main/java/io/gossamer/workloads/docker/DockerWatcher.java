@@ -60,6 +60,7 @@ final class DockerWatcher {
     private volatile Set<String> leftOut = Set.of();
     private volatile String blindness = "";
     private volatile boolean engineStopped;
+    private volatile long swarmTasks;
     private volatile List<String> uninspected = List.of();
     private volatile List<String> gaps = List.of();
 
@@ -133,6 +134,11 @@ final class DockerWatcher {
                         || !each.fields().text("logProblem").isEmpty())
                 .map(each -> each.id().substring(0, 12))
                 .collect(Collectors.toSet());
+        swarmTasks = listed.stream()
+                .filter(each -> each.fields().isTrue("swarm")
+                        && each.fields().text("status").equals("running")
+                        && !each.fields().has("removedMillis"))
+                .count();
         List<DockerContainer> containers = listed.stream()
                 .filter(each -> !each.fields().isTrue("orchestrated"))
                 .toList();
@@ -246,6 +252,17 @@ final class DockerWatcher {
         return blindness.isEmpty()
                 ? uninspected.stream().findFirst()
                 : engineStopped ? Optional.empty() : problems().stream().findFirst();
+    }
+
+    /** What a list of the workloads lacks. */
+    List<String> notes() {
+        return Stream.concat(
+                        problems().stream(),
+                        Stream.of(swarmTasks)
+                                .filter(count -> count > 0)
+                                .map(count -> "Swarm's tasks are left out, and raise no workload alert. " + host
+                                        + " runs " + count + "."))
+                .toList();
     }
 
     List<String> problems() {

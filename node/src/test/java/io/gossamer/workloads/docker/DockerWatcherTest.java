@@ -232,4 +232,25 @@ class DockerWatcherTest {
             assertThat(after.apply(10)).hasSize(planned ? 0 : 1);
         }
     }
+
+    @Test
+    void aKamalDeployIsAChangeOfOneWorkload() throws Exception {
+        String kamal = "tool: Kamal, config-hash: '', project: blog, service: web, ";
+        String old = container("web1", kamal + "status: exited, exitMillis: NOW, exitPlanned: true");
+        String next = kamal + "image: 'blog:b', imageId: i2, createdMillis: 2";
+        alertsWithin(10, container("web1", kamal + "image: 'blog:a'"));
+
+        assertThat(alertsWithin(400, old, container("web2", next))).isEmpty();
+        assertThat(changes).map(Change::getSummary).containsExactly("blog/web on h1 was recreated with blog:b");
+        assertThat(alertsWithin(60, old, container("web2", next + ", status: paused")))
+                .containsExactly("blog/web on h1 is paused");
+    }
+
+    @Test
+    void theListSaysThatSwarmsTasksAreLeftOut() throws Exception {
+        alertsWithin(10, container("web", "orchestrated: true, swarm: true"));
+
+        assertThat(watcher.notes()).singleElement().asString().startsWith("Swarm's tasks are left out");
+        assertThat(watcher.problems()).isEmpty();
+    }
 }

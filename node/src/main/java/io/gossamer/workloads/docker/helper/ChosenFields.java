@@ -23,13 +23,21 @@ final class ChosenFields {
         Fields host = container.at("HostConfig");
         Fields state = container.at("State");
         JsonObject chosen = new JsonObject();
-        chosen.addProperty("name", container.text("Name").replace("/", ""));
+        String name = container.text("Name").replace("/", "");
+        chosen.addProperty("name", name);
         for (String label : List.of("project", "service", "oneoff", "config-hash", "depends_on")) {
             chosen.addProperty(label, config.text("Labels", COMPOSE + label));
         }
-        chosen.addProperty(
-                "orchestrated",
-                config.has("Labels", "com.docker.swarm.task.id") || config.has("Labels", "io.kubernetes.pod.uid"));
+        if (!config.has("Labels", COMPOSE + "config-hash")) {
+            DeployTool.of(name, config.at("Labels")).ifPresent(tool -> {
+                chosen.addProperty("tool", tool.name());
+                chosen.addProperty("project", tool.project());
+                chosen.addProperty("service", tool.service());
+            });
+        }
+        boolean swarm = config.has("Labels", "com.docker.swarm.task.id");
+        chosen.addProperty("swarm", swarm);
+        chosen.addProperty("orchestrated", swarm || config.has("Labels", "io.kubernetes.pod.uid"));
         chosen.addProperty("image", config.text("Image"));
         chosen.addProperty("imageId", container.text("Image"));
         chosen.addProperty("command", program(container));
