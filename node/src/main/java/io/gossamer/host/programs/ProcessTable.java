@@ -218,9 +218,20 @@ final class ProcessTable {
             process.published = process.command.equals(DockerPorts.PROXY)
                     ? DockerPorts.ofProxy(proc.text(process.pid + "/cmdline"))
                     : Optional.empty();
-            process.foreign = arguments.contains(TRAINER_OPTION)
+            process.foreign = (arguments.contains(TRAINER_OPTION) && isTrusted(process))
                     || (!hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup));
         }
+    }
+
+    /** Anybody can pass an option, so only this daemon's user and the host's root may hide a process with one. */
+    private boolean isTrusted(ProcessEntry process) {
+        if (process.uid != 0) {
+            return ProcFiles.numberAfter(proc.text("self/status"), "Uid:").orElse(0) == process.uid;
+        }
+        return process.scope.container().isEmpty()
+                || process.scope
+                        .container()
+                        .equals(scope(proc.text("self/cgroup")).container());
     }
 
     /** The processes of a paused container only look asleep. */

@@ -101,6 +101,7 @@ class SocketSamplerTest {
 
     @Test
     void theWriterOfTheClassArchiveIsNoProgram() throws IOException {
+        host.write("self/status", "Uid:\t100\t100\n");
         host.server(100, "java", 100, 43_519);
         host.write("100/cmdline", "java\0-Dgossamer.trainer\0-Xmx512m\0");
         host.server(200, "nginx", 200, 80);
@@ -110,6 +111,21 @@ class SocketSamplerTest {
                 .map(SocketSample.Instance::getName)
                 .contains("nginx")
                 .doesNotContain("java");
+    }
+
+    @Test
+    void nobodyElseHidesBehindThatWritersOption() throws IOException {
+        host.write("self/status", "Uid:\t100\t100\n");
+        host.server(200, "java", 200, 8080);
+        host.process(300, "node", 0, "/docker/" + "a".repeat(64));
+        host.listen(300, 0, 3000);
+        host.write("200/cmdline", "java\0-Dgossamer.trainer\0");
+        host.write("300/cmdline", "node\0-Dgossamer.trainer\0");
+        host.pass(20);
+
+        assertThat(sample(host.sampler(Pods.NONE, limits), 0, 1, 0).getInstancesList())
+                .map(SocketSample.Instance::getName)
+                .contains("java", "node");
     }
 
     @Test
