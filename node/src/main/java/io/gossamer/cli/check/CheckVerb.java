@@ -4,6 +4,7 @@ import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.client.StartAdvice;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.OutputOptions;
 import io.gossamer.cli.command.Terminal;
@@ -157,7 +158,8 @@ public final class CheckVerb extends Verb {
                 results.add(CheckResult.warn("daemon", "access refused", none.getMessage()));
                 return Optional.empty();
             }
-            results.add(CheckResult.warn("daemon", "not running on this host", "start one with `gossamer agent`"));
+            results.add(CheckResult.warn(
+                    "daemon", "not running on this host", StartAdvice.or("start one with `gossamer agent`")));
             return Optional.empty();
         }
     }

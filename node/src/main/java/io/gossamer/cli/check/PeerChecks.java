@@ -2,6 +2,7 @@ package io.gossamer.cli.check;
 
 import io.gossamer.cli.client.ClientCredentials;
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.client.StartAdvice;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Units;
@@ -215,7 +216,7 @@ final class PeerChecks {
             results.add(CheckResult.warn(
                     "back",
                     "cannot check the reverse direction without a local daemon",
-                    "start one: gossamer agent --join " + peer.host()));
+                    StartAdvice.or("start one: gossamer agent --join " + peer.host())));
             return;
         }
         String us = own.get().getNode().getId();

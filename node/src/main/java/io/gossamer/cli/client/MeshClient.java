@@ -230,7 +230,7 @@ public final class MeshClient implements AutoCloseable {
             return "the name " + endpoint.host() + " does not resolve: check it, or give --at an address";
         }
         String remedy = Loopback.is(endpoint.host())
-                ? "start one with `gossamer agent`, or name another with --at HOST[:PORT]"
+                ? StartAdvice.or("start one with `gossamer agent`") + ", or name another with --at HOST[:PORT]"
                 : "check that a daemon is running there and that the port is open (`gossamer check " + endpoint.host()
                         + "`)";
         return "no daemon answers at " + endpoint + ": " + remedy;
