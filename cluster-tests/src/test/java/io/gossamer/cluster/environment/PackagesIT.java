@@ -154,6 +154,22 @@ class PackagesIT {
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /etc/gossamer");
     }
 
+    @Test
+    void aTarballsUnitGivesWayToThePackagesUnlessItWasEdited() throws Exception {
+        needPackages();
+        Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
+        String units = "cd /etc/systemd/system; ";
+        asRoot(units + "cp \"$CHECKOUT\"/config/*.service .; echo Alias=helper.service >>gossamer-docker.service");
+
+        installDeb();
+
+        assertThat(asRoot(units + "grep ^ExecStart= gossamer*.service").strip())
+                .isEqualTo("ExecStart=/usr/bin/gossamer docker-helper");
+        assertThat(asUser("gossamer status --at 127.0.0.1:" + FreePorts.block() + " 2>&1 || true"))
+                .contains("sudo gossamer init --service");
+        asRoot(units + "dpkg --no-triggers --purge gossamer; cmp gossamer.service \"$CHECKOUT\"/config/gossamer.service");
+    }
+
     private void installDeb() throws IOException {
         asRoot("cp '" + Packages.DEB.in(ClusterTest.checkout())
                 + "' /mnt; dpkg --no-triggers --install /mnt/*.deb </dev/null");

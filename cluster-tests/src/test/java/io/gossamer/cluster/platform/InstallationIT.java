@@ -109,6 +109,8 @@ class InstallationIT {
 
         assertThat(host.sh("apt-get install -y ./*.deb; rm -r /opt/gossamer*"))
                 .contains("now starts /usr/bin/gossamer");
+        assertThat(host.sh("systemctl is-enabled gossamer; systemctl show -P FragmentPath gossamer"))
+                .isEqualTo("enabled\n/lib/systemd/system/gossamer.service");
         awaitRecordFrom(PACKAGED);
 
         Uninstall.stopAndClean(host, false);
