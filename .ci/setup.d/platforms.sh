@@ -3,5 +3,5 @@
 apt_install debootstrap openssl runc
 if [ "$(id -u)" = 0 ] && [ -d /sys/fs/cgroup/unified ]; then
     cluster-tests/platforms/prepare >/dev/null
-    cluster-tests/platforms/prepare docker >/dev/null
+    cluster-tests/platforms/prepare docker-current >/dev/null
 fi

@@ -9,7 +9,16 @@ import java.util.stream.Stream;
 public record DockerHost(SystemdHost system) implements AutoCloseable {
     /** Boots a new host as 10.77.0.{@code number}, named after its directory. */
     public static DockerHost boot(Path checkout, Path directory, int number) throws IOException {
-        Path cache = SystemdHost.lastPath(SystemdHost.run(checkout + "/cluster-tests/platforms/prepare", "docker"));
+        return boot("docker", checkout, directory, number);
+    }
+
+    /** The same with Debian 13's engine instead of Debian 12's. */
+    public static DockerHost bootCurrent(Path checkout, Path directory, int number) throws IOException {
+        return boot("docker-current", checkout, directory, number);
+    }
+
+    private static DockerHost boot(String platform, Path checkout, Path directory, int number) throws IOException {
+        Path cache = SystemdHost.lastPath(SystemdHost.run(checkout + "/cluster-tests/platforms/prepare", platform));
         DockerHost host = new DockerHost(new SystemdHost(checkout, directory));
         host.control("clone", cache.resolve("template").toString());
         host.control("up", String.valueOf(number));

@@ -59,7 +59,7 @@ class DockerIT {
     void faultsPageByNameAndNoRestartLosesOrRepeatsALine(@TempDir Path work) throws IOException {
         Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
         Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
-        try (DockerHost docker = DockerHost.boot(ClusterTest.checkout(), work.resolve("web-1"), 1)) {
+        try (DockerHost docker = DockerHost.bootCurrent(ClusterTest.checkout(), work.resolve("web-1"), 1)) {
             host = docker.system();
             docker.composeUp("shop", PROJECT);
             try {
