@@ -47,6 +47,7 @@ class DockerIT {
               journald: {<<: *writer, logging: {driver: journald}}
               tty: {<<: *writer, tty: true}
               db: {<<: *base, command: httpd -f -p 5000, ports: ["5001:5000"], mem_limit: 64m, environment: {KEY: hunter2}}
+              feed: *base
               mail: {<<: *base, restart: "no"}
               web: {<<: *base, command: httpd -f -p 80, environment: {RELEASE: "${RELEASE:-1}"}}
               cart: {<<: *base, mem_limit: 32m, command: "sh -c 'until [ -e /hog ]; do sleep 1; done; echo loading; exec dd if=/dev/zero of=/dev/null bs=99M'"}
@@ -65,6 +66,7 @@ class DockerIT {
             try {
                 install();
                 restartAndRedeploy();
+                truncateALog();
                 breakThree();
                 compareLogs();
                 checkTheDaemonsAccess();
@@ -118,6 +120,17 @@ class DockerIT {
         host.await(WAIT_SECONDS, api("changes"), "shop/web on web-1 was recreated with a new configuration");
     }
 
+    /** As logrotate's {@code copytruncate} does. */
+    private void truncateALog() throws IOException {
+        String logs = api("logs?limit=1000&service=shop/feed");
+        host.sh("docker exec shop-feed-1 sh -c 'seq 500 >/proc/1/fd/1; echo before the cut >/proc/1/fd/1'");
+        host.await(WAIT_SECONDS, logs, "before the cut");
+        host.sh("""
+                truncate -s0 "$(docker inspect -f '{{.LogPath}}' shop-feed-1)"
+                docker exec shop-feed-1 sh -c 'echo after the cut >/proc/1/fd/1'
+                """);
+    }
+
     private void breakThree() throws IOException {
         host.sh(
                 "docker pause shop-db-1; docker exec shop-api-1 sh -c 'echo queue is full >/sick'; docker exec -d shop-cart-1 touch /hog");
@@ -133,6 +146,9 @@ class DockerIT {
     }
 
     private void compareLogs() throws IOException {
+        assertThat(host.await(WAIT_SECONDS, api("logs?limit=1000&service=shop/feed"), "after the cut"))
+                .containsOnlyOnce("before the cut")
+                .containsOnlyOnce("after the cut");
         int total = 0;
         for (String writer : WRITERS) {
             int written = Integer.parseInt(host.sh("docker exec shop-" + writer + "-1 cat /n"));

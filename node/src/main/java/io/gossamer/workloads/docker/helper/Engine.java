@@ -13,12 +13,16 @@ import java.net.BindException;
 import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Reads from the Docker Engine API. It names no API version, because no single one suits both old and new engines. Thread-safe. */
 final class Engine {
@@ -60,7 +64,38 @@ final class Engine {
 
     /** The body of a reply as it arrives. With HTTP/1.0 it has no chunks, and ends with the connection. */
     InputStream open(String path) throws IOException {
+        return request(connect(), path);
+    }
+
+    /** The same, but throws {@link ClosedChannelException} unless the body begins or ends in time. */
+    InputStream open(String path, long millis) throws IOException {
         SocketChannel channel = connect();
+        AtomicBoolean decided = new AtomicBoolean();
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> {
+                    if (!decided.getAndSet(true)) {
+                        abandon(channel);
+                    }
+                });
+        InputStream in = request(channel, path);
+        in.mark(1);
+        in.read();
+        in.reset();
+        if (decided.getAndSet(true)) {
+            throw new ClosedChannelException();
+        }
+        return in;
+    }
+
+    private static void abandon(SocketChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            DockerHelper.warn("Failed to end a request to the engine: " + e);
+        }
+    }
+
+    private static InputStream request(SocketChannel channel, String path) throws IOException {
         try {
             channel.write(UTF_8.encode("GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n"));
             InputStream in = new BufferedInputStream(Channels.newInputStream(channel), 4096);

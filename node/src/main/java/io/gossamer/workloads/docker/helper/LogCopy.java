@@ -1,36 +1,81 @@
 package io.gossamer.workloads.docker.helper;
 
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** Copies one container's log from the engine to its spool, until the container or the engine stops. */
-record LogCopy(Engine engine, String id, boolean tty, Path directory, Instant earliest) {
+/**
+ * Copies one container's log from the engine to its spool. Once a log's file has been truncated from outside, Docker 23 and later send no more
+ * lines to a follower, and never answer a request for the last lines. They can still read the file from its start.
+ */
+final class LogCopy {
     /** To find a time, the engine reads a log from its start, and by default logs are never rotated. So its last lines are tried first. */
     private static final int TAIL_LINES = 500;
+
+    private static final long TAIL_MILLIS = 3_000;
 
     /** One stream's records may be stored this long after later ones of the other. */
     private static final int OVERLAP_SECONDS = 2;
 
-    /** @param young whether the container is so new that its log is short */
-    void run(boolean follow, boolean young) throws IOException {
-        String request = "/containers/" + id + "/logs?stdout=1&stderr=1&timestamps=1&follow=" + follow;
+    private final Engine engine;
+    private final String request;
+    private final boolean tty;
+    private final Path directory;
+    private final Instant earliest;
+
+    /** The time of the record that arrived last, or empty. */
+    private volatile String lastTime = "";
+
+    private volatile long lastNanos = System.nanoTime();
+
+    LogCopy(Engine engine, String id, boolean tty, Path directory, Instant earliest) {
+        this.engine = engine;
+        this.tty = tty;
+        this.directory = directory;
+        this.earliest = earliest;
+        request = "/containers/" + id + "/logs?stdout=1&stderr=1&timestamps=1";
+    }
+
+    /**
+     * @param follow whether to go on until the container or the engine stops, or this thread is interrupted
+     * @param fromStart whether the log is so new that it is short, or has been truncated
+     */
+    void run(boolean follow, boolean fromStart) throws IOException {
+        String lines = request + "&follow=" + follow;
         try (LogSpool spool = new LogSpool(directory, earliest)) {
             Instant since = spool.latest().minusSeconds(OVERLAP_SECONDS);
-            if (young || !copy(request + "&tail=" + TAIL_LINES, since, spool)) {
-                copy(request + "&since=" + since.getEpochSecond(), Instant.MAX, spool);
+            if (fromStart || !copyTail(lines, since, spool)) {
+                copy(new LogFrames(engine.open(lines + "&since=" + since.getEpochSecond()), tty), Instant.MAX, spool);
             }
         }
     }
 
+    private boolean copyTail(String lines, Instant reach, LogSpool spool) throws IOException {
+        try {
+            return copy(tail(lines, TAIL_LINES), reach, spool);
+        } catch (ClosedByInterruptException stopped) {
+            throw stopped;
+        } catch (ClosedChannelException emptyOrTruncated) {
+            return false;
+        }
+    }
+
+    private LogFrames tail(String lines, int count) throws IOException {
+        return new LogFrames(engine.open(lines + "&tail=" + count, TAIL_MILLIS), tty);
+    }
+
     /** Returns false, and copies nothing, unless the reply reaches back to the given time. */
-    private boolean copy(String request, Instant reach, LogSpool spool) throws IOException {
-        try (LogFrames frames = new LogFrames(engine.open(request), tty)) {
+    private boolean copy(LogFrames frames, Instant reach, LogSpool spool) throws IOException {
+        try (frames) {
             LogFrames.Frame frame = frames.next();
             if (frame != null && Instant.parse(frame.time()).isAfter(reach)) {
                 return false;
             }
             for (LogFrames.Frame previous = null; frame != null; previous = frame, frame = frames.next()) {
+                lastTime = frame.time();
+                lastNanos = System.nanoTime();
                 // When it rotates a log, the engine may send a record twice, with the same nanosecond.
                 if (frame.partial() || !frame.equals(previous)) {
                     spool.add(frame);
@@ -39,6 +84,26 @@ record LogCopy(Engine engine, String id, boolean tty, Path directory, Instant ea
                     spool.flush();
                 }
             }
+            return true;
+        }
+    }
+
+    /** Any thread. */
+    long quietMillis() {
+        return (System.nanoTime() - lastNanos) / 1_000_000;
+    }
+
+    /** Whether the engine cannot find the log's last line, or has kept it from this copy. Any thread; blocks. */
+    boolean isStalled() throws IOException {
+        try (LogFrames frames = tail(request, 1)) {
+            LogFrames.Frame last = frames.next();
+            if (last == null) {
+                return false;
+            }
+            Instant written = Instant.parse(last.time());
+            return written.isAfter(lastTime.isEmpty() ? earliest : Instant.parse(lastTime))
+                    && written.plusMillis(TAIL_MILLIS).isBefore(Instant.now());
+        } catch (ClosedChannelException unanswered) {
             return true;
         }
     }

@@ -4,6 +4,7 @@ import io.gossamer.workloads.model.Fields;
 import java.io.File;
 import java.io.IOException;
 import java.net.SocketException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /** Runs a {@link LogCopy} for each container that may have new lines, and keeps the spools within their limit. For one thread. */
@@ -27,6 +30,19 @@ final class LogRelay {
     /** The engine may end a stream at once while a container is stopping. */
     private static final long PAUSE_MILLIS = 500;
 
+    /** How often a quiet log is checked for a truncation. */
+    private static final long CHECK_MILLIS = 15_000;
+
+    /** A truncated log is read again and again for this long, and then the engine may have recovered by rotating it. */
+    private static final long POLLED_MILLIS = 600_000;
+
+    private static final long POLL_MILLIS = 2_000;
+
+    /** Each poll makes the engine read the whole file, so the pause after it is this many times as long. */
+    private static final int POLL_PAUSE_FACTOR = 10;
+
+    private record Follower(LogCopy copy, Thread thread) {}
+
     /** Its thread sets the fields, and clears {@code active} last. */
     private static final class Progress {
         volatile boolean active;
@@ -34,12 +50,18 @@ final class LogRelay {
         volatile long retryMillis;
         /** The exit up to which the log has been copied in full. */
         volatile long copiedExitMillis;
+        /** Present while a log is followed that the engine keeps in a file. */
+        volatile Optional<Follower> follower = Optional.empty();
+
+        volatile long polledUntilMillis;
     }
 
     private final Engine engine;
     private final Path logs;
     private final Runnable wake;
     private final Map<String, Progress> byId = new HashMap<>();
+    private final AtomicBoolean checking = new AtomicBoolean();
+    private long checkedMillis;
 
     /** @param wake asks for another {@link #update} */
     LogRelay(Engine engine, Path logs, Runnable wake) {
@@ -71,29 +93,64 @@ final class LogRelay {
                         container.isTrue("tty"),
                         logs.resolve(id),
                         Instant.ofEpochMilli(table.installedMillis()));
-                boolean young = nowMillis - container.number("createdMillis") < YOUNG_MILLIS;
+                boolean polled = nowMillis < progress.polledUntilMillis;
+                boolean fromStart = polled || nowMillis - container.number("createdMillis") < YOUNG_MILLIS;
+                Thread thread = DockerHelper.thread("logs", () -> {
+                    long pauseMillis = run(copy, running && !polled, fromStart, running ? 0 : exitMillis, progress);
+                    finish(progress, running && polled ? pauseMillis : PAUSE_MILLIS);
+                });
                 progress.active = true;
                 progress.problem = "";
-                DockerHelper.thread("logs", () -> run(copy, running, young, exitMillis, progress))
-                        .start();
+                progress.follower = Optional.of(new Follower(copy, thread))
+                        .filter(each ->
+                                running && !polled && List.of("json-file", "local").contains(container.text("logDriver")));
+                thread.start();
             }
+        }
+        if (Math.abs(nowMillis - checkedMillis) >= CHECK_MILLIS && !checking.getAndSet(true)) {
+            checkedMillis = nowMillis;
+            List<Progress> all = List.copyOf(byId.values());
+            DockerHelper.thread("log check", () -> {
+                        all.forEach(LogRelay::pollIfStalled);
+                        checking.set(false);
+                    })
+                    .start();
         }
     }
 
-    private void run(LogCopy copy, boolean running, boolean young, long exitMillis, Progress progress) {
+    /** Returns how long to wait before a next poll. */
+    private static long run(LogCopy copy, boolean follow, boolean fromStart, long exitMillis, Progress progress) {
+        long startNanos = System.nanoTime();
         try {
-            copy.run(running, young);
-            progress.copiedExitMillis = running ? 0 : exitMillis;
-        } catch (SocketException engineStopped) {
+            copy.run(follow, fromStart);
+            progress.copiedExitMillis = exitMillis;
+        } catch (SocketException | ClosedByInterruptException stopped) {
             progress.copiedExitMillis = 0;
         } catch (IOException | RuntimeException e) {
             progress.problem = DockerHelper.reason(e);
             progress.retryMillis = System.currentTimeMillis() + RETRY_MILLIS;
-        } finally {
-            LockSupport.parkNanos(PAUSE_MILLIS * 1_000_000);
-            progress.active = false;
-            wake.run();
         }
+        return Math.max(POLL_MILLIS, POLL_PAUSE_FACTOR * (System.nanoTime() - startNanos) / 1_000_000);
+    }
+
+    private void finish(Progress progress, long pauseMillis) {
+        progress.follower = Optional.empty();
+        LockSupport.parkNanos(pauseMillis * 1_000_000);
+        progress.active = false;
+        wake.run();
+    }
+
+    private static void pollIfStalled(Progress progress) {
+        progress.follower.filter(each -> each.copy().quietMillis() >= POLL_MILLIS).ifPresent(follower -> {
+            try {
+                if (follower.copy().isStalled() && follower.copy().quietMillis() >= POLL_MILLIS) {
+                    progress.polledUntilMillis = System.currentTimeMillis() + POLLED_MILLIS;
+                    follower.thread().interrupt();
+                }
+            } catch (IOException | RuntimeException e) {
+                // If the container or the engine is gone, the follower ends by itself. Otherwise the next check tries again.
+            }
+        });
     }
 
     /** Deletes the spools of forgotten containers, and then the oldest segments of the longest spools, so that a flood costs no other container a line. */
