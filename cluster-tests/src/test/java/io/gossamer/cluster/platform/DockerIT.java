@@ -69,6 +69,7 @@ class DockerIT {
                 truncateALog();
                 breakThree();
                 compareLogs();
+                awaitNoCopies();
                 checkTheDaemonsAccess();
                 stopTheHelper();
             } finally {
@@ -173,6 +174,14 @@ class DockerIT {
                 .results()
                 .map(match -> Integer.valueOf(match.group(1)))
                 .toList();
+    }
+
+    /** Of running, stopped and truncated logs alike. */
+    private void awaitNoCopies() {
+        host.await(
+                WAIT_SECONDS,
+                "grep -rlE 'line [0-9]|the cut' /var/lib/gossamer-docker/logs || echo none left",
+                "none left");
     }
 
     private void checkTheDaemonsAccess() throws IOException {

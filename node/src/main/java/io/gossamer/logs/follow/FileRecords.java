@@ -43,9 +43,11 @@ final class FileRecords {
         this.node = node;
         this.programs = programs;
         splitter = source.splitter(hostZone);
-        attributes.add(Attributes.of(LogAttributes.FILE, path));
         container = programs.pods.writerOf(path);
         container.ifPresent(writer -> attributes.addAll(writer.attributes()));
+        if (Attributes.find(attributes, LogAttributes.FILE) == null) {
+            attributes.add(0, Attributes.of(LogAttributes.FILE, path));
+        }
         String site = source.isDiscovered() ? AccessLogs.siteOf(path) : "";
         String given = site.isEmpty() ? source.service() : site;
         service = !given.isEmpty()

@@ -5,6 +5,7 @@ import io.gossamer.inventory.Pods;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.internal.LogSelection;
+import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.workloads.docker.helper.HelperFiles;
 import io.gossamer.workloads.local.Conventions;
 import io.gossamer.workloads.model.Container;
@@ -55,11 +56,14 @@ final class DockerConventions implements Conventions {
 
     @Override
     public Optional<LogFile> logFile(String path) {
-        return idIn(path)
-                .map(id -> new LogFile(
-                        id,
-                        new Pods.LogWriter(id.substring(0, 12), "", List.of(Attributes.of("container.id", id))),
-                        List.of()));
+        return idIn(path).map(id -> {
+            // One name for all segments, which would otherwise each be a stream.
+            KeyValue file = Attributes.of(LogAttributes.FILE, prefix + id + "/*.log");
+            return new LogFile(
+                    id,
+                    new Pods.LogWriter(id.substring(0, 12), "", List.of(file, Attributes.of("container.id", id))),
+                    List.of(file));
+        });
     }
 
     @Override

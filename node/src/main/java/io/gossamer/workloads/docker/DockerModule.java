@@ -32,6 +32,7 @@ import io.gossamer.workloads.local.PodEnricher;
 import io.gossamer.workloads.local.WorkloadSource;
 import io.gossamer.workloads.rules.Troubles;
 import io.gossamer.workloads.rules.WorkloadMapper;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,9 +40,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Judges this host's containers, and reports their trouble to the leader. Without the helper's directory it starts no thread, and only takes reports. */
 public final class DockerModule implements NodeModule {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerModule.class);
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final long REPORT_NANOS = Duration.ofSeconds(20).toNanos();
 
@@ -57,7 +61,7 @@ public final class DockerModule implements NodeModule {
     private final TelemetryModule telemetry;
     private final DockerReports reports;
     private final Optional<DockerWatcher> watcher;
-    private final Optional<LostLogs> lostLogs;
+    private final StoredLogs storedLogs;
     private final RelayedQuery<WorkloadReport, Empty> toLeader;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(Niceness.threads("gossamer-docker"));
@@ -94,8 +98,7 @@ public final class DockerModule implements NodeModule {
             host.usePods(docker.pods);
             host.warnIfBlind("docker", docker::unplannedBlindness);
         });
-        lostLogs = watcher.filter(docker -> config.logs())
-                .map(docker -> new LostLogs(new HelperFiles(config.directory()), this::logPositions));
+        storedLogs = new StoredLogs(new HelperFiles(config.directory()), this::logPositions);
         heardNanos = context.clock().monotonicNanos();
         seenNanos = heardNanos - UNSEEN_NANOS;
     }
@@ -130,8 +133,8 @@ public final class DockerModule implements NodeModule {
             telemetry.hostLogs().subscribe(docker.pods::addLogs);
             telemetry.deletedLogs().subscribe(docker.pods::forgetLogs);
             registry.addProblems(docker::problems);
-            registry.addProblems(
-                    () -> lostLogs.flatMap(LostLogs::problem).stream().toList());
+            registry.addProblems(() -> docker.lostLogs.problem(context.clock().wallMillis()).stream()
+                    .toList());
             registry.addProblems(
                     () -> isHeard()
                             ? List.of()
@@ -151,9 +154,7 @@ public final class DockerModule implements NodeModule {
 
     private void check(DockerWatcher docker) {
         WorkloadReport report = docker.check(context.config());
-        lostLogs.ifPresent(logs -> logs.check(
-                id -> docker.pods.find(id).map(Pods.Identity::name).orElse(id),
-                context.clock().wallMillis()));
+        confirmLogs();
         long now = context.clock().monotonicNanos();
         seenNanos = docker.tracker.isCurrent() ? now : seenNanos;
         docker.pods.setWatched(isHeard() && now - seenNanos < UNSEEN_NANOS);
@@ -178,6 +179,14 @@ public final class DockerModule implements NodeModule {
                             heardNanos = now;
                         }
                     });
+        }
+    }
+
+    private void confirmLogs() {
+        try {
+            storedLogs.confirm(context.config().section(DockerConfig.SECTION).logs() && telemetry.isEnabled());
+        } catch (IOException e) {
+            LOG.debug("Failed to confirm stored logs to the Docker helper; retrying in 2 s", e);
         }
     }
 
@@ -218,5 +227,10 @@ public final class DockerModule implements NodeModule {
     @Override
     public void close() {
         thread.shutdownNow();
+        try {
+            storedLogs.close();
+        } catch (IOException e) {
+            LOG.debug("Failed to close the Docker helper's file of receipts", e);
+        }
     }
 }

@@ -48,6 +48,7 @@ final class DockerWatcher {
     final LocalPods pods;
     final ContainerUsage usage;
     final WorkloadTracker tracker;
+    final LostLogs lostLogs = new LostLogs();
 
     private final String host;
     private final Clock clock;
@@ -163,6 +164,7 @@ final class DockerWatcher {
             ContainerEdits.between(before.at("containers", each.id()), each.fields())
                     .forEach(edit -> tracker.recordEdit(each.workload(), edit));
         }
+        lostLogs.update(before.at("containers"), state.at("containers"));
         uninspected = state.names("containers").stream()
                 .filter(id -> state.has("containers", id, "inspectProblem") && !removed.containsKey(id))
                 .limit(5)

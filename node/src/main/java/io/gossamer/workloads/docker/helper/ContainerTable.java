@@ -170,6 +170,12 @@ final class ContainerTable {
         }
     }
 
+    /** Notes that a part of its log was deleted before the daemon had stored it. */
+    void addLoss(String id, long bytes, long nowMillis) {
+        entry(id).addProperty("lostBytes", get(id).number("lostBytes") + bytes);
+        entry(id).addProperty("lostMillis", nowMillis);
+    }
+
     /** Says why its fields are out of date, until the next {@link #update}. */
     void setInspectProblem(String id, String problem) {
         entry(id).addProperty("inspectProblem", problem);

@@ -39,6 +39,7 @@ public final class DockerHelper {
     /** Some changes, such as a start that fails, have no event. */
     private static final long LIST_NANOS = 30_000_000_000L;
 
+    private static final long DROP_NANOS = 5_000_000_000L;
     private static final long RETRY_MILLIS = 2_000;
 
     private final Engine engine;
@@ -50,6 +51,7 @@ public final class DockerHelper {
     private final BlockingQueue<Fields> events = new ArrayBlockingQueue<>(256);
 
     private String problem = "";
+    private long droppedNanos = System.nanoTime();
 
     DockerHelper(Engine engine, HelperFiles files) {
         this.engine = engine;
@@ -94,6 +96,7 @@ public final class DockerHelper {
                 problem = now;
                 table.setProblem(problem, e instanceof Engine.Unreachable unreachable && unreachable.planned);
                 table.save(System.currentTimeMillis());
+                dropStoredLogs();
                 Thread.sleep(RETRY_MILLIS);
             }
         }
@@ -114,6 +117,7 @@ public final class DockerHelper {
                 // The daemon must know a container before it finds that one's log.
                 table.save(System.currentTimeMillis());
                 logs.update(table, System.currentTimeMillis());
+                dropStoredLogs();
                 applyEvents();
                 inspector.applyLateReplies();
                 if (System.nanoTime() - listedNanos >= LIST_NANOS) {
@@ -123,6 +127,14 @@ public final class DockerHelper {
             }
         }
         throw new SocketException("the engine has stopped");
+    }
+
+    private void dropStoredLogs() throws IOException {
+        if (System.nanoTime() - droppedNanos >= DROP_NANOS) {
+            droppedNanos = System.nanoTime();
+            Receipts.deleteStored(files);
+            logs.finishOldSegments(table, System.currentTimeMillis());
+        }
     }
 
     private void readEvents(InputStream stream, AtomicBoolean ended) {
@@ -191,7 +203,8 @@ public final class DockerHelper {
             }
         }
         table.expire(ids.size() - kept.size(), now);
-        LogRelay.trim(files.logs(), Set.copyOf(table.ids()), HelperFiles.BACKLOG_BYTES_MAX);
+        Receipts.deleteStored(files);
+        LogRelay.trim(files.logs(), Set.copyOf(table.ids()), HelperFiles.BACKLOG_BYTES_MAX, (id, bytes) -> table.addLoss(id, bytes, now));
     }
 
     static Thread thread(String name, Runnable work) {

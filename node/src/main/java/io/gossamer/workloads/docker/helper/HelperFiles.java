@@ -1,9 +1,8 @@
 package io.gossamer.workloads.docker.helper;
 
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** The directory through which the helper passes everything on, and its limits. */
@@ -26,10 +25,13 @@ public record HelperFiles(Path directory) {
     /** A container that outlives a stop signal by this long has ignored it. */
     public static final long STOP_MILLIS_MAX = 600_000;
 
-    /** A finished log segment has at least this size. */
-    public static final long SEGMENT_BYTES = 2 << 20;
+    /** A log segment is finished at this size. */
+    static final long SEGMENT_BYTES = 2 << 20;
 
-    /** Of all finished log segments. The helper cannot know what the daemon has read, so it deletes the oldest. */
+    /** It is also finished this long after its first line, so that it can be deleted, unless an earlier one is still unread. */
+    static final long SEGMENT_MILLIS = 30_000;
+
+    /** Of all finished log segments. If the daemon falls further behind, the oldest are deleted unread. */
     static final long BACKLOG_BYTES_MAX = 256 << 20;
 
     public Path state() {
@@ -41,13 +43,17 @@ public record HelperFiles(Path directory) {
         return directory.resolve("logs");
     }
 
-    /** By container id, the numbers of its log segments in ascending order. No list is empty. */
-    public Map<String, List<Long>> segments() {
-        Map<String, List<Long>> byId = new HashMap<>();
+    /** See {@link Receipts}. */
+    Path receipts() {
+        return directory.resolve("receipts");
+    }
+
+    /** The log segments to which nothing more is written. */
+    public List<Path> finishedSegments() {
+        List<Path> finished = new ArrayList<>();
         for (String id : Objects.requireNonNullElse(logs().toFile().list(), new String[0])) {
-            byId.put(id, LogSpool.segments(logs().resolve(id)));
+            LogSpool.finished(logs().resolve(id)).forEach(segment -> finished.add(segment.toPath()));
         }
-        byId.values().removeIf(List::isEmpty);
-        return byId;
+        return finished;
     }
 }

@@ -5,6 +5,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies one container's log from the engine to its spool. Once a log's file has been truncated from outside, Docker 23 and later send no more
@@ -29,6 +30,7 @@ final class LogCopy {
     private volatile String lastTime = "";
 
     private volatile long lastNanos = System.nanoTime();
+    private volatile @Nullable LogSpool openSpool;
 
     LogCopy(Engine engine, String id, boolean tty, Path directory, Instant earliest) {
         this.engine = engine;
@@ -45,10 +47,19 @@ final class LogCopy {
     void run(boolean follow, boolean fromStart) throws IOException {
         String lines = request + "&follow=" + follow;
         try (LogSpool spool = new LogSpool(directory, earliest)) {
+            openSpool = spool;
             Instant since = spool.latest().minusSeconds(OVERLAP_SECONDS);
             if (fromStart || !copyTail(lines, since, spool)) {
                 copy(new LogFrames(engine.open(lines + "&since=" + since.getEpochSecond()), tty), Instant.MAX, spool);
             }
+        }
+    }
+
+    /** See {@link LogSpool#finishEarly}. Does nothing before this copy has begun. Any thread. */
+    void finishSegment() throws IOException {
+        LogSpool spool = openSpool;
+        if (spool != null) {
+            spool.finishEarly();
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ObjLongConsumer;
 
 /** Runs a {@link LogCopy} for each container that may have new lines, and keeps the spools within their limit. For one thread. */
 final class LogRelay {
@@ -54,6 +55,11 @@ final class LogRelay {
         volatile Optional<Follower> follower = Optional.empty();
 
         volatile long polledUntilMillis;
+
+        // For the relay's thread.
+        Optional<LogCopy> latest = Optional.empty();
+        /** When the last segment was first seen to have lines. */
+        long filledMillis;
     }
 
     private final Engine engine;
@@ -100,10 +106,12 @@ final class LogRelay {
                     finish(progress, running && polled ? pauseMillis : PAUSE_MILLIS);
                 });
                 progress.active = true;
+                progress.latest = Optional.of(copy);
                 progress.problem = "";
                 progress.follower = Optional.of(new Follower(copy, thread))
-                        .filter(each ->
-                                running && !polled && List.of("json-file", "local").contains(container.text("logDriver")));
+                        .filter(each -> running
+                                && !polled
+                                && List.of("json-file", "local").contains(container.text("logDriver")));
                 thread.start();
             }
         }
@@ -141,20 +149,57 @@ final class LogRelay {
     }
 
     private static void pollIfStalled(Progress progress) {
-        progress.follower.filter(each -> each.copy().quietMillis() >= POLL_MILLIS).ifPresent(follower -> {
-            try {
-                if (follower.copy().isStalled() && follower.copy().quietMillis() >= POLL_MILLIS) {
-                    progress.polledUntilMillis = System.currentTimeMillis() + POLLED_MILLIS;
-                    follower.thread().interrupt();
-                }
-            } catch (IOException | RuntimeException e) {
-                // If the container or the engine is gone, the follower ends by itself. Otherwise the next check tries again.
-            }
-        });
+        progress.follower
+                .filter(each -> each.copy().quietMillis() >= POLL_MILLIS)
+                .ifPresent(follower -> {
+                    try {
+                        if (follower.copy().isStalled() && follower.copy().quietMillis() >= POLL_MILLIS) {
+                            progress.polledUntilMillis = System.currentTimeMillis() + POLLED_MILLIS;
+                            follower.thread().interrupt();
+                        }
+                    } catch (IOException | RuntimeException e) {
+                        // If the container or the engine is gone, the follower ends by itself. Otherwise the next check
+                        // tries again.
+                    }
+                });
     }
 
-    /** Deletes the spools of forgotten containers, and then the oldest segments of the longest spools, so that a flood costs no other container a line. */
-    static void trim(Path logs, Set<String> known, long bytesMax) throws IOException {
+    /** Finishes the segments that have held lines for a while, so that no line stays here for long after it is stored. */
+    void finishOldSegments(ContainerTable table, long nowMillis) {
+        for (String id : table.ids()) {
+            Path directory = logs.resolve(id);
+            List<Long> segments = LogSpool.segments(directory);
+            Progress progress = byId.computeIfAbsent(id, first -> new Progress());
+            if (segments.size() != 1 || LogSpool.log(directory, segments.get(0)).length() == 0) {
+                progress.filledMillis = 0;
+            } else if (progress.filledMillis == 0) {
+                progress.filledMillis = nowMillis;
+            } else if (nowMillis - progress.filledMillis >= HelperFiles.SEGMENT_MILLIS) {
+                finishSegment(directory, progress);
+            }
+        }
+    }
+
+    private static void finishSegment(Path directory, Progress progress) {
+        try {
+            if (progress.active) {
+                progress.latest.orElseThrow().finishSegment();
+            } else {
+                try (LogSpool spool = new LogSpool(directory, Instant.EPOCH)) {
+                    spool.finishEarly();
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            progress.problem = DockerHelper.reason(e);
+        }
+    }
+
+    /**
+     * Deletes the spools of forgotten containers, and then the oldest segments of the longest spools, so that a flood costs no other container a line.
+     *
+     * @param lost takes the id and the size of each such segment
+     */
+    static void trim(Path logs, Set<String> known, long bytesMax, ObjLongConsumer<String> lost) throws IOException {
         List<Deque<File>> finished = new ArrayList<>();
         long bytes = 0;
         for (File spool : Objects.requireNonNullElse(logs.toFile().listFiles(), new File[0])) {
@@ -165,18 +210,15 @@ final class LogRelay {
                 Files.delete(spool.toPath());
                 continue;
             }
-            Deque<File> own = new ArrayDeque<>();
-            List<Long> segments = LogSpool.segments(spool.toPath());
-            for (int i = 0; i < segments.size() - 1; i++) {
-                own.add(LogSpool.log(spool.toPath(), segments.get(i)));
-                bytes += own.getLast().length();
-            }
+            Deque<File> own = new ArrayDeque<>(LogSpool.finished(spool.toPath()));
+            bytes += own.stream().mapToLong(File::length).sum();
             finished.add(own);
         }
         while (bytes > bytesMax) {
             File oldest = Collections.max(finished, Comparator.comparingInt(Deque::size))
                     .remove();
             bytes -= oldest.length();
+            lost.accept(Objects.requireNonNull(oldest.getParentFile()).getName(), oldest.length());
             Files.delete(oldest.toPath());
         }
     }

@@ -21,7 +21,7 @@ import java.util.Objects;
 
 /**
  * Appends one container's log to numbered segments. Each has a file with the cursors at its start. The present cursors follow from those and
- * the segment itself, so a crash cannot leave the two apart. For one thread.
+ * the segment itself, so a crash cannot leave the two apart. Thread-safe.
  */
 final class LogSpool implements Closeable {
     private static final int FLUSH_CHARS = 16 << 10;
@@ -33,6 +33,8 @@ final class LogSpool implements Closeable {
     private long segment;
     private long bytes;
     private FileOutputStream out;
+    private boolean inLine;
+    private boolean closed;
 
     /** @param earliest where a new spool begins */
     LogSpool(Path directory, Instant earliest) throws IOException {
@@ -59,6 +61,15 @@ final class LogSpool implements Closeable {
         }
         Collections.sort(numbers);
         return numbers;
+    }
+
+    /** All segments but the last, the oldest first. */
+    static List<File> finished(Path directory) {
+        List<Long> segments = segments(directory);
+        return segments.stream()
+                .limit(Math.max(0, segments.size() - 1))
+                .map(number -> log(directory, number))
+                .toList();
     }
 
     static File log(Path directory, long segment) {
@@ -101,17 +112,18 @@ final class LogSpool implements Closeable {
     }
 
     /** The time of the latest record, or else where the spool begins. */
-    Instant latest() {
+    synchronized Instant latest() {
         return Collections.max(List.of(stdout.instant(), stderr.instant()));
     }
 
     /** Adds a record unless the spool has it. */
-    void add(LogFrames.Frame frame) throws IOException {
+    synchronized void add(LogFrames.Frame frame) throws IOException {
         LogCursor cursor = frame.stderr() ? stderr : stdout;
         if (cursor.skips(frame.time())) {
             return;
         }
         cursor.advance(frame.time());
+        inLine = frame.partial();
         pending.append(frame.time())
                 .append(frame.stderr() ? " stderr " : " stdout ")
                 .append(frame.partial() ? "P " : "F ")
@@ -119,18 +131,34 @@ final class LogSpool implements Closeable {
                 .append('\n');
         // The daemon joins the parts of a line only within a segment.
         if (bytes + pending.length() >= (frame.partial() ? 2 : 1) * HelperFiles.SEGMENT_BYTES) {
-            close();
-            segment++;
-            writeCursors();
-            out = new FileOutputStream(log(directory, segment), true);
-            bytes = 0;
-            Files.deleteIfExists(cursors(segment - 1));
+            finishSegment();
         } else if (pending.length() >= FLUSH_CHARS) {
             flush();
         }
     }
 
-    void flush() throws IOException {
+    private void finishSegment() throws IOException {
+        flush();
+        out.close();
+        segment++;
+        writeCursors();
+        out = new FileOutputStream(log(directory, segment), true);
+        bytes = 0;
+        Files.deleteIfExists(cursors(segment - 1));
+    }
+
+    /** Finishes the segment before it is full, unless that would cut a line. After {@link #close}, no other spool may have the directory open. */
+    synchronized void finishEarly() throws IOException {
+        if (closed) {
+            try (LogSpool reopened = new LogSpool(directory, Instant.EPOCH)) {
+                reopened.finishSegment();
+            }
+        } else if (!inLine) {
+            finishSegment();
+        }
+    }
+
+    synchronized void flush() throws IOException {
         byte[] lines = pending.toString().getBytes(ISO_8859_1);
         pending.setLength(0);
         out.write(lines);
@@ -138,7 +166,8 @@ final class LogSpool implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
+        closed = true;
         try {
             flush();
         } finally {

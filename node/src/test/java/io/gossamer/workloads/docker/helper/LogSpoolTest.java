@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -75,7 +76,9 @@ class LogSpoolTest {
         copy("quiet", flood.subList(0, 1));
         copy("gone", flood.subList(0, 1));
         copy("loud", flood);
-        LogRelay.trim(logs, Set.of("quiet", "loud"), 3 * HelperFiles.SEGMENT_BYTES);
+        List<String> losers = new ArrayList<>();
+        LogRelay.trim(logs, Set.of("quiet", "loud"), 3 * HelperFiles.SEGMENT_BYTES, (id, bytes) -> losers.add(id));
+        assertThat(losers).containsExactly("loud", "loud");
         copy("loud", flood);
         assertThat(List.of(letters("quiet"), letters("loud"), letters("gone"))).containsExactly("a", "c", "");
     }
@@ -100,5 +103,26 @@ class LogSpoolTest {
                 .array();
 
         assertThat(new LogFrames(new ByteArrayInputStream(reply), false).next()).isEqualTo(frame(0, false, "end"));
+    }
+
+    @Test
+    void aSegmentGoesWithItsReceiptAndIsNotCopiedAgain() throws IOException {
+        HelperFiles files = new HelperFiles(logs);
+        List<LogFrames.Frame> log = List.of(frame(1, false, "a"), frame(2, false, "b"));
+        try (LogSpool spool = new LogSpool(files.logs().resolve("web"), INSTALLED);
+                Receipts receipts = new Receipts(files)) {
+            for (LogFrames.Frame frame : log) {
+                spool.add(frame);
+                spool.finishEarly();
+            }
+            Receipts.deleteStored(files);
+            assertThat(letters("logs/web")).isEqualTo("ab");
+
+            receipts.give(files.finishedSegments().subList(0, 1));
+            Receipts.deleteStored(files);
+        }
+        copy("logs/web", log);
+
+        assertThat(letters("logs/web")).isEqualTo("b");
     }
 }
