@@ -18,11 +18,15 @@ final class DockerHelperService {
     private DockerHelperService() {}
 
     static boolean hasEngine() {
-        return Files.exists(Path.of(HelperFiles.DEFAULT_SOCKET));
+        return Files.exists(Path.of(HelperFiles.DEFAULT_SOCKET))
+                || PodmanUnits.podman().isPresent();
     }
 
     /** Why the helper cannot run here. */
     static Optional<String> obstacle() throws IOException {
+        if (PodmanUnits.podman().isPresent()) {
+            return Optional.empty();
+        }
         if (!hasEngine()) {
             return Optional.of("there is no " + HelperFiles.DEFAULT_SOCKET + "; start Docker");
         }
@@ -52,11 +56,18 @@ final class DockerHelperService {
                     "/usr/sbin/nologin",
                     USER);
         }
+        Optional<Path> podman = PodmanUnits.podman();
+        if (podman.isPresent()) {
+            PodmanUnits.install(podman.get());
+        } else {
+            PodmanUnits.disconnect();
+        }
+        String engine = podman.isPresent() ? "Podman" : "Docker";
         out.println(
                 SystemService.start(UNIT)
-                        ? "Started " + UNIT + " to watch Docker's containers. `gossamer workloads` lists them."
-                        : "To watch Docker's containers, run `systemctl enable --now " + USER + "`.");
-        out.println("Only this helper can use Docker's socket, which is as good as root. It has no network.");
+                        ? "Started " + UNIT + " to watch " + engine + "'s containers. `gossamer workloads` lists them."
+                        : "To watch " + engine + "'s containers, run `systemctl enable --now " + USER + "`.");
+        out.println("Only this helper can use " + engine + "'s socket, which is as good as root. It has no network.");
         out.println("It passes names, states and logs on to the daemon, and never environments.");
         out.println("--no-docker leaves it out. To remove it now:\n  systemctl disable --now " + USER + " && rm -r "
                 + HelperFiles.DEFAULT_DIRECTORY + "\n");

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /** Copies the fields of an inspected container that the daemon may see. Environments, arguments, mounts and other labels are not among them. */
 final class ChosenFields {
     private static final String COMPOSE = "com.docker.compose.";
+    private static final String PODMAN_COMPOSE_HASH = "io.podman.compose.config-hash";
     private static final int OUTPUT_CHARS_MAX = 1_000;
 
     /** What a script executes at its end, or its only command. */
@@ -28,7 +29,9 @@ final class ChosenFields {
         for (String label : List.of("project", "service", "oneoff", "config-hash", "depends_on")) {
             chosen.addProperty(label, config.text("Labels", COMPOSE + label));
         }
-        if (!config.has("Labels", COMPOSE + "config-hash")) {
+        if (config.has("Labels", PODMAN_COMPOSE_HASH)) {
+            chosen.addProperty("config-hash", config.text("Labels", PODMAN_COMPOSE_HASH));
+        } else if (!config.has("Labels", COMPOSE + "config-hash")) {
             DeployTool.of(name, config.at("Labels")).ifPresent(tool -> {
                 chosen.addProperty("tool", tool.name());
                 chosen.addProperty("project", tool.project());
@@ -110,7 +113,8 @@ final class ChosenFields {
                     // On a routed network, a port is open at the container's own address and has none on the host.
                     if (binding.text("HostPort").matches("\\d{1,5}")) {
                         JsonObject each = new JsonObject();
-                        each.addProperty("address", binding.text("HostIp"));
+                        each.addProperty(
+                                "address", binding.text("HostIp").isEmpty() ? "0.0.0.0" : binding.text("HostIp"));
                         each.addProperty("port", Integer.parseInt(binding.text("HostPort")));
                         each.addProperty("target", Integer.parseInt(port.substring(0, port.indexOf('/'))));
                         published.add(each);

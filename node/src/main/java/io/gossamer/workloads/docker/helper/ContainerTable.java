@@ -112,6 +112,19 @@ final class ContainerTable {
         entry.addProperty("changedMillis", millis);
     }
 
+    /** Podman names no signal, and reports {@code stop} and {@code restart} before the exit, if at all. Call it after {@link #addEvent}. */
+    void addPodmanEvent(Fields event) {
+        JsonObject entry = entry(event.text("Actor", "ID"));
+        Fields known = new Fields(entry);
+        String action = event.text("Action");
+        if (action.equals("kill")) {
+            entry.addProperty("killMillis", known.number("changedMillis"));
+        } else if (List.of("stop", "restart").contains(action)
+                && known.number("exitMillis") < known.number("runMillis")) {
+            entry.addProperty("stopMillis", known.number("changedMillis"));
+        }
+    }
+
     private static boolean isStopping(Fields known, long atMillis) {
         return known.number("stopMillis") > Math.max(known.number("runMillis"), atMillis - HelperFiles.STOP_MILLIS_MAX);
     }
@@ -149,6 +162,29 @@ final class ContainerTable {
         }
         if (!known.has("runMillis")) {
             entry.addProperty("runMillis", known.number("startedMillis"));
+        }
+        if (state.has("StoppedByUser")) {
+            addPodmanState(entry, state);
+        }
+    }
+
+    /** Podman has no event for an OOM kill, and often none for a stop. See {@link PodmanState}. */
+    private static void addPodmanState(JsonObject entry, Fields state) {
+        Fields known = new Fields(entry);
+        if (state.isTrue("Stopping")) {
+            entry.addProperty("stopMillis", Math.max(known.number("changedMillis"), System.currentTimeMillis()));
+            return;
+        }
+        // Any signal from `podman kill` counts as the user's stop, even one that only reloads.
+        boolean signalled = known.number("killMillis") > known.number("runMillis");
+        boolean killed = signalled
+                && (known.number("exitMillis") - known.number("killMillis") < SAME_EXIT_MILLIS
+                        ? state.number("ExitCode") == 137
+                        : !STOP_CODES.contains(state.number("ExitCode")) || state.isTrue("OOMKilled"));
+        if (state.isTrue("StoppedByUser") && !killed) {
+            entry.addProperty("exitPlanned", true);
+        } else if (state.isTrue("OOMKilled") && state.number("ExitCode") != 0) {
+            entry.addProperty("oomMillis", known.number("exitMillis"));
         }
     }
 

@@ -34,7 +34,7 @@ public final class DockerHelper {
 
     /** Without a filter, each health check would bring three events. */
     private static final String EVENTS = """
-            {"type":["container","network"],"event":["connect","disconnect","create","start","kill","oom","die","stop","destroy","pause","unpause","rename","update","health_status"]}""";
+            {"type":["container","network"],"event":["connect","disconnect","create","start","kill","oom","die","stop","restart","destroy","remove","pause","unpause","rename","update","health_status"]}""";
 
     /** Some changes, such as a start that fails, have no event. */
     private static final long LIST_NANOS = 30_000_000_000L;
@@ -68,7 +68,10 @@ public final class DockerHelper {
         }
         HelperFiles files =
                 new HelperFiles(Path.of(arguments.length > 0 ? arguments[0] : HelperFiles.DEFAULT_DIRECTORY));
-        Engine engine = new Engine(Path.of(arguments.length > 1 ? arguments[1] : HelperFiles.DEFAULT_SOCKET));
+        Engine engine = new Engine(Path.of(
+                arguments.length > 1
+                        ? arguments[1]
+                        : System.getenv().getOrDefault(HelperFiles.SOCKET_VARIABLE, HelperFiles.DEFAULT_SOCKET)));
         try (FileOutputStream lock = new FileOutputStream(
                 Files.createDirectories(files.logs()).resolveSibling("lock").toFile())) {
             if (lock.getChannel().tryLock() == null) {
@@ -90,7 +93,8 @@ public final class DockerHelper {
                 if (!now.equals(problem)) {
                     warn("The helper " + now + "; retrying every 2 s");
                 }
-                if (e instanceof SocketException) {
+                // Podman's containers do not depend on its API service.
+                if (e instanceof SocketException && !engine.isPodman()) {
                     table.markEngineStopped();
                 }
                 problem = now;
@@ -170,6 +174,9 @@ public final class DockerHelper {
             } else if (event.has("Actor", "ID")) {
                 try {
                     table.addEvent(event);
+                    if (engine.isPodman()) {
+                        table.addPodmanEvent(event);
+                    }
                 } catch (RuntimeException malformed) {
                     warn("Skipped an event of the container " + event.text("Actor", "ID") + ": " + malformed);
                 }
@@ -193,7 +200,10 @@ public final class DockerHelper {
             boolean settled = known.text("status").equals("running")
                     ? !known.text("health").equals("unhealthy")
                     : now - known.number("changedMillis") > HelperFiles.REMOVED_MILLIS;
-            if (inspectAll || !settled || known.has("inspectProblem") || !known.text("status").equals(states.get(id))) {
+            if (inspectAll
+                    || !settled
+                    || known.has("inspectProblem")
+                    || !known.text("status").equals(states.get(id))) {
                 inspector.inspect(id);
             }
         }
@@ -204,7 +214,11 @@ public final class DockerHelper {
         }
         table.expire(ids.size() - kept.size(), now);
         Receipts.deleteStored(files);
-        LogRelay.trim(files.logs(), Set.copyOf(table.ids()), HelperFiles.BACKLOG_BYTES_MAX, (id, bytes) -> table.addLoss(id, bytes, now));
+        LogRelay.trim(
+                files.logs(),
+                Set.copyOf(table.ids()),
+                HelperFiles.BACKLOG_BYTES_MAX,
+                (id, bytes) -> table.addLoss(id, bytes, now));
     }
 
     static Thread thread(String name, Runnable work) {

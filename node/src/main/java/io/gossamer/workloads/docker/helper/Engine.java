@@ -34,6 +34,7 @@ final class Engine {
     /** Whether systemd has stopped the engine, as opposed to finding it failed. */
     private volatile boolean inactive;
 
+    private volatile boolean podman;
     private long runningNanos = System.nanoTime() - RECHECK_NANOS;
 
     Engine(Path socket) {
@@ -95,7 +96,7 @@ final class Engine {
         }
     }
 
-    private static InputStream request(SocketChannel channel, String path) throws IOException {
+    private InputStream request(SocketChannel channel, String path) throws IOException {
         try {
             channel.write(UTF_8.encode("GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n"));
             InputStream in = new BufferedInputStream(Channels.newInputStream(channel), 4096);
@@ -109,6 +110,9 @@ final class Engine {
             }
             while (!line.isBlank()) {
                 line = readLine(in, HEADER_BYTES_MAX);
+                if (line.startsWith("Libpod-Api-Version:")) {
+                    podman = true;
+                }
             }
             return in;
         } catch (IOException | RuntimeException e) {
@@ -148,7 +152,20 @@ final class Engine {
         runningNanos = System.nanoTime();
     }
 
-    Fields get(String path) throws IOException {
+    /** Known once a request has been answered. */
+    boolean isPodman() {
+        return podman;
+    }
+
+    Fields inspect(String id) throws IOException {
+        Fields container = get("/containers/" + id + "/json");
+        return podman && !container.isTrue("State", "Running")
+                ? PodmanState.asDockers(
+                        container, get("/v4.0.0/libpod/containers/" + id + "/json"), System.currentTimeMillis())
+                : container;
+    }
+
+    private Fields get(String path) throws IOException {
         try (InputStreamReader body = new InputStreamReader(open(path), UTF_8)) {
             return new Fields(JsonParser.parseReader(body));
         }

@@ -10,6 +10,9 @@ public record HelperFiles(Path directory) {
     public static final String DEFAULT_DIRECTORY = "/var/lib/gossamer-docker";
     public static final String DEFAULT_SOCKET = "/run/docker.sock";
 
+    /** Names another socket. */
+    public static final String SOCKET_VARIABLE = "GOSSAMER_DOCKER_SOCKET";
+
     /** Of the state file. New fields do not change it. */
     public static final int VERSION = 1;
 

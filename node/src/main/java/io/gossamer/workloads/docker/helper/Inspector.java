@@ -37,7 +37,7 @@ final class Inspector {
         if (unanswered.containsKey(id)) {
             outdated.add(id);
         } else {
-            apply(id, threads.submit(() -> engine.get("/containers/" + id + "/json")));
+            apply(id, threads.submit(() -> engine.inspect(id)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gossamer.workloads.docker.helper;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class LogCopy {
             openSpool = spool;
             Instant since = spool.latest().minusSeconds(OVERLAP_SECONDS);
             if (fromStart || !copyTail(lines, since, spool)) {
-                copy(new LogFrames(engine.open(lines + "&since=" + since.getEpochSecond()), tty), Instant.MAX, spool);
+                copy(frames(engine.open(lines + "&since=" + since.getEpochSecond())), Instant.MAX, spool);
             }
         }
     }
@@ -74,7 +75,11 @@ final class LogCopy {
     }
 
     private LogFrames tail(String lines, int count) throws IOException {
-        return new LogFrames(engine.open(lines + "&tail=" + count, TAIL_MILLIS), tty);
+        return frames(engine.open(lines + "&tail=" + count, TAIL_MILLIS));
+    }
+
+    private LogFrames frames(InputStream reply) {
+        return new LogFrames(reply, tty, engine.isPodman());
     }
 
     /** Returns false, and copies nothing, unless the reply reaches back to the given time. */
@@ -87,8 +92,9 @@ final class LogCopy {
             for (LogFrames.Frame previous = null; frame != null; previous = frame, frame = frames.next()) {
                 lastTime = frame.time();
                 lastNanos = System.nanoTime();
-                // When it rotates a log, the engine may send a record twice, with the same nanosecond.
-                if (frame.partial() || !frame.equals(previous)) {
+                // When it rotates a log, Docker may send a record twice, with the same nanosecond. Podman gives all
+                // lines of a write one time.
+                if (frame.partial() || engine.isPodman() || !frame.equals(previous)) {
                     spool.add(frame);
                 }
                 if (frames.isIdle()) {

@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the engine's reply to a request for logs with timestamps. For one thread. */
@@ -17,16 +18,22 @@ final class LogFrames implements Closeable {
     /** The engine cuts lines at 16 KiB, and escaping can make a part three times as long. */
     private static final int FRAME_BYTES_MAX = 256 << 10;
 
+    /** Podman gives each part of a long line a time of its own. */
+    private static final Pattern PART_TIME =
+            Pattern.compile("(?<=.)\\d{4}-\\d\\d-\\d\\dT[\\d:]{8}\\.\\d{9}(?:Z|[+-]\\d\\d:\\d\\d) ");
+
     /** @param text one character for each byte, without a line ending */
     record Frame(String time, boolean stderr, boolean partial, String text) {}
 
     private final InputStream in;
     private final boolean tty;
+    private final boolean podman;
     /** The time of a terminal's line that has not ended yet, or empty. */
     private String unfinished = "";
 
     /** @param tty whether the container has a terminal, whose output comes without headers */
-    LogFrames(InputStream in, boolean tty) {
+    LogFrames(InputStream in, boolean tty, boolean podman) {
+        this.podman = podman;
         this.in = in;
         this.tty = tty;
     }
@@ -60,11 +67,14 @@ final class LogFrames implements Closeable {
         Frame frame = frame(unfinished + line, false);
         String stamp = frame.time() + " ";
         unfinished = frame.partial() ? stamp : "";
-        // Each part of a long line begins with that line's time.
-        return new Frame(frame.time(), false, frame.partial(), frame.text().replace(stamp, ""));
+        // Each part of a long line begins with a time, which for Docker is that line's.
+        String text = podman
+                ? PART_TIME.matcher(frame.text()).replaceAll("")
+                : frame.text().replace(stamp, "");
+        return new Frame(frame.time(), false, frame.partial(), text);
     }
 
-    private static Frame frame(String body, boolean stderr) throws IOException {
+    private Frame frame(String body, boolean stderr) throws IOException {
         int space = body.indexOf(' ');
         if (space < 0 || !body.startsWith("T", 10)) {
             throw new IOException("the engine sent a record without a time");
@@ -73,8 +83,9 @@ final class LogFrames implements Closeable {
         return new Frame(
                 body.substring(0, space),
                 stderr,
-                // The local driver gives the last part of a long line no line ending either.
-                ending == 0 && body.length() - space > PART_BYTES,
+                // Podman's parts have any size. Docker's local driver gives the last part of a long line no line ending
+                // either.
+                ending == 0 && (podman || body.length() - space > PART_BYTES),
                 body.substring(space + 1, body.length() - ending).replace('\n', ' '));
     }
 

@@ -88,7 +88,8 @@ class LogSpoolTest {
         LogFrames frames = new LogFrames(
                 new ByteArrayInputStream(
                         "%1$s ab%1$s cd\r\n%1$s e".formatted(INSTALLED).getBytes(UTF_8)),
-                true);
+                true,
+                false);
         assertThat(frames.next()).isEqualTo(frame(0, false, "abcd"));
         assertThat(frames.next()).isNull();
     }
@@ -102,7 +103,8 @@ class LogSpoolTest {
                 .put(body)
                 .array();
 
-        assertThat(new LogFrames(new ByteArrayInputStream(reply), false).next()).isEqualTo(frame(0, false, "end"));
+        assertThat(new LogFrames(new ByteArrayInputStream(reply), false, false).next())
+                .isEqualTo(frame(0, false, "end"));
     }
 
     @Test
