@@ -159,7 +159,8 @@ public final class LogParser {
 
     /** Whether {@code next} belongs to the entry that has these lines so far. */
     public static boolean continues(List<ParsedLine> entry, ParsedLine next) {
-        return entry.get(0).format.continues(entry.get(0), next) || TraceLines.continues(entry, next);
+        return (entry.get(0).format.continues(entry.get(0), next) || TraceLines.continues(entry, next))
+                && !TextFormat.isIndentedEntry((next.inner == null ? next : next.inner).text);
     }
 
     /** Makes the record of an entry's lines, which it uses up. */

@@ -113,6 +113,11 @@ final class TextFormat implements LogFormat {
                         .startsWith("]");
     }
 
+    /** Laravel's console puts two spaces before the date and time of each line. */
+    static boolean isIndentedEntry(String line) {
+        return line.startsWith("  ") && line.startsWith("-", 6) && TimeParser.at(line, 2) != null;
+    }
+
     static boolean isPartOfTrace(String line) {
         if (line.isEmpty() || line.charAt(0) == ' ' || line.charAt(0) == '\t') {
             return true;

@@ -25,6 +25,12 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
 
     private static final String TIME = "\\d\\d:\\d\\d:\\d\\d";
 
+    private static final String CELERY = "(?:\\[[^]]++] )?";
+    private static final String CELERY_JOB = "(?<task>[\\w.:-]++)\\[(?<id>[^]]++)]";
+
+    /** Later releases name the worker in each line. */
+    private static final String RQ = TIME + " (?:Worker \\S+: )?";
+
     /** @param markers one of which a line must contain, which spares most lines the pattern */
     private record Format(String framework, List<String> markers, Pattern line) {
         Format(String framework, String markers, String line) {
@@ -36,18 +42,40 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
             new Format(
                     "celery",
                     "Task ",
-                    "(?:\\[[^]]++] )?Task (?<task>[\\w.:-]++)\\[(?<id>[^]]++)] (?<stage>received|succeeded|raised unexpected|raised expected|retry|ignored|reject)"),
+                    CELERY + "Task " + CELERY_JOB
+                            + " (?<stage>received|succeeded|raised unexpected|raised expected|retry|ignored|reject|INTERNAL ERROR)"),
+            new Format(
+                    "celery",
+                    "Hard time limit|Discarding revoked",
+                    CELERY + "(?<stage>Hard time limit|Discarding revoked) (?:\\S++ exceeded for|task:) " + CELERY_JOB),
+            // As when its process is killed. A time limit is logged a second time, with the job's id.
+            new Format(
+                    "celery",
+                    "Task handler raised|Received invalid task",
+                    CELERY
+                            + "(?<id>)(?<task>)(?<stage>Task handler raised error|Received invalid task message): (?!TimeLimitExceeded)"),
+            new Format(
+                    "celery",
+                    "Received unregistered",
+                    CELERY + "(?<id>)(?<stage>Received unregistered) task of type '(?<task>[\\w.:-]++)'"),
+            new Format(
+                    "celery", "Terminating ", CELERY + "(?<task>)(?<stage>Terminating) (?<id>[\\w-]{36}) \\(\\w++\\)$"),
             new Format(
                     "sidekiq",
                     " jid=",
                     "(?=[^{]{0,300}? class=(?<task>[\\w:]*\\w))[^{]{0,300}? jid=(?<id>\\w++)[^{]{0,300}?: (?<stage>start|done|fail)$"),
-            new Format("rq", "Job OK", TIME + " \\S+: (?<task>)(?<stage>Job OK) \\((?<id>[\\w-]++)\\)"),
+            new Format("rq", "Job OK", RQ + "\\S+: (?<task>)(?<stage>Job OK) \\((?<id>[\\w-]++)\\)"),
             new Format(
                     "rq",
                     "exception raised",
                     TIME
                             + " (?:\\[Job|Worker \\S+ job) (?<id>[\\w-]++)]?: (?<stage>exception raised) while executing \\((?<task>[^)]*+)\\)"),
-            new Format("rq", ") (", TIME + " \\S+: (?<stage>)(?<task>[\\w.]++)\\(.*\\) \\((?<id>[\\w-]++)\\)$"),
+            new Format(
+                    "rq",
+                    "Work-horse terminated|stopped by user|exceeded maximum retry|AbandonedJobError",
+                    RQ
+                            + "(?<task>)(?:[Jj]ob|StartedJobRegistry cleanup:) (?<id>[\\w-]++) (?<stage>failed|stopped by user|has exceeded|Moved to Failed)"),
+            new Format("rq", ") (", RQ + "\\S+: (?<stage>)(?<task>[\\w.]++)\\(.*\\) \\((?<id>[\\w-]++)\\)$"),
             new Format(
                     "laravel",
                     "] Process|] Failed:",
@@ -58,7 +86,7 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
                     " *+[\\d-]{10} " + TIME
                             + " (?<id>)(?<task>\\w++\\\\[\\w\\\\@]++) .{0,200}?\\b(?<stage>RUNNING|DONE|FAIL)$"));
 
-    /** The events of a log record. Laravel indents its lines, so one record may hold several. */
+    /** The events of a log record. Laravel indents its lines, so a shipper may have joined several. */
     static List<JobEvent> in(String record) {
         for (Format format : FORMATS) {
             for (String marker : format.markers()) {
@@ -85,9 +113,9 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
     private static Stage stage(String word) {
         return switch (word) {
             case "succeeded", "raised expected", "done", "Job OK", "Processed", "DONE" -> Stage.SUCCEEDED;
-            case "raised unexpected", "fail", "exception raised", "Failed", "FAIL" -> Stage.FAILED;
-            case "retry", "ignored", "reject" -> Stage.DEFERRED;
-            default -> Stage.RECEIVED;
+            case "retry", "ignored", "reject", "Discarding revoked", "Terminating", "stopped by user" -> Stage.DEFERRED;
+            case "received", "start", "Processing", "RUNNING", "" -> Stage.RECEIVED;
+            default -> Stage.FAILED;
         };
     }
 }
