@@ -19,12 +19,14 @@ import java.util.zip.ZipOutputStream;
  * Reduces a distribution to one Linux platform. Arguments: its lib directory, then the name of the directory to keep in lib/native.
  *
  * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native. ICU loses its
- * locale data and dictionaries, 11 MB that converting host names does not need. All jars are left uncompressed.
+ * locale data and dictionaries, 11 MB that converting host names does not need, and the 18 fonts that PdfFonts does not use go too.
+ * All jars are left uncompressed.
  */
 public final class StripNatives {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
     private static final Pattern OTHER_SYSTEM = Pattern.compile(".*(musl|bsd|sunos|aix|android|dragonfly).*");
     private static final Pattern ICU_LOCALE_DATA = Pattern.compile("com/ibm/icu/impl/data/.*\\.(res|brk|dict)");
+    private static final Pattern UNUSED_FONT = Pattern.compile(".*/dejavu/DejaVu(?!Sans(-Bold)?\\.).*\\.ttf");
 
     public static void main(String[] args) throws IOException {
         Path lib = Path.of(args[0]);
@@ -52,6 +54,7 @@ public final class StripNatives {
             unused = zip.stream()
                     .map(entry -> entry.getName())
                     .filter(name -> ICU_LOCALE_DATA.matcher(name).matches()
+                            || UNUSED_FONT.matcher(name).matches()
                             || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
                     .collect(Collectors.toSet());
         }

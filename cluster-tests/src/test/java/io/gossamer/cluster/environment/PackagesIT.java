@@ -138,6 +138,23 @@ class PackagesIT {
                 .hasLineCount(4);
     }
 
+    /** RHEL 8 has glibc 2.28, and the C++ library of GCC 8. */
+    @Test
+    void thePackagesNeedNoNewerLibrariesThanRhel8Has() throws IOException {
+        needPackages();
+        Needs.that(asRoot("ls /usr/lib/jvm").contains("temurin"), "Temurin is installed in /usr/lib/jvm");
+        asRoot("tar -C /mnt/home -xzf '" + Packages.TARBALL.in(ClusterTest.checkout()) + "'");
+
+        for (String newest : List.of("GLIBC_2.28", "GLIBCXX_3.4.25", "CXXABI_1.3.11")) {
+            assertThat(asRoot("""
+                    find /mnt/home \\( -name '*.so' -o -path '*/runtime/bin/*' \\) -exec objdump -p {} + >/mnt/needed
+                    (grep -o '%s_[0-9.]*$' /mnt/needed; echo %s) | sort -V | tail -n 1
+                    """.formatted(newest.replaceFirst("_.*", ""), newest)))
+                    .isEqualToIgnoringNewLines(newest);
+        }
+        assertThat(asRoot("cat /mnt/needed")).contains("libjvm.so", "librocksdbjni");
+    }
+
     @ParameterizedTest
     @EnumSource
     void anUpgradeAsksNothingAndKeepsTheSecret(ReleasedDeb old) throws Exception {
@@ -167,7 +184,8 @@ class PackagesIT {
                 .isEqualTo("ExecStart=/usr/bin/gossamer docker-helper");
         assertThat(asUser("gossamer status --at 127.0.0.1:" + FreePorts.block() + " 2>&1 || true"))
                 .contains("sudo gossamer init --service");
-        asRoot(units + "dpkg --no-triggers --purge gossamer; cmp gossamer.service \"$CHECKOUT\"/config/gossamer.service");
+        asRoot(units
+                + "dpkg --no-triggers --purge gossamer; cmp gossamer.service \"$CHECKOUT\"/config/gossamer.service");
     }
 
     private void installDeb() throws IOException {
