@@ -47,6 +47,7 @@ class DockerIT {
               journald: {<<: *writer, logging: {driver: journald}}
               tty: {<<: *writer, tty: true}
               db: {<<: *base, command: httpd -f -p 5000, ports: ["5001:5000"], mem_limit: 64m, environment: {KEY: hunter2}}
+              feed: *base
               mail: {<<: *base, restart: "no"}
               web: {<<: *base, command: httpd -f -p 80, environment: {RELEASE: "${RELEASE:-1}"}}
               cart: {<<: *base, mem_limit: 32m, command: "sh -c 'until [ -e /hog ]; do sleep 1; done; echo loading; exec dd if=/dev/zero of=/dev/null bs=99M'"}
@@ -59,15 +60,18 @@ class DockerIT {
     void faultsPageByNameAndNoRestartLosesOrRepeatsALine(@TempDir Path work) throws IOException {
         Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
         Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
-        try (DockerHost docker = DockerHost.boot(ClusterTest.checkout(), work.resolve("web-1"), 1)) {
+        try (DockerHost docker = DockerHost.bootCurrent(ClusterTest.checkout(), work.resolve("web-1"), 1)) {
             host = docker.system();
             docker.composeUp("shop", PROJECT);
             try {
                 install();
                 restartAndRedeploy();
+                truncateALog();
                 breakThree();
                 compareLogs();
+                awaitNoCopies();
                 checkTheDaemonsAccess();
+                stopTheHelper();
             } finally {
                 System.out.println(host.sh("journalctl -n 30 -u gossamer-docker; journalctl -n 40 -u gossamer"));
             }
@@ -89,7 +93,7 @@ class DockerIT {
                 ln -s /opt/gossamer/bin/gossamer /usr/local/bin
                 printf 'GOSSAMER_CDS=off\\nGOSSAMER_JAVA_OPTS=-XX:TieredStopAtLevel=1\\n' >/etc/default/gossamer
                 # The machine's other tests share its counter of OOM kills.
-                gossamer init --service --set 'alerting.receivers=[{name: ops, type: webhook, url: "%s"}]' --set 'alerting.rules={host_oom_kill: {enabled: false},
+                gossamer init --service --set 'alerting.receivers=[{name: ops, type: webhook, url: "%s"}]' --set 'alerting.rules={host_oom_kill: {enabled: false}, host_blind: {parameters: {sustain_seconds: 25}},
                   workload_unavailable: {parameters: {sustain_seconds: 2}}, workload_crash_loop: {parameters: {sustain_seconds: 4}}}'
                 """.formatted(SystemdHost.WEBHOOK).replace(",\n", ",")))
                 .contains("Started gossamer-docker.service", "as good as root");
@@ -117,6 +121,17 @@ class DockerIT {
         host.await(WAIT_SECONDS, api("changes"), "shop/web on web-1 was recreated with a new configuration");
     }
 
+    /** As logrotate's {@code copytruncate} does. */
+    private void truncateALog() throws IOException {
+        String logs = api("logs?limit=1000&service=shop/feed");
+        host.sh("docker exec shop-feed-1 sh -c 'seq 500 >/proc/1/fd/1; echo before the cut >/proc/1/fd/1'");
+        host.await(WAIT_SECONDS, logs, "before the cut");
+        host.sh("""
+                truncate -s0 "$(docker inspect -f '{{.LogPath}}' shop-feed-1)"
+                docker exec shop-feed-1 sh -c 'echo after the cut >/proc/1/fd/1'
+                """);
+    }
+
     private void breakThree() throws IOException {
         host.sh(
                 "docker pause shop-db-1; docker exec shop-api-1 sh -c 'echo queue is full >/sick'; docker exec -d shop-cart-1 touch /hog");
@@ -132,6 +147,9 @@ class DockerIT {
     }
 
     private void compareLogs() throws IOException {
+        assertThat(host.await(WAIT_SECONDS, api("logs?limit=1000&service=shop/feed"), "after the cut"))
+                .containsOnlyOnce("before the cut")
+                .containsOnlyOnce("after the cut");
         int total = 0;
         for (String writer : WRITERS) {
             int written = Integer.parseInt(host.sh("docker exec shop-" + writer + "-1 cat /n"));
@@ -158,6 +176,14 @@ class DockerIT {
                 .toList();
     }
 
+    /** Of running, stopped and truncated logs alike. */
+    private void awaitNoCopies() {
+        host.await(
+                WAIT_SECONDS,
+                "grep -rlE 'line [0-9]|the cut' /var/lib/gossamer-docker/logs || echo none left",
+                "none left");
+    }
+
     private void checkTheDaemonsAccess() throws IOException {
         assertThat(host.sh("cat /var/lib/gossamer-docker/containers.json"))
                 .contains("shop-db-1")
@@ -167,5 +193,11 @@ class DockerIT {
                 .doesNotContain("docker");
         assertThat(host.sh("find /var/lib/gossamer-docker -perm /027 -o ! -user gossamer-docker"))
                 .isEmpty();
+    }
+
+    private void stopTheHelper() throws IOException {
+        assertThat(host.pages("firing")).noneMatch(page -> page.text("rule").equals("host_blind"));
+        host.sh("systemctl stop gossamer-docker; touch -d '1 minute ago' /var/lib/gossamer-docker/containers.json");
+        host.awaitPages(WAIT_SECONDS, List.of("host_blind: web-1 is not fully watched.*the helper last reported.*"));
     }
 }

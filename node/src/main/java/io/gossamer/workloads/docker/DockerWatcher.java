@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -47,6 +48,7 @@ final class DockerWatcher {
     final LocalPods pods;
     final ContainerUsage usage;
     final WorkloadTracker tracker;
+    final LostLogs lostLogs = new LostLogs();
 
     private final String host;
     private final Clock clock;
@@ -58,6 +60,9 @@ final class DockerWatcher {
     private Fields state = Fields.NONE;
     private volatile Set<String> leftOut = Set.of();
     private volatile String blindness = "";
+    private volatile boolean engineStopped;
+    private volatile long swarmTasks;
+    private volatile List<String> uninspected = List.of();
     private volatile List<String> gaps = List.of();
 
     DockerWatcher(String host, Clock clock, DockerConfig config, Cgroups cgroups, Consumer<Change> changes) {
@@ -87,6 +92,7 @@ final class DockerWatcher {
     }
 
     private synchronized void refresh() {
+        boolean stopped = false;
         try {
             FileTime written = Files.getLastModifiedTime(files.state());
             if (pods.takeRenamed() || !written.equals(read)) {
@@ -102,7 +108,9 @@ final class DockerWatcher {
                 }
                 read = written;
             }
-            blindness = clock.wallMillis() - written.toMillis() > STALE_MILLIS
+            boolean stale = clock.wallMillis() - written.toMillis() > STALE_MILLIS;
+            stopped = !stale && state.isTrue("engineStopped");
+            blindness = stale
                     ? "the helper last reported " + Phrases.at(written.toMillis(), clock.wallMillis())
                     : state.text("problem").isEmpty() ? "" : "the helper " + state.message("problem");
         } catch (NoSuchFileException e) {
@@ -114,6 +122,7 @@ final class DockerWatcher {
                             : Escape.line(String.valueOf(e.getMessage())))
                     + ")";
         }
+        engineStopped = stopped;
     }
 
     private void update(Fields before) {
@@ -126,6 +135,11 @@ final class DockerWatcher {
                         || !each.fields().text("logProblem").isEmpty())
                 .map(each -> each.id().substring(0, 12))
                 .collect(Collectors.toSet());
+        swarmTasks = listed.stream()
+                .filter(each -> each.fields().isTrue("swarm")
+                        && each.fields().text("status").equals("running")
+                        && !each.fields().has("removedMillis"))
+                .count();
         List<DockerContainer> containers = listed.stream()
                 .filter(each -> !each.fields().isTrue("orchestrated"))
                 .toList();
@@ -150,6 +164,17 @@ final class DockerWatcher {
             ContainerEdits.between(before.at("containers", each.id()), each.fields())
                     .forEach(edit -> tracker.recordEdit(each.workload(), edit));
         }
+        lostLogs.update(before.at("containers"), state.at("containers"));
+        uninspected = state.names("containers").stream()
+                .filter(id -> state.has("containers", id, "inspectProblem") && !removed.containsKey(id))
+                .limit(5)
+                .map(id -> "The container "
+                        + (state.has("containers", id, "name")
+                                ? state.text("containers", id, "name")
+                                : Escape.truncate(id, 13))
+                        + " on " + host + " is not watched: "
+                        + state.at("containers", id).message("inspectProblem") + ". Try `docker inspect`.")
+                .toList();
         gaps = Stream.concat(
                         containers.stream()
                                 .filter(each -> !removed.containsKey(each.id())
@@ -224,9 +249,27 @@ final class DockerWatcher {
                         .allMatch(pod -> pod.deleting() || pod.phase().equals(Pod.STOPPED));
     }
 
+    /** An engine that was stopped on purpose has no containers to watch. */
+    Optional<String> unplannedBlindness() {
+        return blindness.isEmpty()
+                ? uninspected.stream().findFirst()
+                : engineStopped ? Optional.empty() : problems().stream().findFirst();
+    }
+
+    /** What a list of the workloads lacks. */
+    List<String> notes() {
+        return Stream.concat(
+                        problems().stream(),
+                        Stream.of(swarmTasks)
+                                .filter(count -> count > 0)
+                                .map(count -> "Swarm's tasks are left out, and raise no workload alert. " + host
+                                        + " runs " + count + "."))
+                .toList();
+    }
+
     List<String> problems() {
         return blindness.isEmpty()
-                ? gaps
+                ? Stream.concat(uninspected.stream(), gaps.stream()).toList()
                 : isRemoved()
                         ? List.of()
                         : List.of("The containers of " + host + " and their alerts stay as they were last seen: "

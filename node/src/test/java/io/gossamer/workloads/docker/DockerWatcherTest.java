@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.os.Cgroups;
+import io.gossamer.host.resources.BlindSources;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.WorkloadReport;
+import io.gossamer.proto.HostCondition;
 import io.gossamer.time.ManualClock;
 import io.gossamer.workloads.docker.helper.HelperFiles;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -198,5 +201,66 @@ class DockerWatcherTest {
 
         assertThat(alertsWithin(120, app, container("db", "status: exited, changedMillis: NOW")))
                 .containsExactly("shop/app on h1 has exited: exit code 1");
+    }
+
+    @Test
+    void aContainerThatCannotBeInspectedIsNamedAndHidesNoOther() throws Exception {
+        assertThat(alertsWithin(
+                        60,
+                        container("web", "inspectProblem: 'the engine has not answered'"),
+                        container("db", "status: paused")))
+                .containsExactly("shop/db on h1 is paused");
+        assertThat(watcher.problems())
+                .containsExactly(
+                        "The container web on h1 is not watched: the engine has not answered. Try `docker inspect`.");
+    }
+
+    @Test
+    void blindnessIsWarnedOfUnlessTheEngineWasStoppedOnPurpose() throws Exception {
+        GossamerConfig config = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+        BlindSources sources = new BlindSources("h1");
+        sources.add("docker", watcher::unplannedBlindness);
+        IntFunction<List<HostCondition>> after = seconds -> {
+            clock.advance(Duration.ofSeconds(seconds).toNanos());
+            watcher.check(config);
+            return sources.check(config, clock.monotonicNanos());
+        };
+        alertsWithin(10, container("web", "restarts: 0"));
+
+        assertThat(after.apply(60)).isEmpty();
+        assertThat(after.apply(290)).isEmpty();
+        assertThat(after.apply(10))
+                .singleElement()
+                .extracting(HostCondition::getSummary)
+                .asString()
+                .startsWith("h1 is not fully watched.")
+                .contains("the helper last reported", "gossamer-docker");
+
+        for (boolean planned : List.of(false, true)) {
+            Files.writeString(file, "{version: 1, problem: 'cannot read it', engineStopped: " + planned + "}");
+            Files.setLastModifiedTime(file, FileTime.fromMillis(clock.wallMillis()));
+            assertThat(after.apply(10)).hasSize(planned ? 0 : 1);
+        }
+    }
+
+    @Test
+    void aKamalDeployIsAChangeOfOneWorkload() throws Exception {
+        String kamal = "tool: Kamal, config-hash: '', project: blog, service: web, ";
+        String old = container("web1", kamal + "status: exited, exitMillis: NOW, exitPlanned: true");
+        String next = kamal + "image: 'blog:b', imageId: i2, createdMillis: 2";
+        alertsWithin(10, container("web1", kamal + "image: 'blog:a'"));
+
+        assertThat(alertsWithin(400, old, container("web2", next))).isEmpty();
+        assertThat(changes).map(Change::getSummary).containsExactly("blog/web on h1 was recreated with blog:b");
+        assertThat(alertsWithin(60, old, container("web2", next + ", status: paused")))
+                .containsExactly("blog/web on h1 is paused");
+    }
+
+    @Test
+    void theListSaysThatSwarmsTasksAreLeftOut() throws Exception {
+        alertsWithin(10, container("web", "orchestrated: true, swarm: true"));
+
+        assertThat(watcher.notes()).singleElement().asString().startsWith("Swarm's tasks are left out");
+        assertThat(watcher.problems()).isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /** Copies the fields of an inspected container that the daemon may see. Environments, arguments, mounts and other labels are not among them. */
 final class ChosenFields {
     private static final String COMPOSE = "com.docker.compose.";
+    private static final String PODMAN_COMPOSE_HASH = "io.podman.compose.config-hash";
     private static final int OUTPUT_CHARS_MAX = 1_000;
 
     /** What a script executes at its end, or its only command. */
@@ -23,13 +24,23 @@ final class ChosenFields {
         Fields host = container.at("HostConfig");
         Fields state = container.at("State");
         JsonObject chosen = new JsonObject();
-        chosen.addProperty("name", container.text("Name").replace("/", ""));
+        String name = container.text("Name").replace("/", "");
+        chosen.addProperty("name", name);
         for (String label : List.of("project", "service", "oneoff", "config-hash", "depends_on")) {
             chosen.addProperty(label, config.text("Labels", COMPOSE + label));
         }
-        chosen.addProperty(
-                "orchestrated",
-                config.has("Labels", "com.docker.swarm.task.id") || config.has("Labels", "io.kubernetes.pod.uid"));
+        if (config.has("Labels", PODMAN_COMPOSE_HASH)) {
+            chosen.addProperty("config-hash", config.text("Labels", PODMAN_COMPOSE_HASH));
+        } else if (!config.has("Labels", COMPOSE + "config-hash")) {
+            DeployTool.of(name, config.at("Labels")).ifPresent(tool -> {
+                chosen.addProperty("tool", tool.name());
+                chosen.addProperty("project", tool.project());
+                chosen.addProperty("service", tool.service());
+            });
+        }
+        boolean swarm = config.has("Labels", "com.docker.swarm.task.id");
+        chosen.addProperty("swarm", swarm);
+        chosen.addProperty("orchestrated", swarm || config.has("Labels", "io.kubernetes.pod.uid"));
         chosen.addProperty("image", config.text("Image"));
         chosen.addProperty("imageId", container.text("Image"));
         chosen.addProperty("command", program(container));
@@ -97,13 +108,17 @@ final class ChosenFields {
         chosen.add("networks", networks);
         JsonArray published = new JsonArray();
         for (String port : settings.names("Ports")) {
-            if (port.endsWith("/tcp")) {
+            if (port.matches("\\d{1,5}/tcp")) {
                 for (Fields binding : settings.items("Ports", port).toList()) {
-                    JsonObject each = new JsonObject();
-                    each.addProperty("address", binding.text("HostIp"));
-                    each.addProperty("port", Integer.parseInt(binding.text("HostPort")));
-                    each.addProperty("target", Integer.parseInt(port.substring(0, port.indexOf('/'))));
-                    published.add(each);
+                    // On a routed network, a port is open at the container's own address and has none on the host.
+                    if (binding.text("HostPort").matches("\\d{1,5}")) {
+                        JsonObject each = new JsonObject();
+                        each.addProperty(
+                                "address", binding.text("HostIp").isEmpty() ? "0.0.0.0" : binding.text("HostIp"));
+                        each.addProperty("port", Integer.parseInt(binding.text("HostPort")));
+                        each.addProperty("target", Integer.parseInt(port.substring(0, port.indexOf('/'))));
+                        published.add(each);
+                    }
                 }
             }
         }

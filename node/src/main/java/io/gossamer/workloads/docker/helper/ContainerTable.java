@@ -95,17 +95,34 @@ final class ContainerTable {
                 }
             }
             case "oom" -> entry.addProperty("oomMillis", millis);
-            case "die" ->
-                setExit(
-                        entry,
-                        Long.parseLong(details.text("exitCode")),
-                        known.number("runMillis"),
-                        millis,
-                        isStopping(known, millis));
+            case "die" -> {
+                // Otherwise the inspection that follows finds the exit.
+                if (details.text("exitCode").matches("-?\\d{1,10}")) {
+                    setExit(
+                            entry,
+                            Long.parseLong(details.text("exitCode")),
+                            known.number("runMillis"),
+                            millis,
+                            isStopping(known, millis));
+                }
+            }
             case "stop" -> entry.addProperty("exitPlanned", true);
             default -> {}
         }
         entry.addProperty("changedMillis", millis);
+    }
+
+    /** Podman names no signal, and reports {@code stop} and {@code restart} before the exit, if at all. Call it after {@link #addEvent}. */
+    void addPodmanEvent(Fields event) {
+        JsonObject entry = entry(event.text("Actor", "ID"));
+        Fields known = new Fields(entry);
+        String action = event.text("Action");
+        if (action.equals("kill")) {
+            entry.addProperty("killMillis", known.number("changedMillis"));
+        } else if (List.of("stop", "restart").contains(action)
+                && known.number("exitMillis") < known.number("runMillis")) {
+            entry.addProperty("stopMillis", known.number("changedMillis"));
+        }
     }
 
     private static boolean isStopping(Fields known, long atMillis) {
@@ -124,6 +141,7 @@ final class ContainerTable {
         Fields known = new Fields(entry);
         ChosenFields.of(inspected).asMap().forEach(entry::add);
         entry.remove("removedMillis");
+        entry.remove("inspectProblem");
         Fields state = inspected.at("State");
         if (state.isTrue("Running")) {
             entry.remove("endedWithEngine");
@@ -145,6 +163,29 @@ final class ContainerTable {
         if (!known.has("runMillis")) {
             entry.addProperty("runMillis", known.number("startedMillis"));
         }
+        if (state.has("StoppedByUser")) {
+            addPodmanState(entry, state);
+        }
+    }
+
+    /** Podman has no event for an OOM kill, and often none for a stop. See {@link PodmanState}. */
+    private static void addPodmanState(JsonObject entry, Fields state) {
+        Fields known = new Fields(entry);
+        if (state.isTrue("Stopping")) {
+            entry.addProperty("stopMillis", Math.max(known.number("changedMillis"), System.currentTimeMillis()));
+            return;
+        }
+        // Any signal from `podman kill` counts as the user's stop, even one that only reloads.
+        boolean signalled = known.number("killMillis") > known.number("runMillis");
+        boolean killed = signalled
+                && (known.number("exitMillis") - known.number("killMillis") < SAME_EXIT_MILLIS
+                        ? state.number("ExitCode") == 137
+                        : !STOP_CODES.contains(state.number("ExitCode")) || state.isTrue("OOMKilled"));
+        if (state.isTrue("StoppedByUser") && !killed) {
+            entry.addProperty("exitPlanned", true);
+        } else if (state.isTrue("OOMKilled") && state.number("ExitCode") != 0) {
+            entry.addProperty("oomMillis", known.number("exitMillis"));
+        }
     }
 
     /** Judges an exit whose events were missed. The engine would have restarted a crashed container that has such a policy. */
@@ -159,10 +200,21 @@ final class ContainerTable {
 
     void markRemoved(String id, long nowMillis) {
         if (!get(id).has("name")) {
-            containers.remove(id);
+            changed |= containers.remove(id) != null;
         } else if (!get(id).has("removedMillis")) {
             entry(id).addProperty("removedMillis", nowMillis);
         }
+    }
+
+    /** Notes that a part of its log was deleted before the daemon had stored it. */
+    void addLoss(String id, long bytes, long nowMillis) {
+        entry(id).addProperty("lostBytes", get(id).number("lostBytes") + bytes);
+        entry(id).addProperty("lostMillis", nowMillis);
+    }
+
+    /** Says why its fields are out of date, until the next {@link #update}. */
+    void setInspectProblem(String id, String problem) {
+        entry(id).addProperty("inspectProblem", problem);
     }
 
     /** @param problem why its log cannot be passed on, or empty */
@@ -172,10 +224,15 @@ final class ContainerTable {
         }
     }
 
-    /** @param problem why the engine cannot be read, or empty */
-    void setProblem(String problem) {
-        changed |= !new Fields(root).text("problem").equals(problem);
+    /**
+     * @param problem why the engine cannot be read, or empty
+     * @param planned whether it was stopped on purpose
+     */
+    void setProblem(String problem, boolean planned) {
+        Fields known = new Fields(root);
+        changed |= !known.text("problem").equals(problem) || known.isTrue("engineStopped") != planned;
         root.addProperty("problem", problem);
+        root.addProperty("engineStopped", planned);
     }
 
     /** The engine closes its socket before it stops the containers. Those without a restart policy will not come back with it. */

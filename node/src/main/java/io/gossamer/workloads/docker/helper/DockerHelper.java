@@ -2,6 +2,7 @@ package io.gossamer.workloads.docker.helper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonParseException;
 import io.gossamer.workloads.model.Fields;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -33,26 +34,30 @@ public final class DockerHelper {
 
     /** Without a filter, each health check would bring three events. */
     private static final String EVENTS = """
-            {"type":["container","network"],"event":["connect","disconnect","create","start","kill","oom","die","stop","destroy","pause","unpause","rename","update","health_status"]}""";
+            {"type":["container","network"],"event":["connect","disconnect","create","start","kill","oom","die","stop","restart","destroy","remove","pause","unpause","rename","update","health_status"]}""";
 
     /** Some changes, such as a start that fails, have no event. */
     private static final long LIST_NANOS = 30_000_000_000L;
 
+    private static final long DROP_NANOS = 5_000_000_000L;
     private static final long RETRY_MILLIS = 2_000;
 
     private final Engine engine;
     private final HelperFiles files;
     private final ContainerTable table;
+    private final Inspector inspector;
     private final LogRelay logs;
     /** An empty one only wakes the loop. */
     private final BlockingQueue<Fields> events = new ArrayBlockingQueue<>(256);
 
     private String problem = "";
+    private long droppedNanos = System.nanoTime();
 
-    private DockerHelper(Engine engine, HelperFiles files) {
+    DockerHelper(Engine engine, HelperFiles files) {
         this.engine = engine;
         this.files = files;
         table = new ContainerTable(files.state(), System.currentTimeMillis());
+        inspector = new Inspector(engine, table);
         logs = new LogRelay(engine, files.logs(), () -> events.offer(Fields.NONE));
     }
 
@@ -63,7 +68,10 @@ public final class DockerHelper {
         }
         HelperFiles files =
                 new HelperFiles(Path.of(arguments.length > 0 ? arguments[0] : HelperFiles.DEFAULT_DIRECTORY));
-        Engine engine = new Engine(Path.of(arguments.length > 1 ? arguments[1] : HelperFiles.DEFAULT_SOCKET));
+        Engine engine = new Engine(Path.of(
+                arguments.length > 1
+                        ? arguments[1]
+                        : System.getenv().getOrDefault(HelperFiles.SOCKET_VARIABLE, HelperFiles.DEFAULT_SOCKET)));
         try (FileOutputStream lock = new FileOutputStream(
                 Files.createDirectories(files.logs()).resolveSibling("lock").toFile())) {
             if (lock.getChannel().tryLock() == null) {
@@ -76,22 +84,23 @@ public final class DockerHelper {
         }
     }
 
-    private void run() throws IOException, InterruptedException {
+    void run() throws IOException, InterruptedException {
         while (true) {
             try {
                 follow();
             } catch (IOException | RuntimeException e) {
-                String now = "cannot read " + engine.socket + ": "
-                        + Objects.requireNonNullElse(e.getMessage(), e.toString());
+                String now = "cannot read " + engine.socket + ": " + reason(e);
                 if (!now.equals(problem)) {
                     warn("The helper " + now + "; retrying every 2 s");
                 }
-                if (e instanceof SocketException) {
+                // Podman's containers do not depend on its API service.
+                if (e instanceof SocketException && !engine.isPodman()) {
                     table.markEngineStopped();
                 }
                 problem = now;
-                table.setProblem(problem);
+                table.setProblem(problem, e instanceof Engine.Unreachable unreachable && unreachable.planned);
                 table.save(System.currentTimeMillis());
+                dropStoredLogs();
                 Thread.sleep(RETRY_MILLIS);
             }
         }
@@ -103,16 +112,18 @@ public final class DockerHelper {
         String since = table.eventCursor().isEmpty() ? "" : "&since=" + table.eventCursor();
         try (InputStream stream = engine.open("/events?filters=" + URLEncoder.encode(EVENTS, UTF_8) + since)) {
             AtomicBoolean ended = new AtomicBoolean();
-            spawn("events", () -> readEvents(stream, ended));
+            thread("events", () -> readEvents(stream, ended)).start();
             list(true);
             problem = "";
-            table.setProblem(problem);
+            table.setProblem(problem, false);
             long listedNanos = System.nanoTime();
             while (!ended.get() || !events.isEmpty()) {
                 // The daemon must know a container before it finds that one's log.
                 table.save(System.currentTimeMillis());
                 logs.update(table, System.currentTimeMillis());
+                dropStoredLogs();
                 applyEvents();
+                inspector.applyLateReplies();
                 if (System.nanoTime() - listedNanos >= LIST_NANOS) {
                     listedNanos = System.nanoTime();
                     list(false);
@@ -122,11 +133,23 @@ public final class DockerHelper {
         throw new SocketException("the engine has stopped");
     }
 
+    private void dropStoredLogs() throws IOException {
+        if (System.nanoTime() - droppedNanos >= DROP_NANOS) {
+            droppedNanos = System.nanoTime();
+            Receipts.deleteStored(files);
+            logs.finishOldSegments(table, System.currentTimeMillis());
+        }
+    }
+
     private void readEvents(InputStream stream, AtomicBoolean ended) {
         try {
             BufferedReader lines = new BufferedReader(new InputStreamReader(stream, UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                events.put(Fields.parse(line));
+                try {
+                    events.put(Fields.parse(line));
+                } catch (JsonParseException malformed) {
+                    warn("Skipped an event that is not JSON");
+                }
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             if (!(e instanceof ClosedChannelException)) {
@@ -148,17 +171,24 @@ public final class DockerHelper {
                 if (table.get(id).has("name")) {
                     concerned.add(id);
                 }
-            } else if (event.has()) {
-                table.addEvent(event);
+            } else if (event.has("Actor", "ID")) {
+                try {
+                    table.addEvent(event);
+                    if (engine.isPodman()) {
+                        table.addPodmanEvent(event);
+                    }
+                } catch (RuntimeException malformed) {
+                    warn("Skipped an event of the container " + event.text("Actor", "ID") + ": " + malformed);
+                }
                 concerned.add(event.text("Actor", "ID"));
             }
         }
         for (String id : concerned) {
-            inspect(id);
+            inspector.inspect(id);
         }
     }
 
-    private void list(boolean inspectAll) throws IOException {
+    private void list(boolean inspectAll) throws IOException, InterruptedException {
         long now = System.currentTimeMillis();
         Map<String, String> states = engine.list();
         // The engine lists the newest first, and sorting keeps that order among equals.
@@ -170,8 +200,11 @@ public final class DockerHelper {
             boolean settled = known.text("status").equals("running")
                     ? !known.text("health").equals("unhealthy")
                     : now - known.number("changedMillis") > HelperFiles.REMOVED_MILLIS;
-            if (inspectAll || !settled || !known.text("status").equals(states.get(id))) {
-                inspect(id);
+            if (inspectAll
+                    || !settled
+                    || known.has("inspectProblem")
+                    || !known.text("status").equals(states.get(id))) {
+                inspector.inspect(id);
             }
         }
         for (String id : table.ids()) {
@@ -180,26 +213,22 @@ public final class DockerHelper {
             }
         }
         table.expire(ids.size() - kept.size(), now);
-        LogRelay.trim(files.logs(), Set.copyOf(table.ids()), HelperFiles.BACKLOG_BYTES_MAX);
+        Receipts.deleteStored(files);
+        LogRelay.trim(
+                files.logs(),
+                Set.copyOf(table.ids()),
+                HelperFiles.BACKLOG_BYTES_MAX,
+                (id, bytes) -> table.addLoss(id, bytes, now));
     }
 
-    /** One damaged container must not hide the others. */
-    private void inspect(String id) throws IOException {
-        try {
-            table.update(id, engine.get("/containers/" + id + "/json"));
-        } catch (Engine.Refusal e) {
-            if (e.status == 404) {
-                table.markRemoved(id, System.currentTimeMillis());
-            } else {
-                warn("Failed to inspect the container " + id + ": " + e.getMessage());
-            }
-        }
-    }
-
-    static void spawn(String name, Runnable work) {
+    static Thread thread(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
-        thread.start();
+        return thread;
+    }
+
+    static String reason(Throwable failure) {
+        return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
     static void warn(String message) {

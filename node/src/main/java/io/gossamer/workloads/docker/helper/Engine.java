@@ -9,15 +9,20 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.BindException;
 import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Reads from the Docker Engine API. It names no API version, because no single one suits both old and new engines. Thread-safe. */
 final class Engine {
@@ -26,6 +31,10 @@ final class Engine {
     private static final long RECHECK_NANOS = 100_000_000;
 
     final Path socket;
+    /** Whether systemd has stopped the engine, as opposed to finding it failed. */
+    private volatile boolean inactive;
+
+    private volatile boolean podman;
     private long runningNanos = System.nanoTime() - RECHECK_NANOS;
 
     Engine(Path socket) {
@@ -43,10 +52,51 @@ final class Engine {
         }
     }
 
+    /** No connection to the engine could be made, so the failure concerns every container. */
+    static final class Unreachable extends SocketException {
+        private static final long serialVersionUID = 1;
+        final boolean planned;
+
+        Unreachable(String reason, boolean planned) {
+            super(reason);
+            this.planned = planned;
+        }
+    }
+
     /** The body of a reply as it arrives. With HTTP/1.0 it has no chunks, and ends with the connection. */
     InputStream open(String path) throws IOException {
-        requireRunning();
-        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        return request(connect(), path);
+    }
+
+    /** The same, but throws {@link ClosedChannelException} unless the body begins or ends in time. */
+    InputStream open(String path, long millis) throws IOException {
+        SocketChannel channel = connect();
+        AtomicBoolean decided = new AtomicBoolean();
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> {
+                    if (!decided.getAndSet(true)) {
+                        abandon(channel);
+                    }
+                });
+        InputStream in = request(channel, path);
+        in.mark(1);
+        in.read();
+        in.reset();
+        if (decided.getAndSet(true)) {
+            throw new ClosedChannelException();
+        }
+        return in;
+    }
+
+    private static void abandon(SocketChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            DockerHelper.warn("Failed to end a request to the engine: " + e);
+        }
+    }
+
+    private InputStream request(SocketChannel channel, String path) throws IOException {
         try {
             channel.write(UTF_8.encode("GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n"));
             InputStream in = new BufferedInputStream(Channels.newInputStream(channel), 4096);
@@ -60,11 +110,24 @@ final class Engine {
             }
             while (!line.isBlank()) {
                 line = readLine(in, HEADER_BYTES_MAX);
+                if (line.startsWith("Libpod-Api-Version:")) {
+                    podman = true;
+                }
             }
             return in;
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    private SocketChannel connect() throws IOException {
+        try {
+            requireRunning();
+            return SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        } catch (SocketException e) {
+            // Java reports a denied connection as a BindException.
+            throw new Unreachable(DockerHelper.reason(e), inactive && !(e instanceof BindException));
         }
     }
 
@@ -81,6 +144,7 @@ final class Engine {
         try (InputStream output = query.getInputStream()) {
             boolean activates = readLine(output, HEADER_BYTES_MAX).equals("active\n");
             String state = readLine(output, HEADER_BYTES_MAX).strip();
+            inactive = List.of("deactivating", "inactive").contains(state);
             if (activates && !List.of("active", "reloading").contains(state)) {
                 throw new SocketException("docker.service is " + state);
             }
@@ -88,7 +152,20 @@ final class Engine {
         runningNanos = System.nanoTime();
     }
 
-    Fields get(String path) throws IOException {
+    /** Known once a request has been answered. */
+    boolean isPodman() {
+        return podman;
+    }
+
+    Fields inspect(String id) throws IOException {
+        Fields container = get("/containers/" + id + "/json");
+        return podman && !container.isTrue("State", "Running")
+                ? PodmanState.asDockers(
+                        container, get("/v4.0.0/libpod/containers/" + id + "/json"), System.currentTimeMillis())
+                : container;
+    }
+
+    private Fields get(String path) throws IOException {
         try (InputStreamReader body = new InputStreamReader(open(path), UTF_8)) {
             return new Fields(JsonParser.parseReader(body));
         }

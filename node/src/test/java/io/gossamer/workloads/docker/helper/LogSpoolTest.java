@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -75,7 +76,9 @@ class LogSpoolTest {
         copy("quiet", flood.subList(0, 1));
         copy("gone", flood.subList(0, 1));
         copy("loud", flood);
-        LogRelay.trim(logs, Set.of("quiet", "loud"), 3 * HelperFiles.SEGMENT_BYTES);
+        List<String> losers = new ArrayList<>();
+        LogRelay.trim(logs, Set.of("quiet", "loud"), 3 * HelperFiles.SEGMENT_BYTES, (id, bytes) -> losers.add(id));
+        assertThat(losers).containsExactly("loud", "loud");
         copy("loud", flood);
         assertThat(List.of(letters("quiet"), letters("loud"), letters("gone"))).containsExactly("a", "c", "");
     }
@@ -85,7 +88,8 @@ class LogSpoolTest {
         LogFrames frames = new LogFrames(
                 new ByteArrayInputStream(
                         "%1$s ab%1$s cd\r\n%1$s e".formatted(INSTALLED).getBytes(UTF_8)),
-                true);
+                true,
+                false);
         assertThat(frames.next()).isEqualTo(frame(0, false, "abcd"));
         assertThat(frames.next()).isNull();
     }
@@ -99,6 +103,28 @@ class LogSpoolTest {
                 .put(body)
                 .array();
 
-        assertThat(new LogFrames(new ByteArrayInputStream(reply), false).next()).isEqualTo(frame(0, false, "end"));
+        assertThat(new LogFrames(new ByteArrayInputStream(reply), false, false).next())
+                .isEqualTo(frame(0, false, "end"));
+    }
+
+    @Test
+    void aSegmentGoesWithItsReceiptAndIsNotCopiedAgain() throws IOException {
+        HelperFiles files = new HelperFiles(logs);
+        List<LogFrames.Frame> log = List.of(frame(1, false, "a"), frame(2, false, "b"));
+        try (LogSpool spool = new LogSpool(files.logs().resolve("web"), INSTALLED);
+                Receipts receipts = new Receipts(files)) {
+            for (LogFrames.Frame frame : log) {
+                spool.add(frame);
+                spool.finishEarly();
+            }
+            Receipts.deleteStored(files);
+            assertThat(letters("logs/web")).isEqualTo("ab");
+
+            receipts.give(files.finishedSegments().subList(0, 1));
+            Receipts.deleteStored(files);
+        }
+        copy("logs/web", log);
+
+        assertThat(letters("logs/web")).isEqualTo("b");
     }
 }
