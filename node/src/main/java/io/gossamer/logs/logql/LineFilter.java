@@ -92,7 +92,7 @@ record LineFilter(List<Test> alternatives, boolean negated) implements Stage {
         return literals.stream()
                 .filter(text -> !text.isEmpty())
                 .limit(RegexLiterals.REQUIRED_MAX)
-                .map(text -> List.of(new Needle(text, false, false, false)))
+                .map(text -> List.of(Needle.inLine(text, false, false, false)))
                 .toList();
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
  * The records of one origin on one node.
  *
  * @param labels the resource's attributes, and {@code node} unless the resource has its own
- * @param lacksLines whether a release before 0.6 read the records from a file, and kept only the message and fields of a JSON line
+ * @param lacksLines see {@link FollowedLines#lackLines}
  * @param ownLabels the labels that no sender chose, and which therefore give way to a line's fields
  */
 public record LogStream(Origin origin, Labels labels, boolean lacksLines, Set<String> ownLabels) {
@@ -40,7 +40,7 @@ public record LogStream(Origin origin, Labels labels, boolean lacksLines, Set<St
         if (followed || !file.isEmpty()) {
             own.addAll(List.of("filename", "host_name"));
         }
-        return new LogStream(origin, Labels.of(labels), !followed && !file.isEmpty(), own);
+        return new LogStream(origin, Labels.of(labels), FollowedLines.lackLines(origin), own);
     }
 
     boolean isFollowed() {

@@ -106,7 +106,7 @@ final class RegexLiterals {
 
     private void endRun(StringBuilder run, boolean startsWord, boolean endsWord, List<List<Needle>> required) {
         if (!run.isEmpty()) {
-            required.add(List.of(new Needle(run.toString(), ignoreCase, startsWord, endsWord)));
+            required.add(List.of(Needle.inLine(run.toString(), ignoreCase, startsWord, endsWord)));
             run.setLength(0);
         }
     }

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class LogColumns {
     private static final int BODY_TAG = LogRecord.BODY_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
+    private static final int SEVERITY_TAG = LogRecord.SEVERITY_NUMBER_FIELD_NUMBER << 3;
+    private static final int SEVERITY_TEXT_TAG =
+            LogRecord.SEVERITY_TEXT_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+
     private final Segment.Source source;
     private final byte[] bytes;
     private final int rows;
@@ -28,9 +32,16 @@ final class LogColumns {
     private final int columnStart;
     private @Nullable LogDictionary dictionary;
 
-    // Set by locateBody.
-    private int bodyStart;
-    private int bodyEnd;
+    /** The bounds of each row's body if that is a string, and otherwise zero. */
+    private final int[] bodyStarts;
+
+    private final int[] bodyEnds;
+
+    /** The rows with an event name, or with a body that is not a string. */
+    private final BitSet structured = new BitSet();
+
+    /** The rows whose body is absent or empty, so that their fields are their line. */
+    private final BitSet bodiless = new BitSet();
 
     LogColumns(Segment.Source source, int rows) throws IOException {
         this.source = source;
@@ -39,21 +50,73 @@ final class LogColumns {
         bytes = in.array();
         starts = new int[rows];
         ends = new int[rows];
+        bodyStarts = new int[rows];
+        bodyEnds = new int[rows];
         firstReference = new int[rows + 1];
         columnStart = in.position();
-        for (int row = 0; row < rows; row++) {
-            int count = in.varint32();
-            firstReference[row + 1] = firstReference[row] + count;
-            int at = in.position();
-            while (count > 0) {
-                count -= ~bytes[at++] >>> 31;
-            }
-            in.skip(at - in.position());
-            int length = in.varint32();
-            starts[row] = in.position();
-            in.skip(length);
-            ends[row] = in.position();
+        for (int row = 0, at = columnStart; row < rows; row++) {
+            at = locateRow(row, at);
         }
+    }
+
+    /** Returns its end. RocksDB has checked these bytes, so they are read without a {@link ByteSource}, which takes twice as long. */
+    private int locateRow(int row, int start) throws IOException {
+        int count = varintAt(start);
+        firstReference[row + 1] = firstReference[row] + count;
+        int at = afterVarint(start);
+        while (count > 0) {
+            count -= ~bytes[at++] >>> 31;
+        }
+        starts[row] = afterVarint(at);
+        ends[row] = starts[row] + varintAt(at);
+        if (!locateUsualBody(row)) {
+            locateBody(row);
+        }
+        return ends[row];
+    }
+
+    private int varintAt(int start) {
+        int value = 0;
+        for (int at = start, shift = 0; ; at++, shift += 7) {
+            value |= (bytes[at] & 0x7f) << shift;
+            if (bytes[at] >= 0) {
+                return value;
+            }
+        }
+    }
+
+    private int afterVarint(int start) {
+        int at = start;
+        while (bytes[at] < 0) {
+            at++;
+        }
+        return at + 1;
+    }
+
+    /** Most records have nothing but a severity and a text. Returns false for any other. */
+    private boolean locateUsualBody(int row) {
+        int at = starts[row];
+        int end = ends[row];
+        if (at < end && bytes[at] == SEVERITY_TAG) {
+            at = afterVarint(at + 1);
+        }
+        if (at < end && bytes[at] == SEVERITY_TEXT_TAG && bytes[at + 1] >= 0) {
+            at += 2 + bytes[at + 1];
+        }
+        if (at + 2 >= end || bytes[at] != BODY_TAG || bytes[at + 1] == 0) {
+            return false;
+        }
+        int value = afterVarint(at + 1);
+        if (bytes[value] != EncodedAttribute.STRING_TAG) {
+            return false;
+        }
+        int text = afterVarint(value + 1);
+        if (text == end || text + varintAt(value + 1) != end) {
+            return false;
+        }
+        bodyStarts[row] = text;
+        bodyEnds[row] = end;
+        return true;
     }
 
     /** The dictionary entries of all rows. A search that finds nothing does not need them. */
@@ -91,38 +154,44 @@ final class LogColumns {
         return references()[firstReference[row] + field];
     }
 
-    /** Finds a body that is a string or absent. False for any other, and if the record has an event name. */
-    private boolean locateBody(int row) throws IOException {
-        bodyStart = 0;
-        bodyEnd = 0;
-        ByteSource in = new ByteSource(bytes, starts[row], ends[row]);
-        while (in.hasMore()) {
+    private void locateBody(int row) throws IOException {
+        int bodyStart = 0;
+        int bodyEnd = 0;
+        for (ByteSource in = new ByteSource(bytes, starts[row], ends[row]); in.hasMore(); ) {
             int tag = in.varint32();
             if (tag == BODY_TAG) {
                 int outer = in.enter();
                 if (!in.hasMore() || in.varint32() != EncodedAttribute.STRING_TAG) {
-                    return false;
+                    structured.set(row);
+                    return;
                 }
                 int length = in.varint32();
                 bodyStart = in.position();
                 bodyEnd = bodyStart + length;
                 in.leave(outer);
             } else if (tag >>> 3 == LogRecord.EVENT_NAME_FIELD_NUMBER) {
-                return false;
+                structured.set(row);
+                return;
             } else {
                 in.skipField(tag);
             }
         }
-        return true;
+        bodyStarts[row] = bodyStart;
+        bodyEnds[row] = bodyEnd;
+        bodiless.set(row, bodyEnd == bodyStart);
     }
 
-    boolean isPlain(int row) throws IOException {
-        return locateBody(row) && bodyEnd > bodyStart;
+    boolean isPlain(int row) {
+        return bodyEnds[row] > bodyStarts[row];
+    }
+
+    boolean hasAttributes() {
+        return firstReference[rows] > 0;
     }
 
     String line(int row) throws IOException {
         return isPlain(row)
-                ? new String(bytes, bodyStart, bodyEnd - bodyStart, UTF_8)
+                ? new String(bytes, bodyStarts[row], bodyEnds[row] - bodyStarts[row], UTF_8)
                 : LogText.line(record(row).build());
     }
 
@@ -135,23 +204,36 @@ final class LogColumns {
         return log;
     }
 
-    /** The rows that may contain a needle. Some may be spans. */
-    BitSet find(Needle needle) throws IOException {
-        BitSet found = new BitSet();
+    /**
+     * The rows that may contain a needle, from one pass over the bytes of all. Some may be spans.
+     *
+     * @param inAttributes whether the attributes of a row that has a body count too
+     */
+    BitSet find(Needle needle, boolean inAttributes) throws IOException {
+        BitSet found = new BitSet(rows);
         if (needle.length() == 0) {
             found.set(0, rows);
             return found;
         }
-        BitSet entries = dictionary().find(needle);
-        int hit = needle.find(bytes, starts[0], ends[rows - 1]);
-        for (int row = 0; row < rows; row++) {
-            if (hit < ends[row]) {
-                found.set(row);
-                hit = needle.find(bytes, ends[row], ends[rows - 1]);
-            } else if (!locateBody(row)
-                    || (bodyEnd == bodyStart && needle.spansFields())
-                    || (!entries.isEmpty() && hasAny(row, entries))) {
-                found.set(row);
+        int end = ends[rows - 1];
+        for (int row = 0, hit = needle.find(bytes, starts[0], end);
+                hit < end;
+                hit = needle.find(bytes, ends[row], end)) {
+            while (ends[row] <= hit) {
+                row++;
+            }
+            found.set(row);
+        }
+        found.or(structured);
+        if (needle.spansFields()) {
+            found.or(bodiless);
+        }
+        if (hasAttributes() && (inAttributes || (!bodiless.isEmpty() && !needle.spansFields()))) {
+            BitSet entries = dictionary().find(needle);
+            for (int row = 0; row < rows && !entries.isEmpty(); row++) {
+                if ((inAttributes || bodiless.get(row)) && hasAny(row, entries)) {
+                    found.set(row);
+                }
             }
         }
         return found;
@@ -168,14 +250,14 @@ final class LogColumns {
 
     /** The length of {@link #line} in UTF-8. */
     int lineBytes(int row) throws IOException {
-        return isPlain(row) ? bodyEnd - bodyStart : line(row).getBytes(UTF_8).length;
+        return isPlain(row) ? bodyEnds[row] - bodyStarts[row] : line(row).getBytes(UTF_8).length;
     }
 
     /** Returns whether the row is plain. */
     boolean hashMessage(int row, LongConsumer words) throws IOException {
-        if (locateBody(row)) {
-            LogText.hashStoredWords(bytes, bodyStart, bodyEnd, words);
-            return bodyEnd > bodyStart;
+        if (!structured.get(row)) {
+            LogText.hashStoredWords(bytes, bodyStarts[row], bodyEnds[row], words);
+            return isPlain(row);
         }
         LogRecord log = LogRecord.parser().parseFrom(bytes, starts[row], ends[row] - starts[row]);
         hashWords(Attributes.text(log.getBody()) + " " + log.getEventName(), words);

@@ -209,16 +209,26 @@ final class LogCursor implements LogRow {
         try {
             BitSet rows = candidates.get(needle);
             if (rows == null) {
-                rows = columns().find(needle);
-                for (FieldColumn column : fields.all()) {
-                    column.find(needle, rows);
-                }
+                rows = needle.isInLine() ? findInLines(needle) : findAnywhere(needle);
                 candidates.put(needle, rows);
             }
             return rows;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private BitSet findInLines(Needle needle) throws IOException {
+        return columns()
+                .find(needle, columns().hasAttributes() && origins().stream().anyMatch(FollowedLines::lackLines));
+    }
+
+    private BitSet findAnywhere(Needle needle) throws IOException {
+        BitSet rows = columns().find(needle, true);
+        for (FieldColumn column : fields.all()) {
+            column.find(needle, rows);
+        }
+        return rows;
     }
 
     @Override
@@ -270,11 +280,7 @@ final class LogCursor implements LogRow {
 
     @Override
     public boolean isPlain() {
-        try {
-            return columns().isPlain(row);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return columns().isPlain(row);
     }
 
     @Override

@@ -19,10 +19,18 @@ public final class FollowedLines {
     /** The attribute that holds the line if the body does not. */
     public static final String LINE = "gossamer.line";
 
+    private static final String FILE = "log.file.path";
+
     private FollowedLines() {}
 
     public static boolean areFrom(Origin origin) {
         return origin.scope().getName().equals(SCOPE);
+    }
+
+    /** Whether a release before 0.6 read the records from a file, and kept only the message and fields of a JSON line. */
+    public static boolean lackLines(Origin origin) {
+        return !areFrom(origin)
+                && !Attributes.text(origin.resource().getAttributesList(), FILE).isEmpty();
     }
 
     /** The index of the attribute {@link #LINE}, or -1. */

@@ -57,7 +57,7 @@ public interface LogRow {
 
     boolean fieldIsString(int field);
 
-    /** False only if neither the line, nor the event name, nor an attribute's value contains the needle. */
+    /** False only if the line lacks the needle. Unless that {@link Needle#isInLine}, the event name and all attributes' values lack it too. */
     boolean mayContain(Needle needle);
 
     LogEntry entry();

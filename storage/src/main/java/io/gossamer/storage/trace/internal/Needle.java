@@ -2,34 +2,18 @@ package io.gossamer.storage.trace.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /** Text that a record must contain, prepared for word filters and for searching stored bytes. It may also find text that does not match. Immutable. */
 public final class Needle {
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final int SLOT_BITS = 13;
-
-    /** Setting this bit in every byte makes both cases of an ASCII letter equal. */
-    private static final int CASE = 0x20;
-
     /** Bounds the work at each position. */
     private static final int BYTES_MAX = 64;
 
-    private final byte[] folded;
+    private final Literal literal;
     private final long[] words;
-
-    /** A gram is this many consecutive bytes. */
-    private final int gramLength;
-
-    /** A bit for the {@link #slot} of each of the needle's grams. */
-    private final long[] grams = new long[(1 << SLOT_BITS) / Long.SIZE];
-
+    private final boolean inLine;
     private final boolean fitsScalar;
     private final boolean spansFields;
 
@@ -40,22 +24,22 @@ public final class Needle {
      * @param endsWord whether none can follow it
      */
     public Needle(String text, boolean ignoreCase, boolean startsWord, boolean endsWord) {
+        this(text, ignoreCase, startsWord, endsWord, false);
+    }
+
+    private Needle(String text, boolean ignoreCase, boolean startsWord, boolean endsWord, boolean inLine) {
+        this.inLine = inLine;
         String stable = longestStablePart(text, ignoreCase);
-        byte[] bytes = stable.getBytes(UTF_8);
-        folded = new byte[Math.min(BYTES_MAX, bytes.length)];
-        for (int i = 0; i < folded.length; i++) {
-            folded[i] = (byte) (bytes[i] | CASE);
-        }
-        gramLength = Math.min(Integer.BYTES, folded.length / 2 + 1);
-        byte[] padded = Arrays.copyOf(folded, folded.length + Integer.BYTES);
-        for (int at = 0; at + gramLength <= folded.length; at++) {
-            int slot = slot(padded, at);
-            grams[slot >>> 6] |= 1L << slot;
-        }
+        literal = Literal.ofPrefix(stable, BYTES_MAX, ignoreCase);
         words = wholeWords(text, startsWord, endsWord);
         fitsScalar = stable.chars().allMatch(c -> "0123456789.-eE".indexOf(c) >= 0)
                 || "true false nan -infinity".contains(stable.toLowerCase(Locale.ROOT));
         spansFields = stable.chars().anyMatch(c -> "= \"\\".indexOf(c) >= 0);
+    }
+
+    /** As the constructor, for a text that counts only in a record's line. Where origins {@link FollowedLines#lackLines}, fields count too. */
+    public static Needle inLine(String text, boolean ignoreCase, boolean startsWord, boolean endsWord) {
+        return new Needle(text, ignoreCase, startsWord, endsWord, true);
     }
 
     /** The longest part whose bytes are the same in every match, apart from the case of ASCII letters. */
@@ -91,7 +75,11 @@ public final class Needle {
 
     /** Zero if it rules out no bytes. */
     public int length() {
-        return folded.length;
+        return literal.length();
+    }
+
+    public boolean isInLine() {
+        return inLine;
     }
 
     public boolean hasWords() {
@@ -117,39 +105,9 @@ public final class Needle {
         return spansFields;
     }
 
-    /** The first occurrence, or {@code to}. It tests only so many grams of the text that each occurrence has one of them. */
+    /** The first occurrence, or {@code to}. */
     public int find(byte[] bytes, int from, int to) {
-        int reach = folded.length - gramLength;
-        int startsEnd = to - folded.length + 1;
-        int at = from + reach;
-        for (int end = to - Integer.BYTES; at <= end; at += reach + 1) {
-            int slot = slot(bytes, at);
-            if ((grams[slot >>> 6] & (1L << slot)) != 0) {
-                int found = firstStart(bytes, at - reach, Math.min(startsEnd, at + 1));
-                if (found >= 0) {
-                    return found;
-                }
-            }
-        }
-        int found = firstStart(bytes, at - reach, startsEnd);
-        return found >= 0 ? found : to;
-    }
-
-    private int slot(byte[] bytes, int at) {
-        int gram = ((int) INTS.get(bytes, at) | (CASE * 0x01010101)) & (-1 >>> (Integer.SIZE - Byte.SIZE * gramLength));
-        return (gram * 0x9E3779B1) >>> (Integer.SIZE - SLOT_BITS);
-    }
-
-    private int firstStart(byte[] bytes, int from, int to) {
-        for (int at = from; at < to; at++) {
-            int same = 0;
-            while (same < folded.length && (bytes[at + same] | CASE) == folded[same]) {
-                same++;
-            }
-            if (same == folded.length) {
-                return at;
-            }
-        }
-        return -1;
+        int found = literal.find(bytes, from, to);
+        return found < 0 ? to : found;
     }
 }

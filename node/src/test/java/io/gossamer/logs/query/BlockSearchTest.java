@@ -1,0 +1,235 @@
+package io.gossamer.logs.query;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.logs.push.LokiPush;
+import io.gossamer.promql.QueryResult;
+import io.gossamer.promql.syntax.Steps;
+import io.gossamer.proto.AppLog;
+import io.gossamer.proto.SearchLogsRequest;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.internal.FollowedLines;
+import io.gossamer.tracing.query.TestMesh;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.InstrumentationScope;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Seeded queries over full blocks must equal brute force, above all for text at the edges of lines and blocks. */
+@NullMarked
+@Tag("slow")
+class BlockSearchTest {
+    private static final int BLOCK_LINES = 4_096;
+    private static final int LINES = 5 * BLOCK_LINES + 300;
+    private static final long START = TestMesh.NOW_MILLIS - 1_200_000;
+
+    /** Stored lines are separated by bytes that read as an asterisk, a line break and their lengths. */
+    private static final List<String> PIECES =
+            List.of("a", "A", "ab", "50", "status ", "*", "\n", "é", "É", "Ошибка", "失败", "😀", "😁");
+
+    private static final List<String> SCOPES = List.of(LokiPush.SCOPE, FollowedLines.SCOPE, "");
+
+    private record Line(String service, long millis, String text) {}
+
+    private record Filter(String text, Predicate<Line> test) {}
+
+    private final Random random = new Random(Long.getLong("seed", 1));
+    private final List<Line> lines = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    private <T> T pick(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private String text(int piecesMax) {
+        StringBuilder text = new StringBuilder();
+        for (int left = 1 + random.nextInt(piecesMax); left > 0; left--) {
+            text.append(pick(PIECES));
+        }
+        return text.toString();
+    }
+
+    private LogEntry next() {
+        int stream = random.nextInt(SCOPES.size());
+        String text = text(4) + "|" + text(2) + "|" + text(random.nextInt(20) == 0 ? 100 : 4);
+        LogRecord.Builder log = LogRecord.newBuilder().setSeverityNumberValue(pick(List.of(0, 9, 17)));
+        if (random.nextInt(3) == 0) {
+            log.setSeverityText("status ").addAttributes(Attributes.of("note", text(3)));
+        }
+        switch (random.nextInt(stream == 2 ? 12 : 1)) {
+            case 1 -> log.setEventName(text);
+            case 2 -> {
+                String value = text.replace(" ", "");
+                log.clearAttributes().addAttributes(Attributes.of("only", value));
+                text = "only=" + value;
+            }
+            default ->
+                log.setFlags(random.nextInt(2)).setBody(AnyValue.newBuilder().setStringValue(text));
+        }
+        // No two times are equal, and some lines come late.
+        long millis = START + 50L * lines.size() - (random.nextInt(50) == 0 ? 60_001 : 0);
+        lines.add(new Line("s" + stream, millis, text));
+        return new LogEntry(
+                new Origin(
+                        Origin.of("s" + stream).resource(),
+                        "",
+                        InstrumentationScope.newBuilder()
+                                .setName(SCOPES.get(stream))
+                                .build(),
+                        ""),
+                log.setTimeUnixNano(millis * 1_000_000).build());
+    }
+
+    @Test
+    void answersEqualBruteForce() throws Exception {
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            while (lines.size() < LINES) {
+                mesh.stores.get("n1").appendLogs(List.of(next()));
+            }
+            int rounds = Integer.getInteger("fuzz.rounds", 200);
+            int answered = 0;
+            for (int round = 0; round < rounds; round++) {
+                Filter first = filter();
+                Filter second = random.nextInt(4) == 0 ? filter() : new Filter("", line -> true);
+                String query = "{}" + first.text() + second.text();
+                List<Line> matching =
+                        lines.stream().filter(first.test().and(second.test())).toList();
+                answered += matching.isEmpty() ? 0 : 1;
+                compareSearch(mesh, query, matching);
+                compareCount(mesh, query, matching);
+            }
+            assertThat(answered).isBetween(rounds / 2, rounds - 1);
+        }
+    }
+
+    /** The start, the end or the whole of a line, or text that only the stored bytes of neighbours have. */
+    private String edge() {
+        int index = random.nextBoolean()
+                ? random.nextInt(LINES)
+                : Math.floorMod(BLOCK_LINES * random.nextInt(6) - random.nextInt(2), LINES);
+        String text = lines.get(index).text();
+        int points = 1 + random.nextInt(text.codePointCount(0, text.length()));
+        String start = text.substring(0, text.offsetByCodePoints(0, points));
+        String end = text.substring(text.offsetByCodePoints(text.length(), -points));
+        return pick(List.of(
+                start,
+                start,
+                end,
+                end,
+                text,
+                text + "a",
+                end + "\0",
+                (char) (text.getBytes(UTF_8).length & 0x7f) + start,
+                text(2)));
+    }
+
+    private static String quoted(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        text.codePoints()
+                .forEach(point -> quoted.append(point < 128 ? "\\x%02x".formatted(point) : Character.toString(point)));
+        return quoted + "\"";
+    }
+
+    private Filter filter() {
+        String edge = edge();
+        String other = edge();
+        boolean wanted = random.nextInt(4) > 0;
+        String sign = wanted ? " |" : " !";
+        String regex = com.google.re2j.Pattern.quote(edge);
+        Predicate<String> inAnyCase = Pattern.compile(
+                        Pattern.quote(edge), Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                .asPredicate();
+        Filter filter =
+                switch (random.nextInt(8)) {
+                    case 0 ->
+                        new Filter(
+                                "= " + quoted(edge) + " or " + quoted(other),
+                                line -> line.text().contains(edge)
+                                        || line.text().contains(other));
+                    case 1 ->
+                        new Filter(
+                                "~ " + quoted(regex + "$"), line -> line.text().endsWith(edge));
+                    case 2 -> new Filter("~ " + quoted("(?i)" + regex), line -> inAnyCase.test(line.text()));
+                    case 3 ->
+                        new Filter(
+                                "> " + quoted(edge + "<_>"), line -> line.text().startsWith(edge));
+                    case 4 ->
+                        new Filter(
+                                "> " + quoted("<_>" + edge), line -> line.text().endsWith(edge));
+                    default ->
+                        new Filter("= " + quoted(edge), line -> line.text().contains(edge));
+                };
+        return new Filter(
+                sign + filter.text(), wanted ? filter.test() : filter.test().negate());
+    }
+
+    private void compareSearch(TestMesh mesh, String query, List<Line> matching) {
+        boolean oldestFirst = random.nextBoolean();
+        int limit = pick(List.of(1, 20, 500));
+        SearchLogsRequest request = SearchLogsRequest.newBuilder()
+                .setQuery(query)
+                .setOldestFirst(oldestFirst)
+                .setLimit(limit)
+                .build();
+        assertThat(mesh.logs.search(request).getLogsList().stream().map(BlockSearchTest::millisOf))
+                .as("%s", query)
+                .isEqualTo(matching.stream()
+                        .map(Line::millis)
+                        .sorted(oldestFirst ? Comparator.<Long>naturalOrder() : Comparator.<Long>reverseOrder())
+                        .limit(limit)
+                        .toList());
+    }
+
+    private static long millisOf(AppLog log) {
+        return log.getTime().getSeconds() * 1_000 + log.getTime().getNanos() / 1_000_000;
+    }
+
+    /** Steps of whole minutes are answered by cell, and the others need each line's time. */
+    private void compareCount(TestMesh mesh, String logQuery, List<Line> matching) {
+        long stepMillis = pick(List.of(60_000L, 300_000L, 47_000L));
+        boolean parses = random.nextBoolean();
+        boolean bytes = random.nextInt(4) == 0;
+        Function<Line, String> group = parses ? line -> line.text().split("\\|", -1)[1] : Line::service;
+        String query = "sum by (%s) (%s_over_time(%s %s [%dms]))"
+                .formatted(
+                        parses ? "middle" : "service_name",
+                        bytes ? "bytes" : "count",
+                        logQuery,
+                        parses ? "| pattern `<_>|<middle>|<rest>`" : "",
+                        stepMillis);
+        Steps steps = new Steps(START - stepMillis * 2, TestMesh.NOW_MILLIS + stepMillis, stepMillis);
+        Map<String, Double> expected = new TreeMap<>();
+        for (Line line : matching) {
+            long end = START - Math.floorDiv(START - line.millis(), stepMillis) * stepMillis;
+            expected.merge(group.apply(line) + end, bytes ? line.text().getBytes(UTF_8).length : 1.0, Double::sum);
+        }
+        Map<String, Double> found = new TreeMap<>();
+        for (QueryResult.Series series : mesh.logs.metric(query, steps, false).series()) {
+            for (int i = 0; i < series.samples().size(); i++) {
+                found.put(
+                        series.labels().get(parses ? "middle" : "service_name")
+                                + series.samples().time(i),
+                        series.samples().value(i));
+            }
+        }
+        assertThat(found).as("%s", query).isEqualTo(expected);
+    }
+}
