@@ -1,16 +1,15 @@
 package io.gossamer.logs.logql;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.text.Escape;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,22 +17,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The parsers {@code json} and {@code unpack}.
- *
- * @param paths the keys and indexes that lead to each label's value; empty for all fields
- */
-record JsonStage(Map<String, List<Object>> paths, boolean unpacks) implements Stage {
+/** The parsers {@code json} and {@code unpack}. */
+final class JsonStage extends ParserStage {
     static final String ERROR = "JSONParserErr";
 
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(LogLimits.DEPTH_MAX)
-                    .maxNameLength(1_024)
-                    .build())
-            .build();
+    private static final String MALFORMED = "the line is not valid JSON, or is nested too deeply";
     private static final Pattern STEP = Pattern.compile("(?:^|\\.)([^.\\[\\]\"]++)|\\[\"([^\"]*+)\"]|\\[(\\d{1,9})]");
+
+    private final Map<String, List<Object>> paths;
+    private final List<String> labels;
+    private final boolean unpacks;
+
+    /** @param paths the keys and indexes that lead to each label's value; empty for all fields */
+    JsonStage(Map<String, List<Object>> paths, boolean unpacks) {
+        this.paths = paths;
+        this.unpacks = unpacks;
+        labels = List.copyOf(paths.keySet());
+    }
 
     static List<Object> path(String expression) {
         List<Object> path = new ArrayList<>();
@@ -53,16 +53,19 @@ record JsonStage(Map<String, List<Object>> paths, boolean unpacks) implements St
         if (paths.isEmpty() && !unpacks && line.row().isParsedJson() && line.extractStoredFields()) {
             return true;
         }
-        String text = line.text().stripLeading();
+        LineValues values = valuesOf(line);
         if (!line.isRewritten()
                 && !line.row().isPlain()
                 && line.row().entry().log().getBody().hasKvlistValue()) {
             Map<String, String> fields = new LinkedHashMap<>();
             flatten("", line.row().entry().log().getBody(), fields);
             extractParsed(line, fields);
-        } else if (text.startsWith("{") || (!paths.isEmpty() && text.startsWith("[") && !wasParsed(line))) {
-            parse(line, text);
+        } else if (values.size() > 0 && paths.isEmpty()) {
+            extractFields(line, values);
+        } else if (values.size() > 0 && (values.tag(0) == JsonPathReader.OBJECT || !wasParsed(line))) {
+            extractPaths(line, values);
         } else if (wasParsed(line)) {
+            String text = line.text().stripLeading();
             extractParsed(line, Map.of("msg", text, "message", text));
         } else {
             line.fail(ERROR, "the line is not a JSON object");
@@ -102,74 +105,53 @@ record JsonStage(Map<String, List<Object>> paths, boolean unpacks) implements St
         }
     }
 
-    private void parse(LogLine line, String text) {
-        try {
-            if (paths.isEmpty()) {
-                try (JsonParser in = JSON.createParser(text)) {
-                    in.nextToken();
-                    readObject(in, "", line);
-                }
-            }
-            for (Map.Entry<String, List<Object>> path : paths.entrySet()) {
-                line.extract(path.getKey(), valueAt(text, path.getValue()));
-            }
-        } catch (IOException malformed) {
-            line.fail(ERROR, "the line is not valid JSON, or is nested too deeply");
+    @Override
+    LineProjection projectionFor(WantedLabels wanted) {
+        if (paths.isEmpty()) {
+            return new JsonFieldReader(unpacks ? KeyFilter.ALL : wanted.keys(), unpacks);
         }
+        return new JsonPathReader(paths.entrySet().stream()
+                .map(path -> new JsonPathReader.Path(
+                        path.getValue().stream().map(JsonPathReader.Step::new).toList(),
+                        wanted.contains(path.getKey())))
+                .toList());
     }
 
-    private void readObject(JsonParser in, String prefix, LogLine line) throws IOException {
-        for (String key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
-            JsonToken value = in.nextToken();
-            if (value == JsonToken.START_OBJECT && !unpacks) {
-                readObject(in, prefix + key + "_", line);
-            } else if (value.isStructStart()) {
-                in.skipChildren();
-            } else if (unpacks && key.equals("_entry")) {
-                line.rewrite(in.getText());
-            } else if (value != JsonToken.VALUE_NULL
-                    && line.wanted.mayHaveKeyOfLength(prefix.length() + key.length())) {
-                String name = LogText.labelName(prefix + key);
-                if (line.wanted.contains(name)) {
-                    line.extract(name, in.getText());
+    private void extractFields(LogLine line, LineValues values) {
+        Deque<String> outer = new ArrayDeque<>(0);
+        String prefix = "";
+        for (int i = 0; i < values.size(); i++) {
+            switch (values.tag(i)) {
+                case JsonFieldReader.ENTER -> {
+                    outer.push(prefix);
+                    prefix += JsonSyntax.decode(values.text(i)) + "_";
                 }
+                case JsonFieldReader.LEAVE -> prefix = outer.pop();
+                case JsonFieldReader.KEY ->
+                    extractField(line, prefix + JsonSyntax.decode(values.text(i)), values.text(i + 1));
+                case JsonFieldReader.MALFORMED -> line.fail(ERROR, MALFORMED);
+                default -> {}
             }
         }
     }
 
-    /** An object or array is returned as it was written. */
-    private static String valueAt(String text, List<Object> path) throws IOException {
-        try (JsonParser in = JSON.createParser(text.toCharArray())) {
-            in.nextToken();
-            for (Object step : path) {
-                if (!enter(in, step)) {
-                    return "";
-                }
-            }
-            if (in.currentToken().isScalarValue()) {
-                return in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getText();
-            }
-            int start = (int) in.currentTokenLocation().getCharOffset();
-            return text.substring(
-                    start, (int) in.skipChildren().currentLocation().getCharOffset());
+    private void extractField(LogLine line, String key, String scalar) {
+        String name = LogText.labelName(key);
+        if (unpacks && key.equals("_entry")) {
+            line.rewrite(JsonSyntax.decode(scalar));
+        } else if (line.wanted.contains(name) && !scalar.equals("null")) {
+            line.extract(name, JsonSyntax.decode(scalar));
         }
     }
 
-    private static boolean enter(JsonParser in, Object step) throws IOException {
-        if (!in.currentToken().isStructStart()) {
-            return false;
-        }
-        for (int index = 0; !in.nextToken().isStructEnd(); index++) {
-            Object here = index;
-            if (in.currentToken() == JsonToken.FIELD_NAME) {
-                here = in.currentName();
-                in.nextToken();
+    /** An object or array is extracted as it was written. */
+    private void extractPaths(LogLine line, LineValues values) {
+        for (int i = 1; i < values.size(); i++) {
+            if (values.tag(i) == JsonPathReader.MALFORMED) {
+                line.fail(ERROR, MALFORMED);
+            } else {
+                line.extract(labels.get(values.tag(i)), JsonSyntax.decode(values.text(i)));
             }
-            if (here.equals(step)) {
-                return true;
-            }
-            in.skipChildren();
         }
-        return false;
     }
 }

@@ -1,6 +1,7 @@
 package io.gossamer.logs.logql;
 
 import com.google.re2j.Pattern;
+import io.gossamer.storage.trace.internal.Literal;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.storage.trace.internal.Needle;
@@ -16,11 +17,20 @@ record LineFilter(List<Test> alternatives, boolean negated) implements Stage {
     /**
      * A line that passes has a needle of each list.
      *
+     * @param inLine does the same for a line, on its bytes if it can
      * @param field if not empty, the test applies to this field of a file's record, and not to the line
      */
-    record Test(Predicate<String> matches, List<List<Needle>> required, String field) {
+    record Test(Predicate<String> matches, Predicate<LogLine> inLine, List<List<Needle>> required, String field) {
+        Test(Predicate<String> matches, List<List<Needle>> required, String field) {
+            this(matches, line -> matches.test(line.text()), required, field);
+        }
+
         Test(Predicate<String> matches, List<List<Needle>> required) {
             this(matches, required, "");
+        }
+
+        static Test onBytes(LineTest test, List<String> literals) {
+            return new Test(test::matchesText, test::matchesLine, needles(literals), "");
         }
     }
 
@@ -52,12 +62,13 @@ record LineFilter(List<Test> alternatives, boolean negated) implements Stage {
 
     private static Test pattern(String text) {
         LinePattern pattern = LinePattern.filter(text);
-        return new Test(pattern::matches, needles(pattern.literals()));
+        return Test.onBytes(pattern::matches, pattern.texts());
     }
 
     /** A pair that was copied from a JSON file also finds the field that it has become. */
     private static List<Test> substring(String text) {
-        Test plain = new Test(line -> line.contains(text), needles(List.of(text)));
+        Literal literal = Literal.of(text);
+        Test plain = Test.onBytes((bytes, from, to) -> literal.find(bytes, from, to) >= 0, List.of(text));
         var pair = JSON_PAIR.matcher(text);
         if (!pair.matches()) {
             return List.of(plain);
@@ -100,25 +111,12 @@ record LineFilter(List<Test> alternatives, boolean negated) implements Stage {
     public boolean apply(LogLine line) {
         for (Test test : alternatives) {
             if (line.isRewritten()
-                    ? test.field().isEmpty() && test.matches().test(line.text())
-                    : isPossible(test, line.row()) && matchesStored(test, line)) {
+                    ? test.field().isEmpty() && test.inLine().test(line)
+                    : line.mayContain(test.required()) && matchesStored(test, line)) {
                 return !negated;
             }
         }
         return negated;
-    }
-
-    private static boolean isPossible(Test test, LogRow row) {
-        for (List<Needle> any : test.required()) {
-            boolean possible = false;
-            for (Needle needle : any) {
-                possible = possible || row.mayContain(needle);
-            }
-            if (!possible) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Where only the message and fields of a JSON line are stored, the fields are searched too. */
@@ -126,7 +124,7 @@ record LineFilter(List<Test> alternatives, boolean negated) implements Stage {
         if (!test.field().isEmpty()) {
             return line.stream().lacksLines() && matchesField(test, line);
         }
-        if (test.matches().test(line.text())) {
+        if (test.inLine().test(line)) {
             return true;
         }
         LogRow row = line.row();

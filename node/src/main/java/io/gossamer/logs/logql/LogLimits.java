@@ -13,6 +13,9 @@ public final class LogLimits {
     /** Parentheses and JSON objects are read by recursion. */
     static final int DEPTH_MAX = 32;
 
+    /** Of a key in JSON. The name of a nested field repeats the keys above it. */
+    static final int KEY_CHARS_MAX = 1_024;
+
     /** Each range aggregation is a scan of its own. */
     static final int AGGREGATIONS_MAX = 16;
 

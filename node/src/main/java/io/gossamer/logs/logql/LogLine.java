@@ -2,7 +2,10 @@ package io.gossamer.logs.logql;
 
 import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.syntax.QueryException;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogRow;
+import io.gossamer.storage.trace.internal.Needle;
 import io.gossamer.text.Escape;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -57,6 +60,24 @@ public final class LogLine {
             text = row.line();
         }
         return text;
+    }
+
+    LineValues project(LineProjection projection) {
+        return rewritten ? LineValues.of(text(), projection) : row.project(projection);
+    }
+
+    /** False only if the text lacks all needles of one of the lists. */
+    boolean mayContain(List<List<Needle>> required) {
+        for (int i = 0; i < required.size() && !rewritten; i++) {
+            boolean possible = false;
+            for (Needle needle : required.get(i)) {
+                possible = possible || row.mayContain(needle);
+            }
+            if (!possible) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public boolean isRewritten() {

@@ -103,10 +103,11 @@ public final class RangeTally {
     }
 
     public void add(Sample sample) {
-        add(
-                sample,
-                1,
-                aggregation.function.countsBytes() ? sample.line().text().getBytes(UTF_8).length : sample.value());
+        add(sample, 1, valueOf(sample));
+    }
+
+    private double valueOf(Sample sample) {
+        return aggregation.function.countsBytes() ? sample.line().text().getBytes(UTF_8).length : sample.value();
     }
 
     /** Adds lines that all have one sample. Returns false if they must be added one by one. */
@@ -118,9 +119,9 @@ public final class RangeTally {
         add(
                 sample,
                 lines.lines(),
-                function.countsBytes()
+                function.countsBytes() && !sample.line().isRewritten()
                         ? (double) lines.bytes()
-                        : sample.value() * (function.addsValues() ? lines.lines() : 1));
+                        : valueOf(sample) * (function.addsValues() ? lines.lines() : 1));
         return true;
     }
 

@@ -6,30 +6,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The labels that a query reads, so that parsers can skip the others. */
 public final class WantedLabels {
-    public static final WantedLabels ALL = new WantedLabels(null, -1);
+    public static final WantedLabels ALL = new WantedLabels(null);
 
     private final @Nullable Set<String> names;
 
-    /** A bit for each length, modulo 64, that a wanted key can have. */
-    private final long lengths;
-
-    private WantedLabels(@Nullable Set<String> names, long lengths) {
+    private WantedLabels(@Nullable Set<String> names) {
         this.names = names;
-        this.lengths = lengths;
     }
 
     static WantedLabels of(Set<String> read) {
         Set<String> names = new HashSet<>(read);
         read.forEach(name -> names.add(LogLine.withoutSuffix(name)));
-        long lengths = 0;
-        for (String name : names) {
-            lengths |= (1L << name.length()) | (name.startsWith("_") ? 1L << (name.length() - 1) : 0);
-        }
-        return new WantedLabels(names, lengths);
+        return new WantedLabels(names);
     }
 
-    boolean mayHaveKeyOfLength(int length) {
-        return (lengths & (1L << length)) != 0;
+    KeyFilter keys() {
+        return names == null ? KeyFilter.ALL : KeyFilter.of(names);
     }
 
     boolean contains(String name) {

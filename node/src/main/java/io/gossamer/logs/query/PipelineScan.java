@@ -76,14 +76,18 @@ class PipelineScan extends LogScan<LogStream> {
 
     @Override
     public boolean test(LogStream stream, LogRow row, long nanos) {
-        return pipeline.apply(new LogLine(stream, row, wantedByStages));
+        return pipeline.apply(lineOf(stream, row, wantedByStages));
     }
 
     final LogLine lineOf(LogStream stream, LogRow row) {
+        return lineOf(stream, row, wanted);
+    }
+
+    private LogLine lineOf(LogStream stream, LogRow row, WantedLabels labels) {
         if (++rows % 32 == 0) {
             checkDeadline();
         }
-        return new LogLine(stream, row, wanted);
+        return new LogLine(stream, row, labels);
     }
 
     /** After a count, says what it lacks: the gaps, and the lines that came with a hand-over, an adoption or a backup, which may be elsewhere too. */

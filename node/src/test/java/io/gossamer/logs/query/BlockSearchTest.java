@@ -3,6 +3,9 @@ package io.gossamer.logs.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.logs.logql.LogLine;
+import io.gossamer.logs.logql.LogPipeline;
+import io.gossamer.logs.logql.WantedLabels;
 import io.gossamer.logs.push.LokiPush;
 import io.gossamer.promql.QueryResult;
 import io.gossamer.promql.syntax.Steps;
@@ -118,6 +121,48 @@ class BlockSearchTest {
             }
             assertThat(answered).isBetween(rounds / 2, rounds - 1);
         }
+    }
+
+    @Test
+    void linesThatAParserCannotTellApartAreTestedOnceAndKeepTheirOwnSizes() throws Exception {
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            List<LogEntry> entries = new ArrayList<>();
+            for (int i = 0; i < BLOCK_LINES; i++) {
+                String text = "{\"id\":%d,\"http\":{\"status\":%d},\"_entry\":\"%s\"}"
+                        .formatted(i, i % 4 == 0 ? 502 : 200, i == 0 ? "alone" : "é");
+                entries.add(new LogEntry(
+                        Origin.of("shop"),
+                        LogRecord.newBuilder()
+                                .setTimeUnixNano(START * 1_000_000 + 1 + i)
+                                .setBody(AnyValue.newBuilder().setStringValue(text))
+                                .build()));
+            }
+            mesh.stores.get("n1").appendLogs(entries);
+            mesh.stores.get("n1").appendLogs(List.of(next()));
+            assertThat(rowsVisited(mesh, "| json | http_status=`404`")).isZero();
+            assertThat(rowsVisited(mesh, "| json | http_status=`502`")).isEqualTo(BLOCK_LINES / 4);
+            assertThat(rowsVisited(mesh, "| pattern `<_>status\":<code>}` | code > 500"))
+                    .isEqualTo(BLOCK_LINES / 4);
+            assertThat(rowsVisited(mesh, "!= `:200}`")).isEqualTo(BLOCK_LINES / 4);
+            assertThat(rowsVisited(mesh, "|= `id` ".repeat(250) + "!= `id`"))
+                    .as("too many filters to divide by")
+                    .isEqualTo(BLOCK_LINES);
+            String unpacked = "sum(bytes_over_time({service_name=`shop`} | unpack [1h]))";
+            assertThat(mesh.logs
+                            .metric(unpacked, Steps.instant(TestMesh.NOW_MILLIS), false)
+                            .series()
+                            .get(0)
+                            .samples()
+                            .value(0))
+                    .isEqualTo(5 + 2 * (BLOCK_LINES - 1));
+        }
+    }
+
+    private static int rowsVisited(TestMesh mesh, String stages) throws Exception {
+        List<LogLine> visited = new ArrayList<>();
+        new PipelineScan(LogPipeline.parse("{service_name=`shop`} " + stages), WantedLabels.ALL, "n1", () -> false)
+                .run(mesh.stores.get("n1"), 0, Long.MAX_VALUE, visited::add);
+        return visited.size();
     }
 
     /** The start, the end or the whole of a line, or text that only the stored bytes of neighbours have. */

@@ -1,23 +1,27 @@
 package io.gossamer.storage.trace;
 
+import io.gossamer.storage.trace.internal.DistinctLines;
 import io.gossamer.storage.trace.internal.FieldColumn;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogCells;
 import io.gossamer.storage.trace.internal.LogScan;
+import io.gossamer.storage.trace.internal.Needle;
+import io.gossamer.storage.trace.internal.RowPartition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a scan from the cells of one segment. The scan tests one row for a whole cell. If that test reads a field, the cell is divided by
- * the field's values, and each part is tested in turn. Only if it reads more are the rows left to be visited one by one.
+ * Answers a scan from the cells of one segment. The scan tests one row for a whole cell. If that test reads a field, looks for a needle or
+ * projects the line, the cell is divided by the result, and each part is tested in turn. Only if it reads more are the rows left to be
+ * visited one by one.
  */
 final class CellReader<S> {
     /** The rows that remain to be visited. */
@@ -29,6 +33,9 @@ final class CellReader<S> {
     private final LogCursor cursor;
     private final Supplier<char[]> rowsOfCell = this::loadRowsOfCell;
     private @Nullable ByteBuffer cellRows;
+
+    /** By row. All divisions share it, because a part lists its members before it is divided again. */
+    private char[] codes = {};
 
     CellReader(LogScan<S> scan, Segment.Source source, LogCells cell, LogCursor cursor) {
         this.scan = scan;
@@ -42,7 +49,7 @@ final class CellReader<S> {
         if (cell.firstNanos >= scan.fromNanos
                 && cell.lastNanos < scan.toNanos
                 && scan.period(cell.firstNanos) == scan.period(cell.lastNanos)) {
-            test(stream, new RowGroup(cell, cursor, List.of(), cell.lines, -1, rowsOfCell), cell.firstNanos);
+            test(stream, new RowGroup(cell, cursor, null, cell.lines, -1, rowsOfCell), cell.firstNanos);
         } else {
             divideByTime(stream);
         }
@@ -71,7 +78,7 @@ final class CellReader<S> {
                     end++;
                 }
                 char[] run = Arrays.copyOfRange(rows, start, end);
-                test(stream, new RowGroup(cell, cursor, List.of(), run.length, run[0], () -> run), nanos);
+                test(stream, new RowGroup(cell, cursor, null, run.length, run[0], () -> run), nanos);
             }
         }
     }
@@ -86,8 +93,8 @@ final class CellReader<S> {
 
     private void test(S stream, RowGroup group, long nanos) throws IOException {
         boolean passed = scan.test(stream, group, nanos);
-        if (group.otherLabel != null) {
-            divideByField(stream, group, group.otherLabel, nanos);
+        if (group.difference != null) {
+            divide(stream, group, group.difference, nanos);
         } else if (group.readSingleRow || (passed && !scan.count(group))) {
             leave(group);
         }
@@ -99,18 +106,22 @@ final class CellReader<S> {
         }
     }
 
-    private void divideByField(S stream, RowGroup group, String label, long nanos) throws IOException {
+    private void divide(S stream, RowGroup group, Object aspect, long nanos) throws IOException {
         char[] rows = group.rows();
-        FieldColumn column = group.columnOf(label);
-        Partition parts = column == null
-                ? byText(rows, label)
-                : new Partition(rows, column.codes(), column.values().size());
-        List<String> shared = new ArrayList<>(group.sharedLabels);
-        shared.add(label);
-        for (int code = 0; code < parts.sizes.length; code++) {
-            if (parts.sizes[code] > 0) {
-                RowGroup part = new RowGroup(
-                        cell, cursor, shared, parts.sizes[code], parts.firstRows[code], parts.members(code));
+        DistinctLines lines = null;
+        RowPartition parts;
+        if (aspect instanceof LineProjection projection) {
+            lines = cursor.columns().encode(rows, projection, codes());
+            parts = new RowPartition(rows, codes, FieldColumn.FIRST_VALUE + lines.size());
+        } else {
+            parts = aspect instanceof Needle needle ? byNeedle(rows, needle) : byField(group, (String) aspect);
+        }
+        for (int code = 0; code < parts.codesEnd(); code++) {
+            if (parts.size(code) > 0) {
+                LineValues values = lines == null || code == FieldColumn.IN_LINE
+                        ? null
+                        : lines.values(code - FieldColumn.FIRST_VALUE);
+                RowGroup part = part(parts, code, new RowGroup.Agreement(aspect, values, group.agreement));
                 if (code == FieldColumn.IN_LINE) {
                     leave(part);
                 } else {
@@ -120,85 +131,40 @@ final class CellReader<S> {
         }
     }
 
-    private Partition byText(char[] rows, String label) {
-        Map<String, Integer> numbers = new HashMap<>();
-        char[] codes = new char[rows[rows.length - 1] + 1];
-        for (char row : rows) {
-            codes[row] = (char) (FieldColumn.FIRST_VALUE
-                    + numbers.computeIfAbsent(cursor.moveTo(row).field(label), first -> numbers.size()));
-        }
-        return new Partition(rows, codes, numbers.size());
+    private RowGroup part(RowPartition parts, int code, RowGroup.Agreement agreement) {
+        return new RowGroup(cell, cursor, agreement, parts.size(code), parts.firstRow(code), () -> parts.members(code));
     }
 
-    /** Rows by their code. A count needs only the size and the first row of each part, so the others are found on demand. */
-    private static final class Partition {
-        /** Counters for each code. With one, each row of the most common value would wait for the row before. */
-        private static final int LANES = 4;
-
-        final int[] sizes;
-        final char[] firstRows;
-        private final char[] rows;
-        private final char[] codes;
-
-        /** By row, the next one with the same code. */
-        private char[] next = {};
-
-        Partition(char[] rows, char[] codes, int values) {
-            this.rows = rows;
-            this.codes = codes;
-            sizes = new int[FieldColumn.FIRST_VALUE + values];
-            firstRows = new char[sizes.length];
-            int[] counts = count(rows, codes, sizes.length);
-            int parts = 0;
-            for (int at = 0; at < counts.length; at++) {
-                parts += counts[at] > 0 && sizes[at / LANES] == 0 ? 1 : 0;
-                sizes[at / LANES] += counts[at];
-            }
-            findFirstRows(parts);
+    private char[] codes() {
+        if (codes.length == 0) {
+            codes = new char[SegmentBuilder.ROWS_MAX];
         }
+        return codes;
+    }
 
-        private static int[] count(char[] rows, char[] codes, int codesMax) {
-            int[] counts = new int[LANES * codesMax];
-            for (int at = 0; at < rows.length; at++) {
-                counts[LANES * codes[rows[at]] + (at & LANES - 1)]++;
-            }
-            return counts;
+    private RowPartition byNeedle(char[] rows, Needle needle) {
+        BitSet found = cursor.rowsWith(needle);
+        char[] byRow = codes();
+        for (char row : rows) {
+            byRow[row] = (char) (found.get(row) ? FieldColumn.FIRST_VALUE : FieldColumn.ABSENT);
         }
+        return new RowPartition(rows, byRow, FieldColumn.FIRST_VALUE + 1);
+    }
 
-        private void findFirstRows(int parts) {
-            boolean[] found = new boolean[sizes.length];
-            for (int at = 0, left = parts; left > 0; at++) {
-                int code = codes[rows[at]];
-                if (!found[code]) {
-                    found[code] = true;
-                    firstRows[code] = rows[at];
-                    left--;
-                }
-            }
+    private RowPartition byField(RowGroup group, String label) throws IOException {
+        FieldColumn column = group.columnOf(label);
+        if (column != null) {
+            return new RowPartition(
+                    group.rows(),
+                    column.codes(),
+                    FieldColumn.FIRST_VALUE + column.values().size());
         }
-
-        private void link() {
-            next = new char[rows[rows.length - 1] + 1];
-            char[] later = new char[sizes.length];
-            for (int at = rows.length - 1; at >= 0; at--) {
-                char row = rows[at];
-                next[row] = later[codes[row]];
-                later[codes[row]] = row;
-            }
+        Map<String, Integer> numbers = new HashMap<>();
+        char[] byRow = codes();
+        for (char row : group.rows()) {
+            byRow[row] = (char) (FieldColumn.FIRST_VALUE
+                    + numbers.computeIfAbsent(cursor.moveTo(row).field(label), first -> numbers.size()));
         }
-
-        Supplier<char[]> members(int code) {
-            return () -> {
-                if (next.length == 0) {
-                    link();
-                }
-                char[] members = new char[sizes[code]];
-                members[0] = firstRows[code];
-                for (int i = 1; i < members.length; i++) {
-                    members[i] = next[members[i - 1]];
-                }
-                return members;
-            };
-        }
+        return new RowPartition(group.rows(), byRow, FieldColumn.FIRST_VALUE + numbers.size());
     }
 }

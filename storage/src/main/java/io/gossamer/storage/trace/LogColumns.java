@@ -3,6 +3,10 @@ package io.gossamer.storage.trace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.WireFormat;
+import io.gossamer.storage.trace.internal.DistinctLines;
+import io.gossamer.storage.trace.internal.FieldColumn;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.storage.trace.internal.Needle;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -193,6 +197,24 @@ final class LogColumns {
         return isPlain(row)
                 ? new String(bytes, bodyStarts[row], bodyEnds[row] - bodyStarts[row], UTF_8)
                 : LogText.line(record(row).build());
+    }
+
+    LineValues project(int row, LineProjection projection) throws IOException {
+        return isPlain(row)
+                ? LineValues.of(bytes, bodyStarts[row], bodyEnds[row], projection)
+                : LineValues.of(line(row), projection);
+    }
+
+    /** Gives rows the codes that a {@link FieldColumn} of their values would have. A row that is not plain is {@link FieldColumn#IN_LINE}. */
+    DistinctLines encode(char[] wanted, LineProjection projection, char[] codes) {
+        DistinctLines distinct = new DistinctLines(bytes, projection, wanted.length);
+        for (char row : wanted) {
+            codes[row] = (char)
+                    (isPlain(row)
+                            ? FieldColumn.FIRST_VALUE + distinct.numberOf(bodyStarts[row], bodyEnds[row])
+                            : FieldColumn.IN_LINE);
+        }
+        return distinct;
     }
 
     /** Without its ids and times. */

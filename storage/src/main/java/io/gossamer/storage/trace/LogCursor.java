@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.internal.FieldColumn;
 import io.gossamer.storage.trace.internal.FieldColumns;
 import io.gossamer.storage.trace.internal.FollowedLines;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogCells;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogText;
@@ -194,7 +196,7 @@ final class LogCursor implements LogRow {
         return body.isEmpty() ? LogText.line(entry().log()) : body;
     }
 
-    private LogColumns columns() {
+    LogColumns columns() {
         try {
             if (columns == null) {
                 columns = new LogColumns(ref.source(), ref.info().rows());
@@ -273,6 +275,15 @@ final class LogCursor implements LogRow {
                 line = columns().line(row);
             }
             return line;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public LineValues project(LineProjection projection) {
+        try {
+            return columns().project(row, projection);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

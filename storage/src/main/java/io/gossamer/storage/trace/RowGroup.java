@@ -1,6 +1,8 @@
 package io.gossamer.storage.trace;
 
 import io.gossamer.storage.trace.internal.FieldColumn;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogCells;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogScan;
@@ -9,8 +11,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of one cell that agree in some fields. It reads as its first row, and notes whatever is read in which the others may differ. */
+/** Rows of one cell that agree in some respects. It reads as its first row, and notes whatever is read in which the others may differ. */
 final class RowGroup implements LogRow, LogScan.Group {
+    /** Each division runs the pipeline again and recurses, so a query with more filters than this is faster row by row. */
+    private static final int DIVISIONS_MAX = 16;
+
     private final LogCells cell;
     private final LogCursor cursor;
     private final int lines;
@@ -18,30 +23,55 @@ final class RowGroup implements LogRow, LogScan.Group {
     private char[] rows = {};
     private int first;
 
-    /** The labels of the fields in which the rows agree. */
-    final List<String> sharedLabels;
+    /** What the rows agree in, besides their cell. */
+    final @Nullable Agreement agreement;
 
-    /** The first other field that was read, unless {@link #readSingleRow} was set before. */
+    /** The first other aspect that was read, unless {@link #readSingleRow} was set before. */
     @Nullable
-    String otherLabel;
+    Object difference;
 
-    /** Whether something was read that no column has, such as the text. */
+    /** Whether something was read by which the rows cannot be divided, such as the time. Never for a group of one row. */
     boolean readSingleRow;
+
+    /**
+     * A list of aspects. An aspect is the label of a field, a {@link Needle} or a {@link LineProjection}.
+     *
+     * @param values those of a projection
+     */
+    record Agreement(
+            Object aspect,
+            @Nullable LineValues values,
+            @Nullable Agreement earlier) {}
 
     /** The first row is -1 if it is not known without the members. */
     RowGroup(
             LogCells cell,
             LogCursor cursor,
-            List<String> sharedLabels,
+            @Nullable Agreement agreement,
             int lines,
             int first,
             Supplier<char[]> members) {
         this.cell = cell;
         this.cursor = cursor;
-        this.sharedLabels = sharedLabels;
+        this.agreement = agreement;
         this.lines = lines;
         this.first = first;
         this.members = members;
+    }
+
+    /** Notes a read. Returns null unless the rows are known to agree. */
+    private @Nullable Agreement read(Object aspect) {
+        int divisions = 0;
+        for (Agreement each = agreement; each != null; each = each.earlier(), divisions++) {
+            if (each.aspect() == aspect || (aspect instanceof String label && label.equals(each.aspect()))) {
+                return each;
+            }
+        }
+        if (difference == null && !readSingleRow && lines > 1) {
+            readSingleRow = divisions == DIVISIONS_MAX;
+            difference = readSingleRow ? null : aspect;
+        }
+        return null;
     }
 
     char[] rows() {
@@ -57,7 +87,7 @@ final class RowGroup implements LogRow, LogScan.Group {
     }
 
     private LogCursor single() {
-        readSingleRow = true;
+        readSingleRow = lines > 1;
         return atFirst();
     }
 
@@ -83,9 +113,7 @@ final class RowGroup implements LogRow, LogScan.Group {
         if (!cell.mayHave(label)) {
             return "";
         }
-        if (otherLabel == null && !readSingleRow && lines > 1 && !sharedLabels.contains(label)) {
-            otherLabel = label;
-        }
+        read(label);
         FieldColumn column = columnOf(label);
         return column == null ? atFirst().field(label) : atFirst().textIn(column);
     }
@@ -153,7 +181,20 @@ final class RowGroup implements LogRow, LogScan.Group {
     }
 
     @Override
+    public LineValues project(LineProjection projection) {
+        Agreement known = read(projection);
+        LineValues values = known == null ? null : known.values();
+        return values == null ? atFirst().project(projection) : values;
+    }
+
+    /** Only plain rows are grouped by a projection. */
+    @Override
     public boolean isPlain() {
+        for (Agreement each = agreement; each != null; each = each.earlier()) {
+            if (each.values() != null) {
+                return true;
+            }
+        }
         return single().isPlain();
     }
 
@@ -179,6 +220,10 @@ final class RowGroup implements LogRow, LogScan.Group {
 
     @Override
     public boolean mayContain(Needle needle) {
-        return single().mayContain(needle);
+        if (cursor.rowsWith(needle).isEmpty()) {
+            return false;
+        }
+        read(needle);
+        return atFirst().mayContain(needle);
     }
 }

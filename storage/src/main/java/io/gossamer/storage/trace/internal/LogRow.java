@@ -22,6 +22,11 @@ public interface LogRow {
     /** The line as it was written, or else the {@link #message}. */
     String line();
 
+    /** What a projection takes from the {@link #line}. The result must not be changed. */
+    default LineValues project(LineProjection projection) {
+        return LineValues.of(line(), projection);
+    }
+
     /** As {@link LogText#line}. */
     default String message() {
         return line();
